@@ -81,7 +81,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
             {final?.kind === 'refused' && <NoBoard />}
           </div>
           <div className="cohort-side">
-            {works && <CohortWork cohort={cohort} board={board} side={side} nowMs={nowMs} />}
+            {works && <CohortWork cohort={id} board={board} side={side} nowMs={nowMs} />}
             <CohortDetails cohort={cohort} own={actor.id} />
           </div>
         </div>

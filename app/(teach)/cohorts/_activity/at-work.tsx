@@ -1,7 +1,7 @@
 'use client';
 /** Lists a cohort's open attempts with their time left, so that instructors can grant extra time. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Mode } from '#contract/attempt/attempt.ts';
+import type { AtWork as OpenAttempt } from '#server/summaries/board/at-work.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { GrantMinutes } from './grant-minutes.tsx';
 import { TimeLeft, useServerTime } from './time-left.tsx';
@@ -9,16 +9,11 @@ import { useFirst } from './use-first.tsx';
 
 const examNames = { here: 'exam', elsewhere: 'another cohort’s exam' };
 
-export interface AtWorkEntry {
-  attempt: string;
-  name: string;
+interface AtWorkEntry extends Pick<OpenAttempt, 'attempt' | 'name' | 'mode' | 'exam' | 'minutesGranted'> {
   /** The kata's title, or the incident's for an analysis. */
   title: string;
-  mode: Mode;
-  exam: keyof typeof examNames | null;
   /** ms since 1970; null in practice. */
   deadlineMs: number | null;
-  minutesGranted: number;
 }
 
 /** More would push the next sections out of sight. */

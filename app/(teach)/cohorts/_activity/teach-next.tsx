@@ -5,17 +5,14 @@ import type { Lesson } from '#server/summaries/board/board.ts';
 import { resultsAddress } from '#server/summaries/board/results-address.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { BrokenRules } from './broken-rules.tsx';
+import { Panel } from './panel.tsx';
 
 /** Rules beyond these are too rare to concern the whole class. The homework's results list them all. */
 const commonRules = 8;
 
 export function TeachNext({ cohort, lesson, nowMs }: { cohort: string; lesson: Lesson | null; nowMs: number }) {
   return (
-    <section className="cohort-now">
-      <div className="side-head">
-        <h2>What to teach next</h2>
-        <span className="text-12 text-ink-3">still break it, tries to fix</span>
-      </div>
+    <Panel title="What to teach next" note="still break it, tries to fix">
       {lesson === null ? (
         <p className="py-3 text-13 text-ink-3">No one has submitted code for homework yet.</p>
       ) : (
@@ -34,6 +31,6 @@ export function TeachNext({ cohort, lesson, nowMs }: { cohort: string; lesson: L
         <Link href={`/cohorts/${cohort}/concepts`}>Concepts missed</Link>
         <Link href={`/cohorts/${cohort}/break-it`}>Levels won</Link>
       </p>
-    </section>
+    </Panel>
   );
 }

@@ -1,8 +1,8 @@
 /** How an assignment went: its points, the mistakes that cost most, and how far and how fast the class got. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import type { ReactNode } from 'react';
 import { BrokenRules } from '#app/(teach)/cohorts/_activity/broken-rules.tsx';
+import { Panel } from '#app/(teach)/cohorts/_activity/panel.tsx';
 import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { selectOptionalResults } from '#server/summaries/results/select-results.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
@@ -38,7 +38,7 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
       <KeepFresh />
       <main id="main" tabIndex={-1} className="page outline-none">
         <ResultsHead {...results} />
-        <div className="results">
+        <div className="panels mt-6">
           <div>
             <Panel title="Points" note="as they stand now">
               <Points {...results} />
@@ -67,13 +67,3 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
     </>
   );
 }
-
-const Panel = ({ title, note, children }: { title: string; note: string; children: ReactNode }) => (
-  <section>
-    <div className="side-head">
-      <h2>{title}</h2>
-      <span className="text-12 text-ink-3">{note}</span>
-    </div>
-    {children}
-  </section>
-);

@@ -20,9 +20,9 @@ export function Points({ assignment, distribution, unshared }: Results) {
   ].filter(({ count }) => count > 0);
   return (
     <>
-      <dl className="facts mt-3">
+      <dl className="facts figures mt-3">
         <Fact name="Median">
-          {median ?? '–'} <span className="unit text-13 font-normal">of {assignment.points}</span>
+          {median ?? '–'} <span className="unit">of {assignment.points}</span>
         </Fact>
         {[{ name: 'Counted', count: graded }, ...others].map(({ name, count }) => (
           <Fact key={name} name={name}>

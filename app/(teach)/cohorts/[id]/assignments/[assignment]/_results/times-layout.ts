@@ -53,12 +53,8 @@ export function layoutTimes({ limitMs, timesMs, medianMs }: Times): StripLayout 
 /** Stacks dots that would otherwise touch. Each stays within half its width of its time. */
 function stacks(xs: readonly number[], radius: number): { x: number; dots: number }[] {
   const width = 2 * radius + gapPx;
-  const counts = new Map<number, number>();
-  for (const x of xs) {
-    const column = Math.round(x / width);
-    counts.set(column, (counts.get(column) ?? 0) + 1);
-  }
-  return [...counts].map(([column, dots]) => ({ x: column * width, dots }));
+  const columns = Map.groupBy(xs, (x) => Math.round(x / width));
+  return [...columns].map(([column, { length }]) => ({ x: column * width, dots: length }));
 }
 
 /** Centres a stack: offsets are 0, or ±½, or −1, 0 and 1 dot heights, and so on. */

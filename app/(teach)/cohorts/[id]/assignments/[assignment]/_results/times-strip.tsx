@@ -14,7 +14,7 @@ export function TimesStrip({ times }: { times: Times }) {
   return (
     <>
       <p className="py-2 text-13 text-ink-2">Median {clockText(medianMs)}</p>
-      <svg className="chart times" viewBox={`0 0 ${strip.width} ${height}`} role="img" aria-label={label}>
+      <svg className="chart times w-full" viewBox={`0 0 ${strip.width} ${height}`} role="img" aria-label={label}>
         {ticks.map(({ x, minutes }, index) => (
           <g key={minutes}>
             <path className="axis" d={across(x)} />

@@ -4,19 +4,19 @@
  */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { Panel } from '#app/(teach)/cohorts/_activity/panel.tsx';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import { counted } from '#contract/text/counted.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOptionalClearest, type CohortRule } from '#server/summaries/board/rule.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { needsNoPass } from '#server/work/solution/policy.ts';
+import { Fact } from '#ui/history/fact.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { Breakers } from './_rule/breakers.tsx';
-import { ClassLink } from './_rule/class-link.tsx';
 import { Example } from './_rule/example.tsx';
-import { RuleFigures } from './_rule/rule-figures.tsx';
 import { RuleHead } from './_rule/rule-head.tsx';
 import { RuleNote } from './_rule/rule-note.tsx';
 import { selectOptionalAsked, type RulePageProps } from './_rule/select-asked.ts';
@@ -40,23 +40,28 @@ export default async function RulePage(props: RulePageProps) {
   return (
     <>
       <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page rule-page outline-none">
-        <RuleHead {...asked} solutions={needsNoPass(await listOwnMemberships(actor.id))}>
-          <ClassLink href={`/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}/class`} />
-        </RuleHead>
+      <main id="main" tabIndex={-1} className="page panels outline-none">
+        <RuleHead {...asked} solutions={needsNoPass(await listOwnMemberships(actor.id))} />
         {breakers.length === 0 ? (
           <>
             <RuleNote {...asked} />
-            <NobodyBrokeIt {...asked} learners={learners} />
+            <p className="col-span-full flex items-center gap-4 text-ink-2">
+              <EmptyRing size={48} /> {whyNobody(asked)}
+            </p>
           </>
         ) : (
           <>
-            <RuleFigures broke={breakers.length} of={learners} mended={mended.length} median={median} />
-            <section>
-              <div className="side-head">
-                <h2>Clearest counterexample</h2>
-                <span className="text-13 text-ink-3">out of {counted(judged, 'submission')}</span>
-              </div>
+            <dl className="facts figures rule-figures">
+              <Fact name="Learners who broke it">
+                {breakers.length} <span className="unit">of {learners}</span>
+              </Fact>
+              <Fact name="Fixed">{mended.length}</Fact>
+              <Fact name="Not fixed">{breakers.length - mended.length}</Fact>
+              <Fact name="Tries to fix">
+                {median ?? '–'} {median !== null && <span className="unit">median</span>}
+              </Fact>
+            </dl>
+            <Panel title="Clearest counterexample" note={`out of ${counted(judged, 'submission')}`}>
               <div className="rule-example">
                 {example ? (
                   <Example kata={kata.slug} title={rule.title} violation={example} />
@@ -64,20 +69,15 @@ export default async function RulePage(props: RulePageProps) {
                   <p className="text-ink-2">This rule checks the source code, so there’s no execution to show.</p>
                 )}
               </div>
-            </section>
-            <div className="flex flex-col gap-8">
+            </Panel>
+            <div>
               <RuleNote {...asked} />
-              <section>
-                <h2 className="side-head">Still breaking this rule</h2>
+              <Panel title="Still breaking this rule">
                 <Breakers breakers={breakers} cohort={cohort.id} />
-              </section>
-              <section>
-                <div className="side-head">
-                  <h2>Tries to fix</h2>
-                  <span className="text-13 text-ink-3">one dot per learner</span>
-                </div>
+              </Panel>
+              <Panel title="Tries to fix" note="one dot per learner">
                 <TriesChart learners={breakers} median={median} />
-              </section>
+              </Panel>
             </div>
           </>
         )}
@@ -86,17 +86,8 @@ export default async function RulePage(props: RulePageProps) {
   );
 }
 
-/**
- * Replaces the figures when there is nothing to count, and says why. `learners` counts those who have submitted the
- * kata.
- */
-const NobodyBrokeIt = (props: CohortRule & { learners: number }) => (
-  <p className="rule-nobody">
-    <EmptyRing size={48} /> {reasonFor(props)}
-  </p>
-);
-
-function reasonFor({ cohort, kata, rule, learners }: CohortRule & { learners: number }): string {
+/** Replaces the figures when there is nothing to count. */
+function whyNobody({ cohort, kata, rule, board: { learners } }: CohortRule): string {
   if (cohort.archived) return 'This cohort is archived. Restore it to see learners’ work.';
   if (rule.bonus) return 'This is a bonus rule. Breaking it doesn’t fail a submission, so no one is counted here.';
   if (learners === 0) return `No submissions for ${kata.title} yet from learners who share their work.`;

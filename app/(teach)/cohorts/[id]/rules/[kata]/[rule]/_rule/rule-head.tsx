@@ -1,17 +1,12 @@
-/** A rule's title, explanation and source. `children` are its actions. */
-import type { ReactNode } from 'react';
+/** A rule's title, explanation and source, and the way to show it in class. */
 import { visibleText } from '#content/words/visible-text.ts';
 import type { CohortRule } from '#server/summaries/board/rule.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
+import { ClassLink } from './class-link.tsx';
 
-interface RuleHeadProps extends CohortRule {
-  /** Whether to link to the kata's solutions. */
-  solutions: boolean;
-  children: ReactNode;
-}
-
-export function RuleHead({ cohort, kata, rule, solutions, children }: RuleHeadProps) {
+/** `solutions`: whether to link to the kata's solutions. */
+export function RuleHead({ cohort, kata, rule, solutions }: CohortRule & { solutions: boolean }) {
   return (
     <header className="rule-head">
       <p className="text-13 text-ink-3">
@@ -42,8 +37,9 @@ export function RuleHead({ cohort, kata, rule, solutions, children }: RuleHeadPr
         )}
         In exports: <code translate="no">{rule.id}</code>
       </p>
-      <p className="rule-class">
-        {children} <span className="text-13 text-ink-3">No names or code are shown.</span>
+      <p className="mt-4 flex flex-wrap items-center gap-3">
+        <ClassLink href={`/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}/class`} />{' '}
+        <span className="text-13 text-ink-3">No names or code are shown.</span>
       </p>
     </header>
   );

@@ -1,4 +1,5 @@
 /** The cohort's note on this rule, and the way to its notes on the kata's other rules. */
+import { Panel } from '#app/(teach)/cohorts/_activity/panel.tsx';
 import type { CohortRule } from '#server/summaries/board/rule.ts';
 import { listRuleNotes } from '#server/work/announcement/queries.ts';
 import { readRuleTitles } from '#server/work/submission/rule-titles.ts';
@@ -14,11 +15,7 @@ export async function RuleNote({ cohort, kata, rule }: CohortRule) {
   const saved = notes.find((note) => note.rule === rule.id)?.text ?? '';
   const others = notes.filter((note) => note.rule !== rule.id);
   return (
-    <section>
-      <div className="side-head">
-        <h2 id={heading}>Note to learners</h2>
-        <span className="text-13 text-ink-3">{saved ? 'they see it now' : 'none yet'}</span>
-      </div>
+    <Panel title="Note to learners" note={saved ? 'they see it now' : 'none yet'} headingId={heading}>
       <NoteForm key={rule.id} cohort={cohort.id} kata={kata.slug} rule={rule.id} saved={saved} labelledBy={heading} />
       {others.length > 0 && (
         <>
@@ -34,6 +31,6 @@ export async function RuleNote({ cohort, kata, rule }: CohortRule) {
           </ul>
         </>
       )}
-    </section>
+    </Panel>
   );
 }

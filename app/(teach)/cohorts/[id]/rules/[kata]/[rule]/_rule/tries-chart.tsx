@@ -7,7 +7,7 @@ export function TriesChart({ learners, median }: { learners: readonly LearnerDot
   return (
     <>
       <svg
-        className="chart tries-chart"
+        className="chart mt-2 w-full"
         viewBox={`0 0 ${width} ${height}`}
         role="img"
         aria-label={triesInWords(learners)}

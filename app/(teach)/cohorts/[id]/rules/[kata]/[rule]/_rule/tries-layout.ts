@@ -1,4 +1,5 @@
 /** Lays out “tries to fix” in pixels: a column per number of tries, and a dot per learner. */
+import { counted } from '#contract/text/counted.ts';
 
 export interface LearnerDot {
   /** Submissions that broke the rule, at least one. */
@@ -59,13 +60,10 @@ const round = (value: number): number => Math.round(value * 10) / 10;
 /** The same in words: "Fixed after 1 try by 2 learners, after 4 tries by 1. Not fixed after 3 tries by 1." */
 export function triesInWords(learners: readonly LearnerDot[]): string {
   const sentence = (begin: string, mended: boolean): string => {
-    const tries = learners.filter((one) => one.mended === mended).map((one) => one.tries);
-    const counts = [...new Set(tries)]
-      .sort((a, b) => a - b)
-      .map((each) => {
-        const people = tries.filter((one) => one === each).length;
-        return `after ${each} ${each === 1 ? 'try' : 'tries'} by ${people} ${people === 1 ? 'learner' : 'learners'}`;
-      });
+    const own = learners.filter((one) => one.mended === mended).toSorted((one, other) => one.tries - other.tries);
+    const counts = [...Map.groupBy(own, ({ tries }) => tries)].map(
+      ([tries, { length }]) => `after ${counted(tries, 'try', 'tries')} by ${counted(length, 'learner')}`,
+    );
     return counts.length === 0 ? '' : `${begin} ${counts.join(', ')}.`;
   };
   return [sentence('Fixed', true), sentence('Not fixed', false)].filter(Boolean).join(' ');
