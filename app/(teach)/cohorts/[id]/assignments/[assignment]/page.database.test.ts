@@ -9,7 +9,7 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
-import ResultsPage from './page.tsx';
+import ResultsPage, { generateMetadata } from './page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
 withServerDatabase();
@@ -32,6 +32,13 @@ const attemptAt = (learner: Actor, minute: number, over: object = {}) =>
 
 const read = (assignment: string, reader = term.instructor, minute = 500) =>
   withClock(examMinute(minute), () => readPage(ResultsPage, reader, { params: { id: term.cohortId, assignment } }));
+
+async function titleOf(assignment: string, reader = term.instructor, minute = 500): Promise<string> {
+  const title = async (props: Parameters<typeof generateMetadata>[0]) =>
+    (await generateMetadata(props)).title as string;
+  const params = { id: term.cohortId, assignment };
+  return (await withClock(examMinute(minute), () => readPage(title, reader, { params }))).text;
+}
 
 // The homework is on the exam's kata. It opens two hours before the exam, and closes four hours after its start.
 beforeAll(async () => {
@@ -78,6 +85,13 @@ it('homework blames the last submission that could have earned points', async ()
   expect(page.text).not.toMatch(/Costly|Cheap|Exam room/);
 });
 
+it('the tab names the assignment, but only to those who may see its results', async () => {
+  expect(await titleOf(homework)).toMatch(/^Drill · Results · \w/);
+  expect(await titleOf(`${kata}--3`)).toBe('Page not found');
+  expect(await titleOf(homework, (await someExamTerm()).instructor)).toBe('Page not found');
+  await expect(titleOf(homework, ben)).rejects.toThrow('404');
+});
+
 it('the board gives both assignments of a kata a column, and says who is far behind', async () => {
   const { columns, rows } = (await withClock(examMinute(500), () =>
     selectOptionalBoard(term.instructor, term.cohortId),
@@ -92,4 +106,5 @@ it('an instructor whose own exam on the kata is due does not see its results', a
   await database().membership.create({ data: { cohortId, accountId: colleague.id, role: 'learner' } });
   await storeExam(cohortId, { title: 'Midterm' });
   await expect(read(homework, colleague, 5)).rejects.toThrow('NEXT_REDIRECT');
+  await expect(titleOf(homework, colleague, 5)).rejects.toThrow('NEXT_REDIRECT');
 });

@@ -1,13 +1,14 @@
 /** How an assignment went: its points, the mistakes that cost most, and how far and how fast the class got. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { cache } from 'react';
 import { BrokenRules } from '#app/(teach)/cohorts/_activity/broken-rules.tsx';
 import { Panel } from '#app/(teach)/cohorts/_activity/panel.tsx';
-import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { selectOptionalResults } from '#server/summaries/results/select-results.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Mistakes } from './_results/mistakes.tsx';
 import { Points } from './_results/points.tsx';
@@ -20,17 +21,25 @@ interface ResultsPageProps {
   params: Promise<{ id: string; assignment: string }>;
 }
 
+/** The page and its title share one read, and so one check of access. */
+const selectOnce = cache(async (id: string, assignment: string) => {
+  const actor = await requireTeacher();
+  const results = await selectOptionalResults(actor, id, assignment);
+  if (results) await leaveForExam(actor, results.assignment.kata);
+  return results;
+});
+
 export async function generateMetadata({ params }: ResultsPageProps): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Results');
+  const { id, assignment } = await params;
+  const results = await selectOnce(id, assignment);
+  return results ? titled(results.assignment.title, 'Results', results.cohort.name) : notFoundTitle;
 }
 
 export default async function ResultsPage({ params }: ResultsPageProps) {
   const actor = await requireTeacher();
   const { id, assignment } = await params;
-  const results = await selectOptionalResults(actor, id, assignment);
+  const results = await selectOnce(id, assignment);
   if (results === null) notFound();
-  const { kata } = results.assignment;
-  await leaveForExam(actor, kata);
   const { tries, times } = results;
   return (
     <>
@@ -51,7 +60,7 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
             {tries && (
               <>
                 <Panel title="Broken rules" note="still break it, tries to fix">
-                  <BrokenRules cohort={id} kata={kata} rules={tries.rules} />
+                  <BrokenRules cohort={id} kata={results.assignment.kata} rules={tries.rules} />
                 </Panel>
                 <Panel title="Stages" note="learners at each">
                   <StageCounts {...tries} />
