@@ -1,6 +1,5 @@
 /** An instructor's first question: who has asked for help, who is stuck or far behind, and who never started. */
 import { Fragment, type ReactNode } from 'react';
-import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { agoText } from '../_board/cell-words.ts';
@@ -52,18 +51,10 @@ export function NeedsYou({ cohort, needs, unjoined, nowMs }: NeedsYouProps) {
       ))}
     </p>
   );
-  const requests = asking.map(({ id, name, href, since, kata, question }) => ({
-    id,
-    name,
-    href,
-    question,
-    ago: agoText(since.getTime(), nowMs),
-    title: findKata(kata)?.shortTitle ?? kata,
-  }));
   return (
     <>
       <Group title="Asking for help" count={asking.length}>
-        <Requests entries={requests} />
+        <Requests asking={asking} nowMs={nowMs} />
       </Group>
       <Group title="Stuck now" count={now.length} shown={shownNow} all={page + newestFirst}>
         {lines(now.slice(0, shownNow))}

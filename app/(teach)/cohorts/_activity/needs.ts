@@ -5,10 +5,6 @@ import type { Board, BoardRow } from '#server/summaries/board/board.ts';
 import type { OpenRequest } from '#server/work/conversation/open-requests.ts';
 import { hasNotStarted } from '../_board/board-view.ts';
 
-interface Asking extends OpenRequest {
-  name: string;
-}
-
 export interface StuckLearner {
   id: string;
   name: string;
@@ -19,7 +15,7 @@ export interface StuckLearner {
 
 export interface Needs {
   /** One per request, the longest wait first. */
-  asking: readonly Asking[];
+  asking: readonly (Omit<OpenRequest, 'accountId'> & { name: string })[];
   /** These three have the learner who was seen last first. */
   now: readonly StuckLearner[];
   thisWeek: readonly StuckLearner[];
@@ -43,7 +39,7 @@ export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly
         : [],
     )
     .toSorted((one, other) => other.seenMs - one.seenMs);
-  const { now, thisWeek, earlier } = Object.groupBy(stuck, ({ atWork, seenMs }) => {
+  const byRecency = Object.groupBy(stuck, ({ atWork, seenMs }) => {
     if (atWork || nowMs - seenMs < nowMsMax) return 'now';
     return nowMs - seenMs < stuckThresholds.idleMs ? 'thisWeek' : 'earlier';
   });
@@ -55,10 +51,10 @@ export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly
     )
     .toSorted((one, other) => one.points - other.points);
   return {
-    asking: requests.map((request) => ({ ...request, name: names.get(request.accountId) ?? '' })),
-    now: now ?? [],
-    thisWeek: thisWeek ?? [],
-    earlier: earlier ?? [],
+    asking: requests.map(({ accountId, ...request }) => ({ ...request, name: names.get(accountId) ?? '' })),
+    now: byRecency.now ?? [],
+    thisWeek: byRecency.thisWeek ?? [],
+    earlier: byRecency.earlier ?? [],
     behind,
     notStarted: board.begun ? board.rows.filter(hasNotStarted) : [],
   };

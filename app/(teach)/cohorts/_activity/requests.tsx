@@ -1,28 +1,21 @@
 'use client';
 /** The requests for help that wait. Each name leads to the place where an instructor answers. */
+import { findKata } from '#content/catalogue.ts';
+import { agoText } from '../_board/cell-words.ts';
 import { NeedLine } from './need-line.tsx';
+import type { Needs } from './needs.ts';
 import { useFirst } from './use-first.tsx';
-
-interface RequestEntry {
-  id: string;
-  name: string;
-  href: string;
-  ago: string;
-  /** The kata's short title. */
-  title: string;
-  question: string;
-}
 
 const firstRequests = 4;
 
-export function Requests({ entries }: { entries: readonly RequestEntry[] }) {
-  const { shown, showAll } = useFirst(entries, firstRequests);
+export function Requests({ asking, nowMs }: { asking: Needs['asking']; nowMs: number }) {
+  const { shown, showAll } = useFirst(asking, firstRequests);
   return (
     <>
       <ul className="lines">
-        {shown.map(({ id, title, question, ...line }) => (
-          <NeedLine key={id} {...line}>
-            {title}: “<bdi>{question}</bdi>”
+        {shown.map(({ id, name, href, since, kata, question }) => (
+          <NeedLine key={id} name={name} href={href} ago={agoText(since.getTime(), nowMs)}>
+            {findKata(kata)?.shortTitle ?? kata}: “<bdi>{question}</bdi>”
           </NeedLine>
         ))}
       </ul>
