@@ -46,9 +46,9 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
                 {met}
                 <span className="sr-only"> met it</span>
               </span>
-              <span className="board-due">{counted(points, 'point')}</span>
+              <span className="block">{counted(points, 'point')}</span>
               {hasDues && (
-                <span className="board-due">{due ? `${room ? 'exam' : 'due'} ${shortDay(due.wall)}` : '\u00a0'}</span>
+                <span className="block">{due ? `${room ? 'exam' : 'due'} ${shortDay(due.wall)}` : '\u00a0'}</span>
               )}
               <Link href={results} aria-label={`Results of ${visibleText(column.hint)}`}>
                 Results
@@ -57,7 +57,7 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
           );
         })}
         <SortHead column="met" title="Points" end {...head}>
-          <span className="board-due">of {total}</span>
+          <span className="block">of {total}</span>
         </SortHead>
         <SortHead column="seen" title="Seen" end {...head} />
       </tr>

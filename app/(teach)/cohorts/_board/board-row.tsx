@@ -66,7 +66,7 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
         </span>
       </th>
       {work === null ? (
-        <td colSpan={columns.length + 2} className="board-private" data-stop={columns[0]?.id} tabIndex={-1}>
+        <td colSpan={columns.length + 2} className="text-ink-3" data-stop={columns[0]?.id} tabIndex={-1}>
           not shared
         </td>
       ) : (
@@ -79,11 +79,11 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
               href={column.room && `${column.room}/${row.id}`}
             />
           ))}
-          <td className="num board-met" data-stop="met" tabIndex={-1}>
+          <td className="num" data-stop="met" tabIndex={-1}>
             {work.met === needed ? <b>{work.points}</b> : work.points}
             <span className="unit wide:hidden">of {points}</span>
           </td>
-          <td className="num board-seen" data-stop="seen" tabIndex={-1}>
+          <td className="num text-ink-3" data-stop="seen" tabIndex={-1}>
             {ago === '' ? (
               hasNotStarted(row) && <span className="wide:hidden">not started</span>
             ) : (
@@ -122,7 +122,7 @@ function GradeCell({ cell, column, href }: GradeCellProps) {
       <div aria-hidden="true" title={spoken} data-title={title}>
         <RequirementGlyph state={glyph} />
         {points && <b>{points}</b>}
-        {word && <small className={warns ? 'board-warning' : undefined}>{word}</small>}
+        {word && <small className={warns ? 'text-ochre' : undefined}>{word}</small>}
       </div>
       <span className="sr-only">{spoken}</span>
     </td>

@@ -4,7 +4,7 @@ import { useRouter, useSearchParams } from 'next/navigation';
 import { startTransition, useDeferredValue, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { totalOf } from '#content/course/points.ts';
 import type { BoardColumn } from '#server/summaries/board/board.ts';
-import { isWriting, isShortcut } from '#ui/keyboard/shortcut.ts';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { BoardFilters } from './board-filters.tsx';
 import { BoardHead } from './board-head.tsx';
 import { BoardLegend } from './board-legend.tsx';
@@ -40,7 +40,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
   const field = useRef<HTMLInputElement>(null);
   const [tabStop, setTabStop] = useState<string | null>(null);
   const all = useAllRows();
-  useSlash(field);
+  useKeys({ '/': () => field.current?.select() });
 
   // Typed text shows at once, and the hundreds of rows follow when they can.
   const shownView = useDeferredValue(view);
@@ -125,17 +125,4 @@ function useAllRows(): boolean {
   const [all, setAll] = useState(useSearchParams().get('rows') === 'all');
   useEffect(() => startTransition(() => setAll(true)), []);
   return all;
-}
-
-/** `/` goes to the search. */
-function useSlash(field: React.RefObject<HTMLInputElement | null>): void {
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      if (!isShortcut(event, '/') || isWriting(event.target)) return;
-      event.preventDefault();
-      field.current?.select();
-    };
-    document.addEventListener('keydown', onKey);
-    return () => document.removeEventListener('keydown', onKey);
-  }, [field]);
 }

@@ -5,7 +5,7 @@
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
 import type { BoardCell, BoardRow, BoardWork } from '#server/summaries/board/board.ts';
 
-/** `cells`, `stuck` and `section` are places in the lists of `Packed`. */
+/** `cells`, `stuck` and `status` are places in the lists of `Packed`. */
 type Work = [
   cells: number[],
   met: number,
@@ -14,29 +14,21 @@ type Work = [
   behind: string | 0,
   ...stuck: number[],
 ];
-/** Zero stands for false. */
-type Row = [
-  id: string,
-  name: string,
-  section: number,
-  left: number,
-  atWork: number,
-  examsOnly: number,
-  work: Work | null,
-];
+type Row = [id: string, name: string, status: number, work: Work | null];
+type Status = Omit<BoardRow, 'id' | 'name' | 'work'>;
 
 interface Packed {
   rows: Row[];
   /** A large cohort has only a few dozen different ones. */
   results: BoardCell[];
   reasons: StuckWords[];
-  sections: BoardRow['section'][];
+  statuses: Status[];
 }
 
 /** Collects one value per key. */
-function distinct<Value>(keyOf: (value: Value) => string | null) {
+function distinct<Value>(keyOf: (value: Value) => string) {
   const values: Value[] = [];
-  const places = new Map<string | null, number>();
+  const places = new Map<string, number>();
   const placeOf = (value: Value): number => {
     const key = keyOf(value);
     return places.get(key) ?? places.set(key, values.push(value) - 1).get(key)!;
@@ -50,7 +42,7 @@ const keyOfCell = ({ state, points, adjusted, missing, lateness, outside, hidden
 export function packRows(rows: readonly BoardRow[]): string {
   const results = distinct<BoardCell>(keyOfCell);
   const reasons = distinct<StuckWords>(({ why }) => why);
-  const sections = distinct<BoardRow['section']>((section) => section);
+  const statuses = distinct<Status>(JSON.stringify);
   const packWork = ({ cells, met, points, seenMs, behind, stuck }: BoardWork): Work => [
     cells.map(results.placeOf),
     met,
@@ -59,25 +51,17 @@ export function packRows(rows: readonly BoardRow[]): string {
     behind ?? 0,
     ...stuck.map(reasons.placeOf),
   ];
-  const packed = rows.map(({ id, name, section, left, atWork, examsOnly, work }): Row => [
-    id,
-    name,
-    sections.placeOf(section),
-    Number(left),
-    Number(atWork),
-    Number(examsOnly === true),
-    work && packWork(work),
-  ]);
-  return JSON.stringify({
-    rows: packed,
+  const packed: Packed = {
+    rows: rows.map(({ id, name, work, ...status }) => [id, name, statuses.placeOf(status), work && packWork(work)]),
     results: results.values,
     reasons: reasons.values,
-    sections: sections.values,
-  } satisfies Packed);
+    statuses: statuses.values,
+  };
+  return JSON.stringify(packed);
 }
 
 export function unpackRows(text: string): BoardRow[] {
-  const { rows, results, reasons, sections } = JSON.parse(text) as Packed;
+  const { rows, results, reasons, statuses } = JSON.parse(text) as Packed;
   const unpackWork = ([cells, met, points, seenMs, behind, ...stuck]: Work): BoardWork => ({
     cells: cells.map((place) => results[place]!),
     behind: behind || null,
@@ -86,13 +70,5 @@ export function unpackRows(text: string): BoardRow[] {
     seenMs,
     stuck: stuck.map((place) => reasons[place]!),
   });
-  return rows.map(([id, name, section, left, atWork, examsOnly, work]) => ({
-    id,
-    name,
-    section: sections[section] ?? null,
-    left: left === 1,
-    atWork: atWork === 1,
-    examsOnly: examsOnly === 1 || undefined,
-    work: work && unpackWork(work),
-  }));
+  return rows.map(([id, name, status, work]) => ({ id, name, ...statuses[status]!, work: work && unpackWork(work) }));
 }
