@@ -24,14 +24,8 @@ export const rulesIn = (column: string): string[] => column.split(',').filter((i
 export function brokenRulesOf<T extends Try>(tries: readonly T[]): RuleBroken<T>[] {
   const broken = new Map<string, RuleBroken<T>>();
   for (const last of tries)
-    for (const rule of last.rules) {
-      const known = broken.get(rule);
-      if (known === undefined) broken.set(rule, { rule, tries: 1, mended: false, last });
-      else {
-        known.tries += 1;
-        known.last = last;
-      }
-    }
+    for (const rule of last.rules)
+      broken.set(rule, { rule, tries: (broken.get(rule)?.tries ?? 0) + 1, mended: false, last });
   for (const one of broken.values())
     one.mended = tries.findLast((each) => each === one.last || keeps(each, one.rule)) !== one.last;
   return [...broken.values()];

@@ -5,7 +5,6 @@ import { remembered } from '#content/course/remembered.ts';
 import { isPast } from '#content/course/window.ts';
 import { brokenRulesOf, medianOf } from '#content/trouble/broken-rules.ts';
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
-import type { Language } from '#contract/language/languages.ts';
 import type { TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import type { BrokenRule, Lesson } from './board.ts';
 
@@ -46,30 +45,20 @@ const mostStill = ({ rules }: Lesson): number => rules[0]?.still ?? -1;
 
 export const brokenIn = remembered((tries: Tried['tries']) => brokenRulesOf(tries));
 
-interface Tally {
-  /** For each learner who broke the rule, the language in which they last did. */
-  languages: Language[];
-  /** For each learner who has fixed it, how many tries broke it. */
-  mendedAfter: number[];
-}
-
 /** A class needs the rules that most learners still break. How many ever broke one only decides ties. */
 export function rulesOf(kata: string, learners: readonly Tried['tries'][], titleOf: TitleOfRule): BrokenRule[] {
-  const tallies = new Map<string, Tally>();
-  for (const learner of learners)
-    for (const { rule, tries, mended, last } of brokenIn(learner)) {
-      const tally = tallies.get(rule) ?? tallies.set(rule, { languages: [], mendedAfter: [] }).get(rule)!;
-      tally.languages.push(last.language);
-      if (mended) tally.mendedAfter.push(tries);
-    }
-  return [...tallies]
-    .map(([rule, { languages, mendedAfter }]) => ({
-      rule,
-      title: titleOf(kata, rule, commonestLanguage(languages)),
-      learners: languages.length,
-      still: languages.length - mendedAfter.length,
-      triesUntilMended: medianOf(mendedAfter),
-    }))
+  const broken = learners.flatMap((tries) => brokenIn(tries));
+  return [...Map.groupBy(broken, ({ rule }) => rule)]
+    .map(([rule, breakers]): BrokenRule => {
+      const mendedAfter = breakers.filter(({ mended }) => mended).map(({ tries }) => tries);
+      return {
+        rule,
+        title: titleOf(kata, rule, commonestLanguage(breakers.map(({ last }) => last.language))),
+        learners: breakers.length,
+        still: breakers.length - mendedAfter.length,
+        triesUntilMended: medianOf(mendedAfter),
+      };
+    })
     .toSorted(
       (one, other) =>
         other.still - one.still || other.learners - one.learners || one.rule.localeCompare(other.rule, 'en'),

@@ -3,7 +3,7 @@
  * it.
  */
 import { findKata } from '#content/catalogue.ts';
-import { triedIn, type Tried } from '#content/course/measure.ts';
+import { triedIn } from '#content/course/measure.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule, ruleIn, type RuleWords } from '#content/kata-files/read-rules.ts';
 import { clearestOf } from '#content/trouble/clearest.ts';
@@ -48,20 +48,22 @@ export async function selectOptionalRule(
   const cohort = await selectManagedCohort(actor, asked.id);
   if (cohort === null) return null;
   const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(database(), cohort.id)]);
-  const versions = await readVersions(
-    database(),
-    sharing.map(({ id }) => id),
-  );
-  const rows = [...(await readTries(versions))].flatMap(([accountId, katas]) => {
-    const tried = katas.find((one) => one.kata === kata.slug);
+  const ids = sharing.map(({ id }) => id);
+  const katasOf = await readTries(await readVersions(database(), ids));
+  const rows = sharing.flatMap((learner) => {
+    const tried = katasOf.get(learner.id)?.find((one) => one.kata === kata.slug);
     const counted = tried && triedIn(course, tried);
-    return counted ? { ...counted, accountId } : [];
+    return counted ? { ...counted, learner } : [];
   });
-  const language = languageOfRule(
-    rule.id,
-    rows.map(({ tries }) => tries),
-  );
-  const board = boardOf(rule.id, sharing, rows);
+  const breakers = rows.flatMap(({ learner, tries, triedAt }): Breaker[] => {
+    const broken = brokenIn(tries).find((one) => one.rule === rule.id);
+    return broken
+      ? [{ learner, tries: broken.tries, mended: broken.mended, judged: tries.length, lastAt: triedAt }]
+      : [];
+  });
+  const everyonesTries = rows.map(({ tries }) => tries);
+  const language = languageOfRule(rule.id, everyonesTries);
+  const board = { breakers, judged: everyonesTries.flat().length, learners: rows.length };
   return { cohort, kata, rule: ruleIn(language, kata.slug, rule), language, sharing, board };
 }
 
@@ -82,23 +84,6 @@ interface RuleBoard {
   /** How many submissions for the kata were judged, and how many learners made them. */
   judged: number;
   learners: number;
-}
-
-function boardOf(
-  rule: string,
-  learners: readonly SharingLearner[],
-  rows: readonly (Tried & { accountId: string })[],
-): RuleBoard {
-  const byId = new Map(rows.map((row) => [row.accountId, row]));
-  const breakers = learners.flatMap((learner): Breaker[] => {
-    const tried = byId.get(learner.id);
-    const broken = tried && brokenIn(tried.tries).find((one) => one.rule === rule);
-    return broken
-      ? [{ learner, tries: broken.tries, mended: broken.mended, judged: tried.tries.length, lastAt: tried.triedAt }]
-      : [];
-  });
-  const judged = [...byId.values()].reduce((sum, { tries }) => sum + tries.length, 0);
-  return { breakers, judged, learners: rows.length };
 }
 
 /** Each candidate is a verdict to unpack. Equally long ones are often the same mistake, so few of each length count. */
