@@ -3,7 +3,7 @@
 import { useActionState, useEffect, useRef } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { EmailField, PasswordField } from './field.tsx';
+import { EmailField, PasswordField } from '#ui/controls/field.tsx';
 import { Refusal } from './refusal.tsx';
 
 interface ArrivalFormProps {

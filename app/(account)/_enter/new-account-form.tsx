@@ -3,9 +3,9 @@
 import { type ReactNode, useActionState, useState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { EmailField, Field, PasswordField } from '#ui/controls/field.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
-import { EmailField, Field, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
 import { useRefusal } from './use-refusal.ts';
 

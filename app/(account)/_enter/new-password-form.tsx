@@ -4,9 +4,9 @@ import { useActionState, useEffect, useRef, useState } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { setPasswordByLink } from '#server/people/account/password-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { PasswordField } from '#ui/controls/field.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
-import { PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
 import { takeWayBack } from './way-back.ts';
 

@@ -4,7 +4,7 @@ import { useActionState, useEffect, useRef } from 'react';
 import { idle } from '#contract/site/form-state.ts';
 import { requestPasswordByForm } from '#server/people/account/password-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { EmailField } from './field.tsx';
+import { EmailField } from '#ui/controls/field.tsx';
 import { Refusal } from './refusal.tsx';
 import { keepWayBack } from './way-back.ts';
 

@@ -3,9 +3,9 @@
 import { type FormEvent, useRef, useState } from 'react';
 import { useAwake } from '#ui/browser/use-awake.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { EmailField, PasswordField } from '#ui/controls/field.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
-import { EmailField, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
 
 export function SignInForm({ to }: { to: string }) {

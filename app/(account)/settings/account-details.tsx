@@ -2,7 +2,7 @@
 /** The user's name and email, each editable in place. */
 import { useSearchParams } from 'next/navigation';
 import { changeEmailByForm, changeNameByForm } from '#server/people/account/details-actions.ts';
-import { EmailField, Field } from '../_enter/field.tsx';
+import { EmailField, Field } from '#ui/controls/field.tsx';
 import { Detail, Line } from './detail.tsx';
 import { ProofField, useWaysIn } from './proof-field.tsx';
 

@@ -3,8 +3,8 @@
 import { createContext, use, type ReactNode } from 'react';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import type { WaysIn } from '#server/people/account/proof.ts';
+import { PasswordField } from '#ui/controls/field.tsx';
 import { Held } from '#ui/signs/status.tsx';
-import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 
 const Ways = createContext<WaysIn>({ password: 'set', provider: null });

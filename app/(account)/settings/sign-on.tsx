@@ -6,8 +6,8 @@ import { idle, type FormState } from '#contract/site/form-state.ts';
 import type { Decision } from '#domain/decision.ts';
 import { unlinkSignOn } from '#server/people/sign-on/actions.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { PasswordField } from '#ui/controls/field.tsx';
 import { Told } from '#ui/controls/told.tsx';
-import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { useWaysIn } from './proof-field.tsx';
 

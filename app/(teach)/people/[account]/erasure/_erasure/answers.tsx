@@ -1,11 +1,11 @@
 'use client';
 /** The operator's two answers. Either replaces the page that holds its form. */
 import { useActionState } from 'react';
-import { Field } from '#app/(account)/_enter/field.tsx';
 import { Refusal } from '#app/(account)/_enter/refusal.tsx';
 import { idle } from '#contract/site/form-state.ts';
 import { declineErasureByForm, eraseAccountByForm } from '#server/people/erasure/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Field } from '#ui/controls/field.tsx';
 
 export function EraseForm({ accountId, fingerprint }: { accountId: string; fingerprint: string }) {
   const [state, send, pending] = useActionState(eraseAccountByForm, idle);

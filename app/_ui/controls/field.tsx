@@ -1,14 +1,14 @@
 'use client';
 /** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
-import { useId, useState, type ComponentProps, type FormEvent } from 'react';
+import { useId, useState, type ComponentProps, type FormEvent, type ReactNode } from 'react';
 import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
-import { icon } from '#ui/signs/icon.ts';
+import { icon } from '../signs/icon.ts';
 
 interface FieldProps extends ComponentProps<'input'> {
-  label: string;
-  hint?: string;
+  label: ReactNode;
+  hint?: ReactNode;
   /** The error to show for the typed value. */
   refusal?: string;
 }
