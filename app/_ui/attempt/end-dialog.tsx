@@ -1,8 +1,8 @@
 'use client';
 /** Asks before an attempt ends, and says what that will submit. */
-import { useId, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
-import { Modal } from '../controls/modal.tsx';
+import { Dialog } from '../controls/dialog.tsx';
 import { RefusalNote } from '../controls/refusal-text.tsx';
 
 export type EndAs = 'handed-in' | 'abandoned';
@@ -34,23 +34,19 @@ interface EndDialogProps {
 
 export function EndDialog(props: EndDialogProps) {
   const { question, children, labels, expected, busy, refusal, wayOut, back, onConfirm, onClose } = props;
-  const id = useId();
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[32rem]">
-      <div className="p-5">
-        <h2 id={id}>{question}</h2>
-        <div className="mt-2 grid gap-2">{children}</div>
-        <RefusalNote message={refusal} className="mt-3" />
-        <p className="mt-4 flex flex-wrap gap-2">
-          <Button look={expected ? 'primary' : 'plain'} aria-disabled={busy} onClick={busy ? undefined : onConfirm}>
-            {busy ? labels.underWay : labels.act}
-          </Button>
-          <Button look={expected ? 'plain' : 'primary'} data-first-focus onClick={back?.onClick ?? onClose}>
-            {back?.label ?? 'Cancel'}
-          </Button>
-        </p>
-        {wayOut}
-      </div>
-    </Modal>
+    <Dialog title={question} onClose={onClose} className="w-[32rem]">
+      <div className="mt-2 grid gap-2">{children}</div>
+      <RefusalNote message={refusal} className="mt-3" />
+      <p className="mt-4 flex flex-wrap gap-2">
+        <Button look={expected ? 'primary' : 'plain'} aria-disabled={busy} onClick={busy ? undefined : onConfirm}>
+          {busy ? labels.underWay : labels.act}
+        </Button>
+        <Button look={expected ? 'plain' : 'primary'} data-first-focus onClick={back?.onClick ?? onClose}>
+          {back?.label ?? 'Cancel'}
+        </Button>
+      </p>
+      {wayOut}
+    </Dialog>
   );
 }

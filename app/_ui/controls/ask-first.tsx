@@ -1,10 +1,10 @@
 'use client';
 /** A button that explains the consequences in a dialog, and acts only after confirmation. */
 import { useRouter } from 'next/navigation';
-import { type ReactNode, useActionState, useId, useState } from 'react';
+import { type ReactNode, useActionState, useState } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { Button, buttonClass } from './button.tsx';
-import { Modal } from './modal.tsx';
+import { Dialog } from './dialog.tsx';
 
 interface AskFirstProps {
   /** The opening button's label. `name` is for screen readers, if several buttons share a label. */
@@ -56,7 +56,6 @@ type QuestionProps = Omit<AskFirstProps, 'label' | 'name' | 'quiet'> & { onClose
 
 /** The dialog alone, for callers that open it without a button. */
 export function Question({ question, children, yes, no = 'Cancel', action, fields, onDone, onClose }: QuestionProps) {
-  const heading = useId();
   const router = useRouter();
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     const after = await action(before, data);
@@ -68,11 +67,8 @@ export function Question({ question, children, yes, no = 'Cancel', action, field
     return after;
   }, idle);
   return (
-    <Modal label={{ id: heading }} onClose={onClose} className="w-[30rem] text-left whitespace-normal">
-      <form action={send} className="p-5">
-        <h2 id={heading} className="wrap-anywhere">
-          {question}
-        </h2>
+    <Dialog title={question} onClose={onClose} className="w-[30rem]">
+      <form action={send}>
         <div className="mt-2 grid gap-2 text-14 wrap-anywhere text-ink-2">{children}</div>
         {state.kind === 'refused' && (
           <p role="alert" className="note note-shu mt-3">
@@ -91,6 +87,6 @@ export function Question({ question, children, yes, no = 'Cancel', action, field
           </Button>
         </p>
       </form>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,8 +1,7 @@
 'use client';
 /** What `?` shows: the keys that work here. */
-import { useId } from 'react';
 import { Button } from '../controls/button.tsx';
-import { Modal } from '../controls/modal.tsx';
+import { Dialog } from '../controls/dialog.tsx';
 import { useInExam } from './examinee.ts';
 import {
   cohorts,
@@ -22,7 +21,6 @@ import {
 } from './key-help.ts';
 
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {
-  const id = useId();
   const inExam = useInExam();
   const afterPass = path.endsWith('/passed');
   // In an attempt, the viewer or a game covers the workbench without changing the address.
@@ -30,27 +28,24 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
   const inViewer = !inGame && document.querySelector('.viewer') !== null;
   const inWorkbench = path.startsWith('/katas/') && !afterPass && !inViewer && !inGame;
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[26rem]">
-      <div className="p-5">
-        <h2 id={id}>Keyboard shortcuts</h2>
-        {!inExam && <Section title="Everywhere" keys={everywhere} />}
-        {inWorkbench && <Section title="Workbench" keys={workbench} />}
-        {inWorkbench && <Section title="Diagram" keys={diagram} />}
-        {(inWorkbench || /^\/submissions\/[^/]+$/.test(path)) && <Section title="Verdict" keys={verdict} />}
-        {afterPass && <Section title="Solutions" keys={solutions} />}
-        {inGame && <Section title="Moves" keys={game} />}
-        {inViewer && <Section title="Execution" keys={viewer} />}
-        {path.includes('/learners/') && <Section title="Learner" keys={learner} />}
-        {/\/exams\/[^/]+\/[^/]+$/.test(path) && <Section title="Marking" keys={marking} />}
-        {path.includes('/rules/') && <Section title="Rule" keys={rule} />}
-        {/^\/reviews\/[^/]+$/.test(path) && <Section title="Reviews" keys={reviews} />}
-        {path.startsWith('/reviews/explanations/') && <Section title="Explanations" keys={explanations} />}
-        {/^\/cohorts\/[^/]+$/.test(path) && <Section title="Cohort" keys={cohorts} />}
-        <Button className="mt-5" onClick={onClose}>
-          Close <kbd translate="no">Esc</kbd>
-        </Button>
-      </div>
-    </Modal>
+    <Dialog title="Keyboard shortcuts" onClose={onClose} className="w-[26rem]">
+      {!inExam && <Section title="Everywhere" keys={everywhere} />}
+      {inWorkbench && <Section title="Workbench" keys={workbench} />}
+      {inWorkbench && <Section title="Diagram" keys={diagram} />}
+      {(inWorkbench || /^\/submissions\/[^/]+$/.test(path)) && <Section title="Verdict" keys={verdict} />}
+      {afterPass && <Section title="Solutions" keys={solutions} />}
+      {inGame && <Section title="Moves" keys={game} />}
+      {inViewer && <Section title="Execution" keys={viewer} />}
+      {path.includes('/learners/') && <Section title="Learner" keys={learner} />}
+      {/\/exams\/[^/]+\/[^/]+$/.test(path) && <Section title="Marking" keys={marking} />}
+      {path.includes('/rules/') && <Section title="Rule" keys={rule} />}
+      {/^\/reviews\/[^/]+$/.test(path) && <Section title="Reviews" keys={reviews} />}
+      {path.startsWith('/reviews/explanations/') && <Section title="Explanations" keys={explanations} />}
+      {/^\/cohorts\/[^/]+$/.test(path) && <Section title="Cohort" keys={cohorts} />}
+      <Button className="mt-5" onClick={onClose}>
+        Close <kbd translate="no">Esc</kbd>
+      </Button>
+    </Dialog>
   );
 }
 

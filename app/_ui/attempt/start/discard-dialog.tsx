@@ -1,8 +1,7 @@
 'use client';
 /** Asks before deleting text that only this browser has. Deleting can't be undone. */
-import { useId } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 
 interface DiscardDialogProps {
   /** The attempt's name. */
@@ -13,21 +12,17 @@ interface DiscardDialogProps {
 }
 
 export function DiscardDialog({ name, extent, onDiscard, onClose }: DiscardDialogProps) {
-  const id = useId();
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[30rem]">
-      <div className="p-5">
-        <h2 id={id}>Discard this text?</h2>
-        <p className="mt-2 text-ink-2">
-          {name}: {extent}. This browser has the only copy. Discarding it can’t be undone.
-        </p>
-        <p className="mt-4 flex gap-2">
-          <Button onClick={onDiscard}>Discard</Button>
-          <Button look="primary" data-first-focus onClick={onClose}>
-            Keep text
-          </Button>
-        </p>
-      </div>
-    </Modal>
+    <Dialog title="Discard this text?" onClose={onClose} className="w-[30rem]">
+      <p className="mt-2 text-ink-2">
+        {name}: {extent}. This browser has the only copy. Discarding it can’t be undone.
+      </p>
+      <p className="mt-4 flex gap-2">
+        <Button onClick={onDiscard}>Discard</Button>
+        <Button look="primary" data-first-focus onClick={onClose}>
+          Keep text
+        </Button>
+      </p>
+    </Dialog>
   );
 }
