@@ -11,28 +11,26 @@ export function PointChanges({ groups }: { groups: readonly ChangeGroup[] }) {
   const gains = groups.filter(({ from, to }) => to > from);
   return (
     <>
-      <ChangeGroups groups={losses} one="loses points" many="lose points" className="text-shu" />
-      <ChangeGroups groups={gains} one="gains points" many="gain points" />
+      <ChangeGroups groups={losses} verb="lose" className="text-shu" />
+      <ChangeGroups groups={gains} verb="gain" />
     </>
   );
 }
 
 interface ChangeGroupsProps {
   groups: readonly ChangeGroup[];
-  /** How the heading goes on after "1 learner", and after "2 learners". */
-  one: string;
-  many: string;
+  verb: 'lose' | 'gain';
   /** For the heading. */
   className?: string;
 }
 
-function ChangeGroups({ groups, one, many, className = '' }: ChangeGroupsProps) {
+function ChangeGroups({ groups, verb, className = '' }: ChangeGroupsProps) {
   const ids = groups.flatMap(({ learners }) => learners.map(({ id }) => id));
   if (ids.length === 0) return null;
   return (
     <section className="mt-4 text-ink [&_summary]:py-1">
       <h3 className={`side-head text-14 ${className}`}>
-        {counted(new Set(ids).size, `learner ${one}`, `learners ${many}`)}
+        {counted(new Set(ids).size, `learner ${verb}s points`, `learners ${verb} points`)}
       </h3>
       {groups.map(({ title, from, to, learners }) => (
         <Fold

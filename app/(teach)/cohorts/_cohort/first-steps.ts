@@ -49,4 +49,4 @@ export function listFirstSteps(cohort: string, steps: FirstSteps, learners: numb
 }
 
 const linksNote = (invited: number, joined: number): string =>
-  `${invited === 1 ? '1 person has a personal link' : `${invited} people have personal links`}. ${joined === 0 ? 'No one has' : joined === 1 ? '1 has' : `${joined} have`} joined.`;
+  `${counted(invited, 'person has a personal link', 'people have personal links')}. ${joined === 0 ? 'No one has' : counted(joined, 'has', 'have')} joined.`;

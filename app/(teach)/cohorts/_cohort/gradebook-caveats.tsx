@@ -6,10 +6,10 @@ import type { Caveats } from '#server/summaries/gradebook/caveats.ts';
 import type { Clash } from '#server/summaries/gradebook/clashes.ts';
 import { AffectedNote } from './affected-note.tsx';
 
-const have = (count: number): string => `${counted(count, 'learner')} ${count === 1 ? 'has' : 'have'}`;
-
 const ungradedWords = ({ ungraded }: Caveats): string | null =>
-  ungraded > 0 ? `${have(ungraded)} no grades: see the gradebook’s notes for the reason.` : null;
+  ungraded > 0
+    ? `${counted(ungraded, 'learner has', 'learners have')} no grades: see the gradebook’s notes for the reason.`
+    : null;
 
 /** `checked` is null until the server has answered. */
 export function GradebookCaveats({ checked }: { checked: Checked | null }) {
