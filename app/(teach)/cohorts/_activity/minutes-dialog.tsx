@@ -1,11 +1,12 @@
 'use client';
 /** Asks for a number of minutes, and sends it once. */
-import { useId, useState, type FormEvent, type ReactNode } from 'react';
+import { useState, type FormEvent, type ReactNode } from 'react';
 import type { Refused } from '#server/refusal.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { Field } from '#ui/controls/field.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { answered } from '../_adjust/answered.ts';
+import { useSending } from '../_forms/use-sending.tsx';
 
 interface MinutesDialogProps<Answer> {
   title: ReactNode;
@@ -15,39 +16,29 @@ interface MinutesDialogProps<Answer> {
   hint: string;
   /** The label of the button that sends. */
   verb: string;
-  send: (minutes: number) => Promise<Answer | Refused>;
-  onDone: (answer: Answer) => void;
+  send: (minutes: number) => Promise<Answer>;
+  onDone: (answer: Exclude<Answer, Refused>) => void;
   onClose: () => void;
 }
 
-export function MinutesDialog<Answer extends { kind: 'done' | 'granted' }>(props: MinutesDialogProps<Answer>) {
+export function MinutesDialog<Answer extends { kind: string }>(props: MinutesDialogProps<Answer>) {
   const { title, children, label, hint, verb, send, onDone, onClose } = props;
-  const id = useId();
   const [minutes, setMinutes] = useState('10');
-  const [sending, setSending] = useState(false);
-  const [refusal, setRefusal] = useState<string | null>(null);
-  const submit = async (event: FormEvent) => {
+  const { send: sendOnce, pending, refusal } = useSending();
+  const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (sending) return;
-    setSending(true);
-    setRefusal(null);
-    const answer = await answered(send(Number(minutes)));
-    setSending(false);
-    if (answer.kind === 'refused') setRefusal(answer.message);
-    else onDone(answer);
+    sendOnce(() => send(Number(minutes)), onDone);
   };
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[30rem]">
-      <form onSubmit={(event) => void submit(event)} className="p-5">
-        <h2 id={id} className="wrap-anywhere">
-          {title}
-        </h2>
+    <Dialog title={title} onClose={onClose} className="w-[30rem]">
+      <form onSubmit={submit}>
         {children}
-        <label className="field mt-3">
-          <span className="field-label">{label}</span>
-          <input
+        <div className="mt-3">
+          <Field
             data-first-focus
-            className="input w-32"
+            label={label}
+            hint={hint}
+            className="w-32"
             type="number"
             min={1}
             max={240}
@@ -58,16 +49,15 @@ export function MinutesDialog<Answer extends { kind: 'done' | 'granted' }>(props
             onFocus={({ target }) => target.select()}
             onChange={({ target }) => setMinutes(target.value)}
           />
-        </label>
-        <p className="hint">{hint}</p>
+        </div>
         <RefusalNote message={refusal} className="mt-3 wrap-anywhere" />
         <p className="mt-4 flex items-center gap-2">
-          <Button type="submit" look="primary" aria-disabled={sending}>
+          <Button type="submit" look="primary" aria-disabled={pending}>
             {verb}
           </Button>
-          {sending ? <span className="text-13 text-ink-2">Working…</span> : <Button onClick={onClose}>Cancel</Button>}
+          {pending ? <span className="text-13 text-ink-2">Working…</span> : <Button onClick={onClose}>Cancel</Button>}
         </p>
       </form>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,9 +1,9 @@
 'use client';
 /** Opens the dialog that sets points. Closing it keeps what was typed. */
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { AdjustDialog } from './adjust-dialog.tsx';
 import { blank } from './typed.ts';
@@ -20,7 +20,6 @@ interface AdjustButtonProps {
 }
 
 export function AdjustButton({ cohort, learner, assignment = '', learners, hotkey = false }: AdjustButtonProps) {
-  const id = useId();
   const [open, setOpen] = useState(false);
   const [typed, setTyped] = useState({ ...blank, assignment });
   const show = () => {
@@ -29,6 +28,11 @@ export function AdjustButton({ cohort, learner, assignment = '', learners, hotke
   };
   useKeys({ a: hotkey ? show : undefined });
   const close = () => setOpen(false);
+  const title = learner && (
+    <>
+      Adjust points for <bdi>{visibleText(learner.name)}</bdi>
+    </>
+  );
   return (
     <>
       <Button aria-haspopup="dialog" aria-keyshortcuts={hotkey ? 'A' : undefined} onClick={show}>
@@ -40,33 +44,16 @@ export function AdjustButton({ cohort, learner, assignment = '', learners, hotke
         )}
       </Button>
       {open && (
-        // It hangs from the top, so that no field moves when it grows.
-        <Modal
-          label={{ id }}
-          onClose={close}
-          className="mt-[4dvh] max-h-none w-[38rem] text-left text-14 whitespace-normal"
-        >
-          {/* A press on the dialog's own scrollbar would count as a click outside. */}
-          <div className="max-h-[92dvh] overflow-y-auto p-5">
-            <h2 id={id} className="wrap-anywhere">
-              Adjust points
-              {learner && (
-                <>
-                  {' '}
-                  for <bdi>{visibleText(learner.name)}</bdi>
-                </>
-              )}
-            </h2>
-            <AdjustDialog
-              cohort={cohort}
-              account={learner?.id}
-              firstField={assignment ? 'points' : 'assignment'}
-              typed={typed}
-              onType={(more) => setTyped((before) => ({ ...before, ...more }))}
-              onClose={close}
-            />
-          </div>
-        </Modal>
+        <Dialog hanging title={title ?? 'Adjust points'} onClose={close} className="w-[38rem] text-14">
+          <AdjustDialog
+            cohort={cohort}
+            account={learner?.id}
+            firstField={assignment ? 'points' : 'assignment'}
+            typed={typed}
+            onType={(more) => setTyped((before) => ({ ...before, ...more }))}
+            onClose={close}
+          />
+        </Dialog>
       )}
     </>
   );

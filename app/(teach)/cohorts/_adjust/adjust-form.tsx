@@ -1,7 +1,7 @@
 'use client';
 /** Chooses an assignment and learners, and saves their adjustment. */
 import { useRouter } from 'next/navigation';
-import { useEffect, useRef, useState, useTransition, type FormEvent } from 'react';
+import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { AdjustmentFault } from '#contract/teaching/adjustment.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -10,8 +10,8 @@ import type { Choices, AssignmentChoice } from '#server/summaries/adjustment/sel
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Select } from '#ui/controls/select.tsx';
+import { useSending } from '../_forms/use-sending.tsx';
 import { AdjustFields } from './adjust-fields.tsx';
-import { answered, unreachable } from './answered.ts';
 import { LearnerPicker } from './learner-picker.tsx';
 import { PresentGrade } from './present-grade.tsx';
 import { reveal } from './reveal.ts';
@@ -32,10 +32,6 @@ export interface AdjustFormProps {
   onClose: () => void;
 }
 
-type Outcome =
-  | { kind: 'saved'; count: number }
-  | { kind: 'refused'; message: string; field?: AdjustmentFault['field'] };
-
 const focusIn = (form: HTMLFormElement | null, field: AdjustmentFault['field']): void =>
   form?.querySelector<HTMLElement>(`[name="${field}"]`)?.focus();
 
@@ -43,39 +39,40 @@ export function AdjustForm(props: AdjustFormProps) {
   const { cohort, account, firstField, choices, assignment, typed, onType, reload, onClose } = props;
   const router = useRouter();
   const form = useRef<HTMLFormElement>(null);
-  const [outcome, setOutcome] = useState<Outcome | null>(null);
-  const [sending, startSending] = useTransition();
+  const { send, pending, refusal, setRefusal } = useSending({ reload });
+  const [invalid, setInvalid] = useState<AdjustmentFault['field']>();
+  /** How many learners the last save reached, until the instructor types again. */
+  const [saved, setSaved] = useState(0);
   useEffect(() => focusIn(form.current, firstField), [firstField]);
   const chosen = choices.learners.filter(({ id }) => account !== undefined || typed.ticked.has(id));
-  const refusal = outcome?.kind === 'refused' ? outcome : null;
 
   const type = (more: Partial<Typed>) => {
     onType(more);
-    setOutcome(null);
+    setRefusal(null);
+    setInvalid(undefined);
+    setSaved(0);
   };
-  const refuse = (fault: AdjustmentFault) => {
-    setOutcome({ kind: 'refused', ...fault });
-    focusIn(form.current, fault.field);
+  const refuse = ({ field, message }: AdjustmentFault) => {
+    setRefusal(message);
+    setInvalid(field);
+    focusIn(form.current, field);
+  };
+  const finish = () => {
+    onType({ ...blank, assignment: assignment!.id });
+    setSaved(chosen.length);
+    router.refresh();
+    // A learner's own page shows the result. Elsewhere only this dialog does.
+    if (account !== undefined) onClose();
   };
   const save = (event: FormEvent) => {
     event.preventDefault();
-    if (sending || outcome?.kind === 'saved') return;
+    if (pending || saved > 0) return;
     if (assignment === undefined) return refuse({ field: 'assignment', message: 'Choose an assignment.' });
     const request = requestOf(cohort, typed, assignment, chosen);
     const fault = faultOf(request, assignment);
     if (fault) return refuse(fault);
-    setOutcome(null);
-    startSending(async () => {
-      const answer = await answered(adjustGrades(request));
-      // After a lost answer the request must stay the same, so that the server knows it for a repeat.
-      if (answer !== unreachable) await reload();
-      if (answer.kind === 'refused') return setOutcome(answer);
-      onType({ ...blank, assignment: assignment.id });
-      setOutcome({ kind: 'saved', count: chosen.length });
-      router.refresh();
-      // A learner's own page shows the result. Elsewhere only this dialog does.
-      if (account !== undefined) onClose();
-    });
+    setInvalid(undefined);
+    send(() => adjustGrades(request), finish);
   };
 
   return (
@@ -114,17 +111,17 @@ export function AdjustForm(props: AdjustFormProps) {
           )}
         </p>
       )}
-      <AdjustFields typed={typed} assignment={assignment} invalid={refusal?.field} onType={type} />
-      <RefusalNote ref={reveal} message={refusal && visibleText(refusal.message)} className="wrap-anywhere" />
+      <AdjustFields typed={typed} assignment={assignment} invalid={invalid} onType={type} />
+      <RefusalNote ref={reveal} message={refusal && visibleText(refusal)} className="wrap-anywhere" />
       <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" look="primary" aria-disabled={sending}>
+        <Button type="submit" look="primary" aria-disabled={pending}>
           {chosen.length > 1 ? `Save for ${counted(chosen.length, 'learner')}` : 'Save'}
         </Button>
         <Button onClick={onClose}>Close</Button>
         <p role="status" className="grow basis-56 text-13 font-medium">
-          {outcome?.kind === 'saved' && (
+          {saved > 0 && (
             <span ref={reveal} className="scroll-mb-6">
-              Saved for {counted(outcome.count, 'learner')}.
+              Saved for {counted(saved, 'learner')}.
             </span>
           )}
           {assignment && <span className="text-ochre">{lossWords(typed, assignment, chosen)}</span>}

@@ -6,8 +6,9 @@ import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { AssignmentChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { searchFor } from '../_board/board-view.ts';
 import { SectionSelect } from '#ui/controls/select.tsx';
+import { searchFor } from '../_board/board-view.ts';
+import { Checkbox } from '../_forms/checkbox.tsx';
 import { PresentGrade } from './present-grade.tsx';
 import type { Typed } from './typed.ts';
 
@@ -65,11 +66,9 @@ export function LearnerPicker({ learners, assignment, typed, onTick }: LearnerPi
       </div>
       <div className="flex items-center justify-between gap-2 border-b border-line-strong px-1">
         <label className="flex min-h-11 items-center gap-2.5 font-medium">
-          <input
-            type="checkbox"
-            className="size-4 accent-ai"
+          <Checkbox
             checked={shown.length > 0 && shown.every(isTicked)}
-            onChange={({ target }) => tick(shown, target.checked)}
+            onTick={(on) => tick(shown, on)}
             onKeyDown={moveFocus}
           />
           {shown.length === learners.length ? 'Everyone' : 'Everyone shown'} ({grouped(shown.length)})
@@ -82,12 +81,11 @@ export function LearnerPicker({ learners, assignment, typed, onTick }: LearnerPi
         {shown.map((learner) => (
           <li key={learner.id} className="border-b border-line">
             <label className="flex min-h-11 items-center gap-2.5 px-1 hover:bg-hover">
-              <input
-                type="checkbox"
-                className="size-4 flex-none scroll-my-4 accent-ai"
+              <Checkbox
+                className="scroll-my-4"
                 tabIndex={learner === tabStop ? 0 : -1}
                 checked={isTicked(learner)}
-                onChange={({ target }) => tick([learner], target.checked)}
+                onTick={(on) => tick([learner], on)}
                 onFocus={() => setFocused(learner.id)}
                 onKeyDown={moveFocus}
               />

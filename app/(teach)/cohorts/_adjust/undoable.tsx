@@ -4,13 +4,13 @@
  * already. Afterwards the section around it takes the focus.
  */
 import { useRouter } from 'next/navigation';
-import { useRef, useState, useTransition, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { counted } from '#contract/text/counted.ts';
 import { undoAdjustments, undoExcuse } from '#server/summaries/adjustment/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { answered } from './answered.ts';
+import { useSending } from '../_forms/use-sending.tsx';
 import { reveal } from './reveal.ts';
 
 export type UndoTarget = AssignmentKey & ({ adjustments: string[] } | { account: string });
@@ -27,16 +27,14 @@ export function Undoable({ name, target, onUndone, children }: UndoableProps) {
   const router = useRouter();
   const row = useRef<HTMLDivElement>(null);
   const [asking, setAsking] = useState(false);
-  const [refusal, setRefusal] = useState<string | null>(null);
-  const [sending, startSending] = useTransition();
+  const { send, pending, refusal } = useSending();
   const count = 'account' in target ? 1 : target.adjustments.length;
   const label = asking ? 'Keep' : 'Undo';
-  const undo = async () => {
-    const answer = await answered('account' in target ? undoExcuse(target) : undoAdjustments(target));
-    if (answer.kind === 'refused') return setRefusal(answer.message);
+  const undo = () => ('account' in target ? undoExcuse(target) : undoAdjustments(target));
+  const finish = async () => {
     row.current?.closest('section')?.focus({ preventScroll: true });
     await onUndone?.();
-    startSending(() => router.refresh());
+    router.refresh();
   };
   return (
     <div ref={row}>
@@ -54,7 +52,7 @@ export function Undoable({ name, target, onUndone, children }: UndoableProps) {
       </div>
       {asking && (
         <div ref={reveal} className="mt-2 scroll-mb-4 print:hidden">
-          <Button aria-disabled={sending} onClick={() => sending || startSending(undo)}>
+          <Button aria-disabled={pending} onClick={() => send(undo, finish)}>
             Yes, undo it{count > 1 && ` for ${counted(count, 'learner')}`}
           </Button>
           <RefusalNote ref={reveal} message={refusal} className="mt-2" />

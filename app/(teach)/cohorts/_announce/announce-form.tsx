@@ -1,11 +1,10 @@
 'use client';
 /** The field and buttons for a notice or a note. */
-import { useId, type FormEvent, type KeyboardEvent, type ReactNode } from 'react';
+import type { FormEvent, ReactNode } from 'react';
 import type { ZodType } from 'zod';
-import { grouped } from '#contract/text/counted.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { isShortcut } from '#ui/keyboard/shortcut.ts';
+import { CountedText } from '../_forms/counted-text.tsx';
 import type { Announcing } from './use-announcing.ts';
 
 interface AnnounceFormProps {
@@ -23,20 +22,10 @@ interface AnnounceFormProps {
   children: ReactNode;
 }
 
-export function AnnounceForm({
-  announcing,
-  labelledBy,
-  hint,
-  schema,
-  lengthMax,
-  words,
-  look,
-  children,
-}: AnnounceFormProps) {
-  const id = useId();
-  const { text, type, refusal, refuse, sending, store, unsaved, isSaved } = announcing;
-  const isOver = text.length > lengthMax;
-  const save = (event: FormEvent | KeyboardEvent) => {
+export function AnnounceForm(props: AnnounceFormProps) {
+  const { announcing, labelledBy, hint, schema, lengthMax, words, look, children } = props;
+  const { text, type, refusal, refuse, pending, store, unsaved, isSaved } = announcing;
+  const save = (event: FormEvent) => {
     event.preventDefault();
     const checked = schema.safeParse(text);
     if (!checked.success) refuse(checked.error.issues[0]!.message);
@@ -45,32 +34,24 @@ export function AnnounceForm({
   };
   return (
     <form onSubmit={save}>
-      <textarea
+      <CountedText
         data-first-focus
-        className="input mt-3 field-sizing-content max-h-72 min-h-24! py-2"
+        className="mt-3 max-h-72 min-h-24!"
         rows={4}
-        dir="auto"
-        spellCheck
-        value={text}
+        hint={hint}
+        lengthMax={lengthMax}
         aria-labelledby={labelledBy}
-        aria-describedby={id}
-        aria-invalid={isOver}
+        aria-invalid={text.length > lengthMax}
+        value={text}
         onChange={({ target }) => type(target.value)}
-        onKeyDown={(event) => isShortcut(event.nativeEvent, 'Ctrl+Enter') && save(event)}
       />
-      <p id={id} className="hint flex justify-between gap-4">
-        {hint}{' '}
-        <span className={`num whitespace-nowrap ${isOver ? 'text-shu' : ''}`}>
-          {grouped(text.length)} of {grouped(lengthMax)}
-        </span>
-      </p>
       <RefusalNote message={refusal} className="mt-3" />
       <div className="mt-3 flex flex-wrap items-center gap-2">
-        <Button type="submit" look={look} aria-disabled={sending}>
+        <Button type="submit" look={look} aria-disabled={pending}>
           {words.save}
         </Button>
         {isSaved && (
-          <Button aria-disabled={sending} onClick={() => store('')}>
+          <Button aria-disabled={pending} onClick={() => store('')}>
             {words.remove}
           </Button>
         )}

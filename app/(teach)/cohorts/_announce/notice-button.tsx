@@ -4,7 +4,7 @@ import { useId, useState } from 'react';
 import { noticeLengthMax, noticeTextSchema } from '#contract/teaching/announcements.ts';
 import { setNotice } from '#server/work/announcement/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { AnnounceForm } from './announce-form.tsx';
 import { useAnnouncing } from './use-announcing.ts';
 
@@ -18,24 +18,21 @@ export function NoticeButton({ cohort, saved }: { cohort: string; saved: string 
     <>
       <Button onClick={() => setOpen(true)}>{saved ? 'Edit notice' : 'Post notice'}</Button>
       {open && (
-        <Modal label={{ id }} onClose={close} className="w-[34rem]">
-          <div className="p-5">
-            <h2 id={id}>Notice for all learners</h2>
-            <AnnounceForm
-              announcing={announcing}
-              labelledBy={id}
-              hint="It shows on their home page, and at once in open attempts, even those from memory."
-              schema={noticeTextSchema}
-              lengthMax={noticeLengthMax}
-              words={{ save: 'Post', remove: 'Remove notice', empty: 'Write a notice first.' }}
-              look="primary"
-            >
-              <Button look="ghost" className="ml-auto" onClick={close}>
-                Close
-              </Button>
-            </AnnounceForm>
-          </div>
-        </Modal>
+        <Dialog id={id} title="Notice for all learners" onClose={close} className="w-[34rem]">
+          <AnnounceForm
+            announcing={announcing}
+            labelledBy={id}
+            hint="It shows on their home page, and at once in open attempts, even those from memory."
+            schema={noticeTextSchema}
+            lengthMax={noticeLengthMax}
+            words={{ save: 'Post', remove: 'Remove notice', empty: 'Write a notice first.' }}
+            look="primary"
+          >
+            <Button look="ghost" className="ml-auto" onClick={close}>
+              Close
+            </Button>
+          </AnnounceForm>
+        </Dialog>
       )}
     </>
   );

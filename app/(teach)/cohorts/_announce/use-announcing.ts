@@ -1,52 +1,47 @@
 'use client';
 /** The state of a form in which an instructor writes one text for a whole cohort. */
 import { useRouter } from 'next/navigation';
-import { useState, useTransition } from 'react';
+import { startTransition, useState } from 'react';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { useUnsaved } from '#ui/browser/use-unsaved.ts';
+import { useSending } from '../_forms/use-sending.tsx';
 
-const unreachable = {
-  kind: 'refused',
-  message: 'Couldn’t reach the server. Your text is still here. Try again.',
-} as const;
+const lost = 'Couldn’t reach the server. Your text is still here. Try again.';
 
 /**
- * `key` names the text. `saved` is the server's, or ''. `send` stores another, and `onDone` hears whether that removed
+ * `key` names the text. `saved` is the server's, or ''. `save` stores another, and `onDone` hears whether that removed
  * it.
  */
 export function useAnnouncing(
   key: string,
   saved: string,
-  send: (text: string) => Promise<CohortDone>,
+  save: (text: string) => Promise<CohortDone>,
   onDone: (removed: boolean) => void,
 ) {
   const router = useRouter();
   const [removed, setRemoved] = useState('');
   /** Null until the instructor types, so that the field follows a colleague's change but never loses their own. */
   const { typed, setTyped, unsaved } = useUnsaved<string>(key, (one) => one !== saved && one !== removed);
-  const [refusal, setRefusal] = useState<string | null>(null);
-  const [sending, startSending] = useTransition();
+  const { send, pending, refusal, setRefusal } = useSending({ lost });
   const text = typed ?? saved;
-  const store = (next: string) => {
-    if (sending) return;
-    setRefusal(null);
-    startSending(async () => {
-      const answer = await send(next).catch(() => unreachable);
-      if (answer.kind === 'refused') return setRefusal(answer.message);
-      startSending(() => {
-        router.refresh();
-        // A removed text stays in the field, so that a slip is easy to undo. So do keys pressed since it was sent.
-        setTyped((latest) => (next === '' ? (latest ?? text) : latest === next ? null : latest));
-        setRemoved(next === '' ? text : '');
-        onDone(next.trim() === '');
-      });
+  const finish = (next: string) =>
+    startTransition(() => {
+      router.refresh();
+      // A removed text stays in the field, so that a slip is easy to undo. So do keys pressed since it was sent.
+      setTyped((latest) => (next === '' ? (latest ?? text) : latest === next ? null : latest));
+      setRemoved(next === '' ? text : '');
+      onDone(next.trim() === '');
     });
-  };
+  const store = (next: string) =>
+    send(
+      () => save(next),
+      () => finish(next),
+    );
   const type = (next: string) => {
     setTyped(next);
     setRefusal(null);
   };
-  return { text, type, refusal, refuse: setRefusal, sending, store, unsaved, isSaved: saved !== '' };
+  return { text, type, refusal, refuse: setRefusal, pending, store, unsaved, isSaved: saved !== '' };
 }
 
 export type Announcing = ReturnType<typeof useAnnouncing>;

@@ -7,6 +7,7 @@ import { appointInstructorByForm, findAppointeeByEmail, type Found } from '#serv
 import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Moment } from '#ui/time/moment.tsx';
+import { Checkbox } from '../_forms/checkbox.tsx';
 
 export const staffRights =
   'Instructors and assistants see and review learners’ work, supervise exams, adjust grades and look after the roster. Only instructors change the course and the staff.';
@@ -78,14 +79,7 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
             </p>
           )}
           <label className="flex items-center gap-2 font-medium text-ink">
-            <input
-              type="checkbox"
-              className="size-4 flex-none accent-ai"
-              name="assistant"
-              value="yes"
-              defaultChecked={assistant}
-              onChange={({ target }) => setAssistant(target.checked)}
-            />
+            <Checkbox name="assistant" value="yes" defaultChecked={assistant} onTick={setAssistant} />
             Assistant
           </label>
           <p>

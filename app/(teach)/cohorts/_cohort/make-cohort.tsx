@@ -2,11 +2,12 @@
 /** Creates a cohort, with the standard course or a copy of another cohort's. */
 import { useActionState, useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { fieldLengthMax, idle } from '#contract/site/form-state.ts';
+import { idle } from '#contract/site/form-state.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { makeCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import type { CopySource } from '#server/cohorts/cohort/copy-course.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Field } from '#ui/controls/field.tsx';
 import { Select } from '#ui/controls/select.tsx';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */
@@ -25,21 +26,17 @@ export function MakeCohort({ sources, copy }: { sources: readonly CopySource[]; 
   return (
     <form id="new" action={send} className="mt-8 grid max-w-[28rem] grid-cols-1 gap-4">
       <input type="hidden" name="timeZone" ref={fillInZone} />
-      <label>
-        <span className="field-label">New cohort name</span>
-        <input
-          className="input"
-          name="name"
-          required
-          maxLength={fieldLengthMax}
-          autoComplete="off"
-          placeholder="Distributed systems, autumn"
-          defaultValue={typed['name']}
-          key={typed['name']}
-          aria-invalid={refused?.field === 'name' || undefined}
-          aria-describedby={refused ? `${id}-refusal` : undefined}
-        />
-      </label>
+      <Field
+        label="New cohort name"
+        name="name"
+        required
+        autoComplete="off"
+        placeholder="Distributed systems, autumn"
+        defaultValue={typed['name']}
+        key={typed['name']}
+        aria-invalid={refused?.field === 'name' || undefined}
+        aria-describedby={refused ? `${id}-refusal` : undefined}
+      />
       {sources.length > 0 && (
         <div>
           <label htmlFor={id} className="field-label">
@@ -82,38 +79,31 @@ const fullDay = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeZone: 
 const weekday = new Intl.DateTimeFormat('en-GB', { weekday: 'long', timeZone: 'UTC' });
 
 function FirstDay({ suggested, days }: NonNullable<CopySource['dates']>) {
-  const id = useId();
   const [day, setDay] = useState(suggested);
   // The field also takes years of five digits.
   const firstMs = day.length === 10 ? Date.parse(day) : NaN;
   const usual = weekday.format(Date.parse(suggested));
+  const notes = [
+    'All dates move with it, and keep their times.',
+    !Number.isNaN(firstMs) && `The last is then ${fullDay.format(firstMs + days * dayMs)}.`,
+    !Number.isNaN(firstMs) && weekday.format(firstMs) !== usual && `Choose a ${usual} to keep the weekdays.`,
+  ];
   return (
-    <div>
-      <label htmlFor={id} className="field-label">
-        First date
-      </label>
-      <input
-        id={id}
-        className="input"
-        type="date"
-        name="firstDay"
-        required
-        min="2000-01-01"
-        max="2099-12-31"
-        value={day}
-        onChange={({ target }) => setDay(target.value)}
-        aria-describedby={`${id}-hint`}
-      />
-      {/* Browsers punctuate a date differently from the server. */}
-      <p id={`${id}-hint`} className="hint" aria-live="polite" suppressHydrationWarning>
-        {[
-          'All dates move with it, and keep their times.',
-          !Number.isNaN(firstMs) && `The last is then ${fullDay.format(firstMs + days * dayMs)}.`,
-          !Number.isNaN(firstMs) && weekday.format(firstMs) !== usual && `Choose a ${usual} to keep the weekdays.`,
-        ]
-          .filter(Boolean)
-          .join(' ')}
-      </p>
-    </div>
+    <Field
+      label="First date"
+      hint={
+        // Browsers punctuate a date differently from the server.
+        <span aria-live="polite" suppressHydrationWarning>
+          {notes.filter(Boolean).join(' ')}
+        </span>
+      }
+      type="date"
+      name="firstDay"
+      required
+      min="2000-01-01"
+      max="2099-12-31"
+      value={day}
+      onChange={({ target }) => setDay(target.value)}
+    />
   );
 }

@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { grouped } from '#contract/text/counted.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
+import { Field } from '#ui/controls/field.tsx';
 import { searchFor } from '../_board/board-view.ts';
 import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
 
@@ -31,12 +32,11 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
   };
   return (
     <>
-      <label className="field mt-4">
-        <span className="field-label">Find a learner{windows.sections && ' or a section'}</span>
-        <input
+      <div className="mt-4">
+        <Field
           ref={search}
+          label={windows.sections ? 'Find a learner or a section' : 'Find a learner'}
           type="search"
-          className="input"
           placeholder="Name or email"
           autoComplete="off"
           maxLength={254}
@@ -44,7 +44,7 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
           onChange={({ target }) => setFind(target.value)}
           onKeyDown={chooseTheOnly}
         />
-      </label>
+      </div>
       <ul className="mt-2 h-64 overflow-y-auto border-b border-line-strong text-13">
         {found.slice(0, shownMax).map((holder) => (
           <li key={holder.key} className="border-b border-line">

@@ -1,16 +1,14 @@
 'use client';
 /** An assignment's other dates and resits. It loads them when it opens, so that its page carries no list of learners. */
-import { useCallback, useEffect, useId, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
-import type { Refused } from '#server/refusal.ts';
 import { loadWindows } from '#server/summaries/other-window/actions.ts';
-import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { answered } from '../_adjust/answered.ts';
+import { useLoaded } from '../_forms/use-loaded.ts';
 import { HolderList } from './holder-list.tsx';
 import { datesWords, holdersOf } from './holders.ts';
 import { WindowForm } from './window-form.tsx';
@@ -22,22 +20,17 @@ interface WindowDialogProps extends AssignmentKey {
 }
 
 export function WindowDialog({ cohort, assignment, account, onClose }: WindowDialogProps) {
-  const id = useId();
   const { refreshNow } = useRefresh();
-  const [answer, setAnswer] = useState<Windows | Refused | null>(null);
+  const load = useCallback(() => loadWindows({ cohort, assignment }), [cohort, assignment]);
+  const { found, refusal, reload } = useLoaded(load);
   const [chosen, setChosen] = useState(account);
   const [told, setTold] = useState('');
   const closeButton = useRef<HTMLButtonElement>(null);
-  const reload = useCallback(
-    async () => setAnswer(await answered(loadWindows({ cohort, assignment }))),
-    [cohort, assignment],
-  );
-  useEffect(() => void reload(), [reload]);
   useEffect(() => {
     if (account && told) closeButton.current?.focus();
   }, [account, told]);
 
-  const windows = answer?.kind === 'found' ? answer : null;
+  const windows = refusal ? null : found;
   const holders = windows ? holdersOf(windows) : [];
   const holder = holders.find(({ key }) => key === chosen);
   const choose = (key?: string) => {
@@ -52,49 +45,44 @@ export function WindowDialog({ cohort, assignment, account, onClose }: WindowDia
     setTold(`${message} ${moved}`);
     refreshNow();
   };
+  const title = holder && (
+    <>
+      {holder.next > 1 ? 'A resit' : 'Other dates'} for <bdi>{holder.name}</bdi>
+    </>
+  );
   return (
-    <Modal
-      label={{ id }}
-      onClose={onClose}
-      className="mt-[8dvh] max-h-none w-[34rem] text-left text-14 whitespace-normal"
-    >
-      <div className="max-h-[88dvh] overflow-y-auto p-5">
-        <h2 id={id} className="wrap-anywhere">
-          {holder ? `${holder.next > 1 ? 'A resit' : 'Other dates'} for ` : 'Other dates'}
-          <bdi>{holder?.name}</bdi>
-        </h2>
-        <p className="mt-1 text-13 wrap-anywhere text-ink-2">
-          {answer === null && 'Loading…'}
-          {windows && (
-            <>
-              <bdi>{visibleText(windows.title)}</bdi>. Usual dates: {datesWords(windows.usual, windows)}.
-            </>
-          )}
-        </p>
-        {answer?.kind === 'refused' && <RefusalNote message={answer.message} className="mt-3" />}
-        {windows && holder && (
-          <WindowForm
-            of={{ cohort, assignment }}
-            windows={windows}
-            holder={holder}
-            reload={reload}
-            onDone={finish}
-            onCancel={cancel}
-          />
+    <Dialog hanging title={title ?? 'Other dates'} onClose={onClose} className="w-[34rem] text-14">
+      <p className="mt-1 text-13 wrap-anywhere text-ink-2">
+        {!found && !refusal && 'Loading…'}
+        {windows && (
+          <>
+            <bdi>{visibleText(windows.title)}</bdi>. Usual dates: {datesWords(windows.usual, windows)}.
+          </>
         )}
-        {windows && !holder && !account && <HolderList holders={holders} windows={windows} onChoose={choose} />}
-        <div className={`flex items-center gap-3 ${holder ? '' : 'mt-4'}`}>
-          {answer?.kind === 'refused' && <Button onClick={() => void reload()}>Try again</Button>}
-          {!holder && (
-            <Button ref={closeButton} onClick={onClose}>
-              Close
-            </Button>
-          )}
-          <p role="status" className="text-13 font-medium">
-            {windows && account && chosen && !holder ? 'This learner is no longer in the cohort.' : told}
-          </p>
-        </div>
+      </p>
+      <RefusalNote message={refusal} className="mt-3" />
+      {windows && holder && (
+        <WindowForm
+          of={{ cohort, assignment }}
+          windows={windows}
+          holder={holder}
+          reload={reload}
+          onDone={finish}
+          onCancel={cancel}
+        />
+      )}
+      {windows && !holder && !account && <HolderList holders={holders} windows={windows} onChoose={choose} />}
+      <div className={`flex items-center gap-3 ${holder ? '' : 'mt-4'}`}>
+        {refusal && <Button onClick={() => void reload()}>Try again</Button>}
+        {!holder && (
+          <Button ref={closeButton} onClick={onClose}>
+            Close
+          </Button>
+        )}
+        <p role="status" className="text-13 font-medium">
+          {windows && account && chosen && !holder ? 'This learner is no longer in the cohort.' : told}
+        </p>
       </div>
-    </Modal>
+    </Dialog>
   );
 }

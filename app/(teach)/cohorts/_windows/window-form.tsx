@@ -1,21 +1,19 @@
 'use client';
 /** One section's or learner's other dates. For a learner who has sat an exam, they are a resit. */
-import { useEffect, useId, useRef, useState, useTransition, type SubmitEvent } from 'react';
+import { useEffect, useRef, useState, type SubmitEvent } from 'react';
 import { fieldOf, type DateName } from '#content/course/terms.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
-import type { Preview } from '#contract/teaching/point-changes.ts';
 import { closeAfter, minutesBetween, shortWindowWords } from '#contract/teaching/window-length.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { removeOtherWindow, setOtherWindow } from '#server/summaries/other-window/actions.ts';
-import type { WindowChanged } from '#server/summaries/other-window/change-window.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Field } from '#ui/controls/field.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { ConfirmChanges } from '#ui/grade/confirm-changes.tsx';
-import { answered, unreachable } from '../_adjust/answered.ts';
+import { useSending } from '../_forms/use-sending.tsx';
 import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
 import { suggestedDates } from './suggested-dates.ts';
 
@@ -31,35 +29,30 @@ interface WindowFormProps {
 
 export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: WindowFormProps) {
   const { minutes, names, zone, today } = windows;
-  const id = useId();
   const form = useRef<HTMLFormElement>(null);
   const [dates, setDates] = useState(() => suggestedDates(holder, windows));
   // An exam's close follows its opening, until the instructor enters one.
   const [length, setLength] = useState(minutes && minutesBetween(dates.opens!, dates.closes!, zone));
-  const [refusal, setRefusal] = useState<string | null>(null);
-  const [asked, setAsked] = useState<{ preview: Preview; onConfirm(confirmation: string): void } | null>(null);
-  const [sending, startSending] = useTransition();
+  const { send, pending, refusal, previewDialog } = useSending({ reload });
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
   const key = { ...of, for: holder.for };
   const resit = holder.next > 1 ? holder.next : undefined;
   const isUnused = hasUnusedWindow(holder);
 
-  const send = (request: (confirmation?: string) => Promise<WindowChanged>, message: string, confirmed?: string) => {
-    if (sending) return;
-    startSending(async () => {
-      const answer: WindowChanged = await answered(request(confirmed));
-      if ('preview' in answer)
-        return setAsked({ preview: answer.preview, onConfirm: (confirmation) => send(request, message, confirmation) });
-      setAsked(null);
-      if (answer !== unreachable) await reload();
-      if (answer.kind === 'refused') setRefusal(visibleText(answer.message));
-      else onDone(message, answer.moved);
-    });
-  };
   const save = (event: SubmitEvent) => {
     event.preventDefault();
-    send((confirmation) => setOtherWindow({ ...key, ...dates, resit, confirmation }), 'Saved.');
+    send(
+      (confirmation) => setOtherWindow({ ...key, ...dates, resit, confirmation }),
+      ({ moved }) => onDone('Saved.', moved),
+    );
   };
+  const remove = () =>
+    send(
+      (confirmation) => removeOtherWindow({ ...key, confirmation }),
+      ({ moved }) => onDone('Removed.', moved),
+    );
+  const inheritedWords = (name: DateName) =>
+    holder.inherited[name] ? wallWords(holder.inherited[name], today) : 'none';
   const enter = (name: DateName, wall: string) => {
     const closes = name === 'opens' && length !== null ? closeAfter(wall, length, zone) : dates.closes;
     setDates({ ...dates, closes, [name]: wall || null });
@@ -73,26 +66,18 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
       ))}
       <div className="grid grid-cols-1 gap-3 wide:grid-cols-2">
         {names.map((name) => (
-          <div key={name}>
-            <label className="field">
-              <span className="field-label">{fieldOf(name).label}</span>
-              <input
-                type="datetime-local"
-                required={minutes !== null}
-                min="2000-01-01T00:00"
-                max="2099-12-31T23:59"
-                className="input px-2"
-                aria-describedby={minutes === null ? `${id}-${name}` : undefined}
-                value={dates[name] ?? ''}
-                onChange={({ target }) => enter(name, target.value)}
-              />
-            </label>
-            {minutes === null && (
-              <p id={`${id}-${name}`} className="hint">
-                If empty: {holder.inherited[name] ? wallWords(holder.inherited[name], today) : 'none'}
-              </p>
-            )}
-          </div>
+          <Field
+            key={name}
+            label={fieldOf(name).label}
+            hint={minutes === null && `If empty: ${inheritedWords(name)}`}
+            type="datetime-local"
+            required={minutes !== null}
+            min="2000-01-01T00:00"
+            max="2099-12-31T23:59"
+            className="px-2"
+            value={dates[name] ?? ''}
+            onChange={({ target }) => enter(name, target.value)}
+          />
         ))}
       </div>
       <p className="hint mt-0">
@@ -103,23 +88,19 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
           {minutes !== null && shortWindowWords(dates.opens ?? '', dates.closes ?? '', minutes, zone)}
         </span>
       </p>
-      <RefusalNote message={refusal} className="wrap-anywhere" />
+      <RefusalNote message={refusal && visibleText(refusal)} className="wrap-anywhere" />
       <div className="flex flex-wrap gap-2">
-        <Button type="submit" look="primary" aria-disabled={sending}>
+        <Button type="submit" look="primary" aria-disabled={pending}>
           {resit && !isUnused ? 'Allow a resit' : 'Save dates'}
         </Button>
         <Button onClick={onCancel}>Cancel</Button>
         {isUnused && (
-          <Button
-            className="wide:ml-auto"
-            aria-disabled={sending}
-            onClick={() => send((confirmation) => removeOtherWindow({ ...key, confirmation }), 'Removed.')}
-          >
+          <Button className="wide:ml-auto" aria-disabled={pending} onClick={remove}>
             {resit ? 'Withdraw the resit' : 'Remove dates'}
           </Button>
         )}
       </div>
-      {asked && <ConfirmChanges {...asked} pending={sending} onClose={() => setAsked(null)} />}
+      {previewDialog}
     </form>
   );
 }

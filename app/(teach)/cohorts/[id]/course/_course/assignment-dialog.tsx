@@ -2,20 +2,20 @@
 /** The form for one assignment. Its fields follow from content/course/terms.ts. */
 import { useId, useState, type SubmitEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { Select } from '#ui/controls/select.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { isApplying, termNames } from '#content/course/terms.ts';
 import { zoneWords } from '#contract/teaching/zones.ts';
 import { saveAssignment, setAssignmentInCourse } from '#server/cohorts/assignment/actions.ts';
 import type { Entry, ManagedCourse } from '#server/cohorts/assignment/select-course.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { Select } from '#ui/controls/select.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import type { ListedKata } from './listed-kata.ts';
 import { notesOn } from './notes.ts';
 import { TermField } from './term-field.tsx';
 import { useDraft } from './use-draft.ts';
-import { useSaving } from './use-saving.tsx';
+import { useSaving } from './use-saving.ts';
 
 interface AssignmentDialogProps {
   course: ManagedCourse;
@@ -30,7 +30,7 @@ export function AssignmentDialog({ course, katas, entry, onClose }: AssignmentDi
   const id = useId();
   const cohort = course.cohort.id;
   const { kata, draft, terms, faults, change, choose } = useDraft(course, katas, entry);
-  const { save, pending, refusal, confirmation } = useSaving(onClose);
+  const { save, pending, refusal, previewDialog } = useSaving(onClose);
   /** Faults wait for the first try, because most fields are invalid while they are being typed. */
   const [tried, setTried] = useState(false);
   const languages = course.languages.filter(({ language }) => kata.languages.includes(language));
@@ -48,19 +48,18 @@ export function AssignmentDialog({ course, katas, entry, onClose }: AssignmentDi
   };
   return (
     <>
-      <Modal label={{ id }} onClose={cancel} className="mt-[4dvh] max-h-none w-[54rem]">
-        <form onSubmit={submit} className="max-h-[92dvh] overflow-y-auto p-5">
-          <h2 id={id}>{entry ? 'Edit assignment' : 'Add assignment'}</h2>
+      <Dialog hanging title={entry ? 'Edit assignment' : 'Add assignment'} onClose={cancel} className="w-[54rem]">
+        <form onSubmit={submit}>
           <p className="mt-1 text-13 text-ink-2">
             {entry && `Its kata is ${kata.title}. `}Dates are in the time zone {zoneWords(course.zone)}.
           </p>
           <div className="mt-4 grid grid-cols-1 gap-4 wide:grid-cols-3">
             {!entry && (
               <div className="col-span-full">
-                <label htmlFor={`${id}-kata`} className="field-label">
+                <label htmlFor={id} className="field-label">
                   Kata
                 </label>
-                <Select id={`${id}-kata`} box="max-w-full" className="min-w-0" value={kata.slug} onChoose={choose}>
+                <Select id={id} box="max-w-full" className="min-w-0" value={kata.slug} onChoose={choose}>
                   {katas
                     .filter(({ status }) => status === 'open')
                     .map(({ slug, title }) => (
@@ -108,8 +107,8 @@ export function AssignmentDialog({ course, katas, entry, onClose }: AssignmentDi
             )}
           </p>
         </form>
-      </Modal>
-      {confirmation}
+      </Dialog>
+      {previewDialog}
     </>
   );
 }

@@ -12,7 +12,7 @@ import { Told } from '#ui/controls/told.tsx';
 import { AssignmentDialog } from './assignment-dialog.tsx';
 import { AssignmentRow } from './assignment-row.tsx';
 import type { ListedKata } from './listed-kata.ts';
-import { useSaving } from './use-saving.tsx';
+import { useSaving } from './use-saving.ts';
 
 interface AssignmentsProps {
   course: ManagedCourse;
@@ -97,7 +97,7 @@ export function Assignments({ course, katas, links, editable, edit }: Assignment
           <RefusalNote message={restoring.refusal} className="mt-3" />
         </Fold>
       )}
-      {restoring.confirmation}
+      {restoring.previewDialog}
       {open && (
         <AssignmentDialog
           course={course}

@@ -10,14 +10,14 @@ import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Tick } from './tick.tsx';
-import { useSaving } from './use-saving.tsx';
+import { useSaving } from './use-saving.ts';
 import { ZoneField } from './zone-field.tsx';
 
 export function Settings({ course, editable }: { course: ManagedCourse; editable: boolean }) {
   const { cohort, incidents } = course;
   const [edits, setEdits] = useState<{ zone?: string; closedUntilPass?: boolean }>({});
   const [told, setTold] = useState('');
-  const { save, pending, refusal, confirmation } = useSaving(({ message }) => {
+  const { save, pending, refusal, previewDialog } = useSaving(({ message }) => {
     setEdits({});
     setTold(message);
   });
@@ -62,7 +62,7 @@ export function Settings({ course, editable }: { course: ManagedCourse; editable
           {incidents === null ? 'All incidents' : counted(incidents, 'incident')} set
         </Link>
       </p>
-      {confirmation}
+      {previewDialog}
     </section>
   );
 }

@@ -1,11 +1,11 @@
 'use client';
 /** The field for one term. It knows a term only by its kind of input, and takes its place in a grid of three columns. */
-import { useId, type ComponentProps } from 'react';
+import { useId } from 'react';
 import { fieldOf, type TermName } from '#content/course/terms.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
-import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { weekdayOf } from '#contract/text/wall-time.ts';
 import type { ManagedCourse } from '#server/cohorts/assignment/select-course.ts';
+import { Field } from '#ui/controls/field.tsx';
 import { partsOf, type Draft } from './draft.ts';
 import { Tick } from './tick.tsx';
 
@@ -24,10 +24,9 @@ export function TermField({ name, draft, languages, fault, onChange }: TermField
   const value = draft[name];
   const set = (typed: Draft[TermName]) => onChange({ [name]: typed });
   const invalid = fault ? true : undefined;
-  // The dates' hints are about homework.
-  const note = (
+  const noteOf = (advice?: string) => (
     <p id={`${id}-note`} className={`hint empty:hidden ${fault ? 'text-shu' : ''}`}>
-      {fault ?? (input === 'date' && draft.supervised ? undefined : hint)}
+      {fault ?? advice}
     </p>
   );
 
@@ -44,32 +43,29 @@ export function TermField({ name, draft, languages, fault, onChange }: TermField
       <fieldset className="col-span-full min-w-0" aria-describedby={`${id}-note`}>
         <legend className="field-label">{label}</legend>
         <LanguageTicks value={value} languages={languages} invalid={invalid} onChange={set} />
-        {note}
+        {noteOf(hint)}
       </fieldset>
     );
-
-  const common = { 'aria-invalid': invalid, 'aria-describedby': `${id}-note`, autoComplete: 'off' };
+  if (input === 'date')
+    return (
+      <div>
+        <DateInputs id={id} name={name} value={value} invalid={invalid} onChange={set} />
+        {/* The dates' hints are about homework. */}
+        {noteOf(draft.supervised ? undefined : hint)}
+      </div>
+    );
   return (
     <div className={input === 'text' ? 'wide:col-span-2' : ''}>
-      {input === 'date' ? (
-        <DateInputs id={id} name={name} value={value} common={common} onChange={set} />
-      ) : (
-        <>
-          <label htmlFor={id} className="field-label">
-            {label}
-          </label>
-          <input
-            id={id}
-            className={`input ${input === 'number' ? 'w-24' : ''}`}
-            inputMode={input === 'number' ? 'numeric' : undefined}
-            maxLength={fieldLengthMax}
-            value={value}
-            onChange={({ target }) => set(target.value)}
-            {...common}
-          />
-        </>
-      )}
-      {note}
+      <Field
+        label={label}
+        hint={hint}
+        refusal={fault}
+        className={input === 'number' ? 'w-24' : ''}
+        inputMode={input === 'number' ? 'numeric' : undefined}
+        autoComplete="off"
+        value={value}
+        onChange={({ target }) => set(target.value)}
+      />
     </div>
   );
 }
@@ -78,13 +74,14 @@ interface DateInputsProps {
   id: string;
   name: TermName;
   value: string;
-  common: ComponentProps<'input'>;
+  invalid: boolean | undefined;
   onChange(value: string): void;
 }
 
-function DateInputs({ id, name, value, common, onChange }: DateInputsProps) {
+function DateInputs({ id, name, value, invalid, onChange }: DateInputsProps) {
   const { label } = fieldOf(name);
   const { day, time } = partsOf(name, value);
+  const common = { 'aria-invalid': invalid, 'aria-describedby': `${id}-note`, autoComplete: 'off' };
   const clear = () => {
     onChange('');
     // The button disappears with the date.

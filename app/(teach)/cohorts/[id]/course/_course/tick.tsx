@@ -1,5 +1,6 @@
 'use client';
 import { useId, type ReactNode } from 'react';
+import { Checkbox } from '#app/(teach)/cohorts/_forms/checkbox.tsx';
 
 interface TickProps {
   checked: boolean;
@@ -14,14 +15,7 @@ export function Tick({ checked, hint, invalid, onChange, children }: TickProps) 
   return (
     <div className="flex flex-wrap items-center gap-x-3">
       <label className="flex min-h-6 cursor-pointer items-center gap-2 text-14 max-wide:min-h-control">
-        <input
-          type="checkbox"
-          className="size-4 flex-none accent-ai"
-          checked={checked}
-          onChange={({ target }) => onChange(target.checked)}
-          aria-invalid={invalid}
-          aria-describedby={hint && id}
-        />
+        <Checkbox checked={checked} onTick={onChange} aria-invalid={invalid} aria-describedby={hint && id} />
         {children}
       </label>
       {hint && (

@@ -8,6 +8,7 @@ import { computesWith, nextClockChange, wallAt } from '#contract/teaching/moment
 import { findZone, listZones, zoneWords } from '#contract/teaching/zones.ts';
 import { dayWords, timeOf } from '#contract/text/wall-time.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Field } from '#ui/controls/field.tsx';
 
 interface ZoneFieldProps {
   value: string;
@@ -24,17 +25,15 @@ export function ZoneField({ value, nowMs, onChange }: ZoneFieldProps) {
   const zone = findZone(value);
   const wall = zone !== null && computesWith(zone) ? wallAt(nowMs, zone) : null;
   const change = wall && nextClockChange(nowMs, zone!);
+  const changeWords =
+    change && ` The clocks go ${change.direction} on ${dayWords(change.wall, wall)}; dates keep their local time.`;
   return (
     <div className="max-w-[28rem]">
-      <label htmlFor={id} className="field-label">
-        Time zone
-        {wall && <TimeThere zone={zone!} known={timeOf(wall)} />}
-      </label>
-      <input
-        id={id}
+      <Field
+        label={<>Time zone{wall && <TimeThere zone={zone!} known={timeOf(wall)} />}</>}
+        hint={`All dates use this time zone.${changeWords ?? ''}`}
         name="zone"
-        className="input"
-        list={`${id}-zones`}
+        list={id}
         required
         autoComplete="off"
         spellCheck={false}
@@ -42,15 +41,10 @@ export function ZoneField({ value, nowMs, onChange }: ZoneFieldProps) {
         value={value}
         onFocus={() => setListed(true)}
         onChange={({ target }) => onChange(target.value)}
-        aria-describedby={`${id}-hint`}
       />
-      <datalist id={`${id}-zones`}>
+      <datalist id={id}>
         {listed && withOwnFirst(own).map((name) => <option key={name} value={zoneWords(name)} label={timeIn(name)} />)}
       </datalist>
-      <p id={`${id}-hint`} className="hint">
-        All dates use this time zone.
-        {change && ` The clocks go ${change.direction} on ${dayWords(change.wall, wall)}; dates keep their local time.`}
-      </p>
       {own !== null && value === 'UTC' && (
         <Button className="mt-2" onClick={() => onChange(zoneWords(own))}>
           Use {zoneWords(own)} (this device)

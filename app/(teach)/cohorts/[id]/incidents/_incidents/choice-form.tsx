@@ -6,7 +6,6 @@ import type { CohortIncidents } from '#server/cohorts/incident/select-choice.ts'
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
-import { ConfirmChanges } from '#ui/grade/confirm-changes.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { ChoiceTable, type ChoiceRow } from './choice-table.tsx';
@@ -41,21 +40,17 @@ interface ChoiceFormProps {
 }
 
 export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, readOnly }: ChoiceFormProps) {
-  const { shown, personalTicked, dirty, saved, pending, refusal, preview, tick, tickPersonal, save, decline } =
-    useTicks(cohort, rows, personal.ticked);
+  const { shown, personalTicked, dirty, saved, pending, refusal, previewDialog, tick, tickPersonal, save } = useTicks(
+    cohort,
+    rows,
+    personal.ticked,
+  );
   const own = shown.filter(({ report }) => report === null);
   const published = shown.filter(({ report }) => report !== null);
   const allPublished = published.every(({ ticked }) => ticked);
-  const onTick = (slug: string, ticked: boolean) => tick([slug], ticked);
   const loss = lossWords(rows, shown, analysesFromElsewhere);
   return (
-    <form
-      className="max-w-[48rem]"
-      onSubmit={(event) => {
-        event.preventDefault();
-        save();
-      }}
-    >
+    <form className="max-w-[48rem]" onSubmit={save}>
       <fieldset disabled={readOnly} className="min-w-0">
         <div className="mt-6 flex items-center justify-between gap-4">
           <h2>Your own</h2>
@@ -66,7 +61,7 @@ export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, read
           )}
         </div>
         {own.length > 0 ? (
-          <ChoiceTable rows={own} onTick={onTick} />
+          <ChoiceTable rows={own} onTick={tick} />
         ) : (
           <p className="mt-1 max-w-[68ch] text-13 text-ink-2">
             {readOnly ? 'None.' : 'Set an outage that your learners know. Only this cohort sees it.'}
@@ -76,19 +71,10 @@ export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, read
         <div className="mt-8 flex items-center justify-between gap-4">
           <h2>Published</h2>
           {!readOnly && (
-            <Button
-              onClick={() =>
-                tick(
-                  published.map(({ slug }) => slug),
-                  !allPublished,
-                )
-              }
-            >
-              {allPublished ? 'Untick all' : 'Tick all'}
-            </Button>
+            <Button onClick={() => tick(published, !allPublished)}>{allPublished ? 'Untick all' : 'Tick all'}</Button>
           )}
         </div>
-        <ChoiceTable rows={published} onTick={onTick} />
+        <ChoiceTable rows={published} onTick={tick} />
       </fieldset>
       <div className="incidents-save">
         {!readOnly && (
@@ -110,7 +96,7 @@ export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, read
           {saved && <Held small>Saved.</Held>}
         </p>
       </div>
-      {preview && <ConfirmChanges preview={preview} pending={pending} onConfirm={save} onClose={decline} />}
+      {previewDialog}
     </form>
   );
 }

@@ -1,5 +1,6 @@
 /** Incidents with their ticks, and how many learners have analysed each. */
 import { useId } from 'react';
+import { Checkbox } from '#app/(teach)/cohorts/_forms/checkbox.tsx';
 import type { Choosable } from '#content/course/incident-choice.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -16,7 +17,7 @@ export interface ChoiceRow extends Choosable {
 
 interface ChoiceTableProps {
   rows: readonly ChoiceRow[];
-  onTick(slug: string, ticked: boolean): void;
+  onTick(rows: readonly ChoiceRow[], ticked: boolean): void;
 }
 
 export function ChoiceTable({ rows, onTick }: ChoiceTableProps) {
@@ -45,12 +46,7 @@ function Row({ row, onTick }: { row: ChoiceRow } & Pick<ChoiceTableProps, 'onTic
     <tr>
       <th scope="row">
         <label className="flex items-start gap-3 wrap-anywhere">
-          <input
-            type="checkbox"
-            className="mt-0.5 size-4 flex-none accent-ai"
-            checked={ticked}
-            onChange={({ target }) => onTick(slug, target.checked)}
-          />
+          <Checkbox className="mt-0.5" checked={ticked} onTick={(on) => onTick([row], on)} />
           <span className="min-w-0">
             <bdi id={id} className="font-medium">
               {name}

@@ -1,19 +1,23 @@
 'use client';
 /** Adds or edits an own incident. The typed values stay after any refusal, and after a visit to another page. */
 import { useRouter } from 'next/navigation';
-import { startTransition, useState } from 'react';
+import { startTransition, useState, type SubmitEvent } from 'react';
+import { useSending } from '#app/(teach)/cohorts/_forms/use-sending.tsx';
 import { ownIncidentFieldsSchema, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
 import { saveOwnIncident } from '#server/cohorts/incident/actions.ts';
+import type { OwnSaved } from '#server/cohorts/incident/save-own.ts';
 import type { EditedIncident } from '#server/cohorts/incident/select-own.ts';
+import type { Refused } from '#server/refusal.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { useUnsaved } from '#ui/browser/use-unsaved.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OwnField } from '#ui/incident/own-field.tsx';
-import { useSending } from './use-sending.ts';
 
 const empty: OwnIncidentFields = { title: '', url: '', text: '', key: '' };
+
+const lost = 'Couldn’t reach the server. Your changes are still here. Try again.';
 
 const changedElsewhere =
   'Someone else has changed this incident since you opened it. Your changes weren’t saved. Save again to overwrite theirs.';
@@ -28,14 +32,7 @@ export function OwnForm({ cohort, incident }: OwnFormProps) {
   const list = `/cohorts/${cohort}/incidents`;
   const { field, pending, refusal, restored, submit, forget } = useOwnForm({ cohort, incident }, list);
   return (
-    <form
-      method="post"
-      className="mt-6 grid grid-cols-1 gap-5"
-      onSubmit={(event) => {
-        event.preventDefault();
-        submit(event.currentTarget);
-      }}
-    >
+    <form method="post" className="mt-6 grid grid-cols-1 gap-5" onSubmit={submit}>
       {restored && <p className="note">These are your unsaved changes from earlier. Cancel discards them.</p>}
       <OwnField {...field('title')} label="Title" hint="Say what happened and when, but not why." />
       <OwnField
@@ -76,7 +73,7 @@ interface Typed {
 
 function useOwnForm({ cohort, incident }: OwnFormProps, list: string) {
   const router = useRouter();
-  const { pending, refusal, send } = useSending();
+  const { send, pending, refusal, setRefusal } = useSending({ lost });
   const saved: Typed = {
     fields: incident?.fields ?? empty,
     edited: incident && { id: incident.id, version: incident.version },
@@ -97,24 +94,21 @@ function useOwnForm({ cohort, incident }: OwnFormProps, list: string) {
     error: issues.find(({ path }) => path[0] === name)?.message ?? null,
     onChange: (value: string) => setTyped({ edited, fields: { ...fields, [name]: value } }),
   });
-  const submit = (form: HTMLFormElement) => {
+  const finish = (answer: Exclude<OwnSaved, Refused>) => {
+    if (answer.kind === 'done') {
+      forget();
+      return startTransition(() => router.push(list));
+    }
+    const overwriting = edited && { ...edited, version: answer.version };
+    setTyped((latest) => ({ fields: latest?.fields ?? fields, edited: overwriting }));
+    setRefusal(changedElsewhere);
+  };
+  const submit = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
     setChecked(true);
     const [first] = issuesOf();
-    if (first) return form.querySelector<HTMLElement>(`[name=${String(first.path[0])}]`)?.focus();
-    send(async () => {
-      const answer = await saveOwnIncident({ cohort, edited, fields });
-      if (answer.kind === 'refused') return answer.message;
-      if (answer.kind === 'changed-elsewhere') {
-        setTyped((latest) => ({
-          fields: latest?.fields ?? fields,
-          edited: edited && { ...edited, version: answer.version },
-        }));
-        return changedElsewhere;
-      }
-      forget();
-      startTransition(() => router.push(list));
-      return null;
-    });
+    if (first) return event.currentTarget.querySelector<HTMLElement>(`[name=${String(first.path[0])}]`)?.focus();
+    send(() => saveOwnIncident({ cohort, edited, fields }), finish);
   };
   return { field, pending, refusal, restored, submit, forget };
 }

@@ -1,5 +1,6 @@
 /** Whether outages that learners choose for themselves earn the cohort's points. */
 import { useId } from 'react';
+import { Checkbox } from '#app/(teach)/cohorts/_forms/checkbox.tsx';
 import { counted } from '#contract/text/counted.ts';
 
 interface PersonalTickProps {
@@ -14,13 +15,7 @@ export function PersonalTick({ ticked, analyses, onTick }: PersonalTickProps) {
     <>
       <h2 className="mt-8">Learners’ own</h2>
       <label className="mt-2 flex items-start gap-3 text-13 font-medium">
-        <input
-          type="checkbox"
-          className="mt-0.5 size-4 flex-none accent-ai"
-          aria-describedby={id}
-          checked={ticked}
-          onChange={({ target }) => onTick(target.checked)}
-        />
+        <Checkbox className="mt-0.5" aria-describedby={id} checked={ticked} onTick={onTick} />
         An outage of a learner’s own choice earns points
       </label>
       <p id={id} className="mt-1 ml-7 max-w-[68ch] text-13 text-ink-2">

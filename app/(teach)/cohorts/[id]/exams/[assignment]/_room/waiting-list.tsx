@@ -2,7 +2,7 @@
 /** The browsers that wait to be admitted. No filter hides one, and no line moves while anybody waits. */
 import { useEffect, useState } from 'react';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
-import { answered } from '#app/(teach)/cohorts/_adjust/answered.ts';
+import { answered } from '#app/(teach)/cohorts/_forms/answered.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Waiter } from '#server/summaries/room/select-room.ts';
 import { admitBrowser } from '#server/work/seat/actions.ts';

@@ -7,6 +7,7 @@ import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { setExtraTimeByForm } from '#server/cohorts/extra-time/actions.ts';
 import type { TimeLimit } from '#server/cohorts/extra-time/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { Field } from '#ui/controls/field.tsx';
 
 interface ExtraTimeProps {
   place: Pick<LearnerPlace, 'id' | 'name' | 'cohort' | 'extra'>;
@@ -33,6 +34,8 @@ export function ExtraTime({ place: { id, name, cohort, extra }, limits }: ExtraT
 
 const usualPercents = [25, 50, 100];
 
+const wholeNumber = { type: 'number', min: 0, step: 1, placeholder: '0' };
+
 function Fields({ saved, limits }: { saved: LearnerPlace['extra']; limits: readonly TimeLimit[] }) {
   const [percent, setPercent] = useState(String(saved.percent || ''));
   const [minutes, setMinutes] = useState(String(saved.minutes || ''));
@@ -41,41 +44,29 @@ function Fields({ saved, limits }: { saved: LearnerPlace['extra']; limits: reado
     <>
       <p>For every timed attempt they start from now on, extend the time limit by:</p>
       <div className="flex gap-4">
-        <label className="field">
-          <span className="field-label">Percent of the limit</span>
-          <input
-            data-first-focus
-            className="input"
-            type="number"
-            name="percent"
-            min={0}
-            max={percentMax}
-            step={1}
-            placeholder="0"
-            list="usual-percents"
-            value={percent}
-            onChange={({ target }) => setPercent(target.value)}
-          />
-          <datalist id="usual-percents">
-            {usualPercents.map((one) => (
-              <option key={one} value={one} />
-            ))}
-          </datalist>
-        </label>
-        <label className="field">
-          <span className="field-label">Minutes</span>
-          <input
-            className="input"
-            type="number"
-            name="minutes"
-            min={0}
-            max={minutesMax}
-            step={1}
-            placeholder="0"
-            value={minutes}
-            onChange={({ target }) => setMinutes(target.value)}
-          />
-        </label>
+        <Field
+          {...wholeNumber}
+          data-first-focus
+          label="Percent of the limit"
+          name="percent"
+          max={percentMax}
+          list="usual-percents"
+          value={percent}
+          onChange={({ target }) => setPercent(target.value)}
+        />
+        <datalist id="usual-percents">
+          {usualPercents.map((one) => (
+            <option key={one} value={one} />
+          ))}
+        </datalist>
+        <Field
+          {...wholeNumber}
+          label="Minutes"
+          name="minutes"
+          max={minutesMax}
+          value={minutes}
+          onChange={({ target }) => setMinutes(target.value)}
+        />
       </div>
       <ul className="lines text-13">
         {limits.map(({ id, title, minutes: usual, elsewhere }) => {
