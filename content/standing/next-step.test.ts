@@ -64,7 +64,7 @@ function someHistory(seed: number): WorkItem[] {
 }
 
 const stepFor = (work: WorkItem[], katas: Kata[], open = katas): NextBestStep =>
-  nextStepOf({ read: { work }, katas, toDo: { requirements: requirementsOf(work, katas), katas: open }, at });
+  nextStepOf({ read: { work }, katas, studyPlan: { requirements: requirementsOf(work, katas), katas: open }, at });
 
 /** The work after the learner has taken the step and succeeded. */
 function follow(step: NextBestStep, work: WorkItem[], katas: Kata[]): WorkItem[] {

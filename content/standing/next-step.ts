@@ -11,15 +11,15 @@ interface Learner {
   /** With the learner's own limits and the languages on offer. */
   katas: readonly Kata[];
   /** As the learner's courses see them: a locked kata is not open. */
-  toDo: { requirements: readonly RequirementStanding[]; katas: readonly Kata[] };
+  studyPlan: { requirements: readonly RequirementStanding[]; katas: readonly Kata[] };
   at: Date;
 }
 
 /** `justPassed` is the slug of a kata whose sentence should come first, while it is fresh. */
-export function nextStepOf({ read: { work }, katas, toDo, at }: Learner, justPassed?: string): NextBestStep {
-  const step = nextBestStep(toDo.requirements, toDo.katas, justPassed);
+export function nextStepOf({ read: { work }, katas, studyPlan, at }: Learner, justPassed?: string): NextBestStep {
+  const step = nextBestStep(studyPlan.requirements, studyPlan.katas, justPassed);
   if (step.kind !== 'complete') return step;
-  const open = toDo.katas.filter(({ status }) => status === 'open');
+  const open = studyPlan.katas.filter(({ status }) => status === 'open');
   const towardsFluent = missingForFluent(work, katas)
     .flatMap(({ ways }) => ways)
     .find(({ kata }) => open.some(({ slug }) => slug === kata));

@@ -17,7 +17,7 @@ export interface WhatNext {
 
 /** The kata's open points come first, then its sentence, which is best written while the kata is fresh. */
 export function whatNext(progress: Progress, kata: string, sentence: OwnSentence | null): WhatNext {
-  const { requirements, katas } = progress.toDo;
+  const { requirements, katas } = progress.studyPlan;
   const isOwed = sentence?.now.kind === 'write' || sentence?.now.kind === 'check';
   const isElsewhere = ({ href }: NextBestStep) => !isOwed || href !== `/explanations/${kata}`;
   const toPoints = progress.course.grades[kata]?.some(canRise) ? stepForKata(requirements, katas, kata)?.step : null;

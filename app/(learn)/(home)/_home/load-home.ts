@@ -41,11 +41,11 @@ export interface Home {
 
 export async function loadHome(actor: Actor): Promise<Home> {
   const [progress, record] = await Promise.all([selectProgress(actor), selectOwnRecord(actor)]);
-  const { read, katas, standing, cohorts, course, toDo, at } = progress;
+  const { read, katas, standing, cohorts, course, studyPlan, at } = progress;
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
   const next = nextStep({ katas, summaries, work: read.work, step: nextStepOf(progress), exams: course.exams });
   const mend = next.kind === 'advance' ? next.mend : null;
-  const neededFor = (slug: string) => stepForKata(toDo.requirements, toDo.katas, slug)?.step ?? null;
+  const neededFor = (slug: string) => stepForKata(studyPlan.requirements, studyPlan.katas, slug)?.step ?? null;
   return {
     katas,
     summaries,

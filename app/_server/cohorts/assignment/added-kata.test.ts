@@ -29,7 +29,7 @@ const { catalogue } = await import('#content/catalogue.ts');
 const { nextBestStep } = await import('#content/standing/next-best-step.ts');
 const { accepted, attempt, explanation, returned, submission, waiting } =
   await import('#content/testing/work-items.ts');
-const { toDoOf } = await import('./to-do.ts');
+const { studyPlanOf } = await import('./study-plan.ts');
 const { courseProgressOf } = await import('./course-progress.ts');
 const { someCourse } = await import('./testing/some-course.ts');
 
@@ -37,7 +37,7 @@ const { someCourse } = await import('./testing/some-course.ts');
 function see(kata: string, work: WorkItem[], due: string | null = '2099-01-01T12:00'): [number, string] {
   const courses = [someCourse({ [kata]: { points: 10, due } })];
   const progress = courseProgressOf(courses, { work, attempts: [] }, Date.UTC(2030, 0));
-  const { requirements, katas } = toDoOf(courses, progress, work, catalogue);
+  const { requirements, katas } = studyPlanOf(courses, progress, work, catalogue);
   return [progress.scores[0]!.earned, nextBestStep(requirements, katas).href];
 }
 
@@ -59,7 +59,7 @@ test('an optional kata’s sentence is the next step after its pass, and again o
   expect(see(kata, [pass, explanation(kata, { review: accepted })])).toEqual([10, onwards]);
 });
 
-test('an optional kata stays on the to-do list until its own requirement is met', () => {
+test('an optional kata stays in the study plan until its own requirement is met', () => {
   const kata = 'repeated';
   const pass = submission(attempt(kata, 'timed'));
   const soon = '2030-01-01T03:00';

@@ -32,9 +32,9 @@ it('pages offer Go only once a worker has it', async () => {
   const learner = await someActor();
   const offered = async () => {
     const actor = await afresh(learner);
-    const { course, toDo } = await selectProgress(actor);
+    const { course, studyPlan } = await selectProgress(actor);
     const terms = await selectStartTerms(actor, findKata(kata)!);
-    return [course.languages[kata]!, toDo.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
+    return [course.languages[kata]!, studyPlan.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
   };
   expect(await offered()).toEqual([false, false, false]);
   await addGo();

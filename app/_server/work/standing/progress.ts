@@ -5,7 +5,7 @@ import { nextStepOf } from '#content/standing/next-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import { now } from '#domain/clock.ts';
-import { toDoOf, type ToDo } from '#server/cohorts/assignment/to-do.ts';
+import { studyPlanOf, type StudyPlan } from '#server/cohorts/assignment/study-plan.ts';
 import { courseProgressOf, type CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
 import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
@@ -27,7 +27,7 @@ export interface Progress {
   standing: Standing;
   cohorts: readonly CohortStanding[];
   course: CourseProgress;
-  toDo: ToDo;
+  studyPlan: StudyPlan;
   at: Date;
 }
 
@@ -43,8 +43,8 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
     standing: standingOf(countedIn(read.work, enrolment), katas),
   }));
   const course = courseProgressOf(courses, read, at.getTime(), katas);
-  const toDo = toDoOf(courses, course, read.work, katas);
-  return { read, katas, standing: standingOf(read.work, katas), cohorts, course, toDo, at };
+  const studyPlan = studyPlanOf(courses, course, read.work, katas);
+  return { read, katas, standing: standingOf(read.work, katas), cohorts, course, studyPlan, at };
 }
 
 /** The step that the home page would suggest. */

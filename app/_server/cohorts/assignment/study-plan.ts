@@ -1,4 +1,4 @@
-/** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
+/** Turns a learner's courses into a study plan, from which content/standing/next-best-step.ts chooses a step. Pure. */
 import type { Assignment } from '#content/course/course.ts';
 import { knowsKata } from '#content/course/exam.ts';
 import { countedIn } from '#content/course/grade.ts';
@@ -17,7 +17,7 @@ import { inOrderOfDates } from './next-date.ts';
 import { assignmentsOn, type OwnAssignment, type OwnCourse } from './own-course.ts';
 import type { OwnGrade } from './own-grade.ts';
 
-export interface ToDo {
+export interface StudyPlan {
   /** The standard's requirements and those of a course's unfinished optional katas, in the order of their dates. */
   requirements: readonly RequirementStanding[];
   /** The catalogue as the courses see it: they require their assignments' katas, and a locked or closed kata is still to come. */
@@ -30,13 +30,13 @@ interface Asker extends OwnAssignment {
   counted: readonly WorkItem[];
 }
 
-/** Assignments may count work differently. It stays to do while any of them, or the standard, lacks it. */
-export function toDoOf(
+/** Assignments may count work differently. A requirement stays unmet while any of them, or the standard, lacks its work. */
+export function studyPlanOf(
   courses: readonly OwnCourse[],
   { grades, dates, closed }: CourseProgress,
   work: readonly WorkItem[],
   katas: readonly Kata[],
-): ToDo {
+): StudyPlan {
   // Both lists are in the courses' order.
   const askersOf = (kata: string): Asker[] =>
     assignmentsOn(courses, kata).flatMap(({ course, assignment }, index) => {

@@ -13,7 +13,7 @@ import {
   waiting,
 } from '#content/testing/work-items.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
-import { toDoOf } from './to-do.ts';
+import { studyPlanOf } from './study-plan.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import type { OwnCourse } from './own-course.ts';
@@ -42,7 +42,7 @@ const reviewIn = (cohort: string, outcome: InstructorReview['outcome']): Instruc
 
 function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
   const course = courseProgressOf(courses, { work, attempts: [] }, nowMs);
-  const { requirements, katas } = toDoOf(courses, course, work, catalogue);
+  const { requirements, katas } = studyPlanOf(courses, course, work, catalogue);
   return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };
 }
 
