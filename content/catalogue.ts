@@ -45,6 +45,9 @@ export const optionalKatas = judgedKatas.filter(({ required }) => !required);
 
 export const findKata = (slug: string): Kata | undefined => catalogue.find((kata) => kata.slug === slug);
 
+/** The slug stands in if the kata has left the catalogue. */
+export const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;
+
 /** The kata that a new learner starts with, unless their cohort has another one due first. */
 export const firstKata: Kata = catalogue.find(({ status }) => status === 'open')!;
 

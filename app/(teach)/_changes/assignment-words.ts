@@ -1,5 +1,5 @@
 /** How the change log names an assignment, and words its terms. Dates are in the cohort's time zone. */
-import { findKata } from '#content/catalogue.ts';
+import { kataTitle } from '#content/catalogue.ts';
 import type { WallDates } from '#content/course/course.ts';
 import { dateNames, fieldOf, termNames, type Field } from '#content/course/terms.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
@@ -7,8 +7,6 @@ import type { ChangeOf } from '#domain/change/changes.ts';
 
 type Saved = ChangeOf<'assignment-saved'>['detail'];
 type Difference = Saved['terms'][number];
-
-export const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;
 
 export const assignmentName = ({ kata, title = kataTitle(kata) }: Pick<Saved, 'kata' | 'title'>): string =>
   title === kataTitle(kata) ? title : `“${title}”`;

@@ -1,173 +1,113 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
+import { kataTitle } from '#content/catalogue.ts';
 import { extraWords } from '#contract/teaching/extra-time.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { ChangeOf } from '#domain/change/changes.ts';
+import type { ChangeKind, ChangeOf } from '#domain/change/changes.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
-import { assignmentName, datesText, kataTitle, languagesText, savedWords, wallText } from './assignment-words.ts';
+import { assignmentName, datesText, languagesText, savedWords, wallText } from './assignment-words.ts';
 
-export function changeWords({ kind, detail }: ChangeOf): string {
-  switch (kind) {
-    case 'account-removed':
-      return 'Removed the account';
-    case 'account-restored':
-      return 'Restored the account';
-    case 'email-changed':
-      return 'Changed the account’s email from the command line';
-    case 'account-erased':
-      return 'Erased the account';
-    case 'erasure-repeated':
-      return 'Erased the account again, after a restore or an interruption';
-    case 'erasure-declined':
-      return 'Declined a request for erasure';
-    case 'operator-made':
-      return 'Granted operator access';
-    case 'operator-dismissed':
-      return 'Revoked operator access';
-    case 'password-link-made':
-      return 'Created a password reset link';
-    case 'password-reset':
-      return 'Created a password reset link from the command line';
-    case 'text-imported':
-      return `Stored the report “${incidentTitle(detail.incident)}”, ${counted(detail.words, 'word')}`;
-    case 'text-undone':
-      return `Undid the latest change to the report “${incidentTitle(detail.incident)}”`;
-    case 'text-removed':
-      return `Removed the report “${incidentTitle(detail.incident)}”`;
-    case 'cohort-made':
-      return `Created the cohort “${detail.name}”${detail.from === undefined ? '' : ` as a copy of “${detail.from}”`}`;
-    case 'cohort-renamed':
-      return `Renamed the cohort from “${detail.from}” to “${detail.to}”`;
-    case 'cohort-archived':
-      return 'Archived the cohort';
-    case 'cohort-restored':
-      return 'Restored the cohort';
-    case 'code-replaced':
-      return 'Replaced the join code';
-    case 'instructor-appointed':
-      return `Appointed an ${detail.assistant ? 'assistant' : 'instructor'}`;
-    case 'instructor-left':
-      return 'Stepped down as an instructor';
-    case 'instructor-dismissed':
-      return 'Removed an instructor';
-    case 'learner-dismissed':
-      return 'Removed a learner';
-    case 'learner-left':
-      return 'Left the cohort';
-    case 'learner-rejoined':
-      return 'Rejoined the cohort as a learner';
-    case 'learner-changed-email':
-      return 'Changed their email, which the gradebook uses';
-    case 'roster-imported':
-      return `Imported a roster: ${detail.added} added, ${detail.updated} updated, ${detail.unlisted} no longer listed`;
-    case 'invitation-corrected':
-      return detail.from === detail.to
-        ? `Corrected the details for ${detail.to} on the roster`
-        : `Corrected an email address on the roster from ${detail.from} to ${detail.to}`;
-    case 'invitation-matched':
-      return `Matched a learner to ${detail.email} on the roster`;
-    case 'invitations-mailed':
-      return `Emailed ${detail.count === 1 ? 'an invitation' : `${detail.count} invitations`}`;
-    case 'invitation-replaced':
-      return `Replaced the personal link for ${detail.email}`;
-    case 'invitation-removed':
-      return `Removed the invitation for ${detail.email}`;
-    case 'notice-posted':
-      return `Posted the notice “${detail.text}”`;
-    case 'notice-removed':
-      return 'Removed the notice';
-    case 'rule-note-saved':
-      return `Saved a note on the rule ${detail.rule} of ${kataTitle(detail.kata)}: “${detail.text}”`;
-    case 'rule-note-removed':
-      return `Removed the note on the rule ${detail.rule} of ${kataTitle(detail.kata)}`;
-    case 'zone-set':
-      return `Changed the time zone from ${detail.from} to ${detail.to}`;
-    case 'assignment-saved':
-      return savedWords(detail);
-    case 'assignment-removed':
-      return `Removed ${assignmentName(detail)} from the course`;
-    case 'assignment-restored':
-      return `Restored ${assignmentName(detail)} to the course`;
-    case 'dates-set':
-      return `Set the dates for ${kataTitle(detail.kata)}: ${datesText(detail)}`;
-    case 'dates-removed':
-      return `Removed the dates for ${kataTitle(detail.kata)}`;
-    case 'kata-set':
-      return `Added ${kataTitle(detail.kata)} to the course`;
-    case 'kata-unset':
-      return `Took ${kataTitle(detail.kata)} out of the course`;
-    case 'kata-locked':
-      return `Locked ${kataTitle(detail.kata)} until it opens`;
-    case 'kata-unlocked':
-      return `Unlocked ${kataTitle(detail.kata)}`;
-    case 'partial-credit-set':
-      return `Turned partial credit ${detail.partial ? 'on' : 'off'} for ${kataTitle(detail.kata)}`;
-    case 'points-set':
-      return `Changed ${kataTitle(detail.kata)} from ${counted(detail.from, 'point')} to ${counted(detail.to, 'point')}`;
-    case 'languages-set':
-      return `Set the languages that earn points: ${languagesText(detail.languages)}`;
-    case 'solutions-set':
-      return detail.closedUntilPass
-        ? 'Closed solutions and levels until a pass'
-        : 'Opened solutions and levels before a pass';
-    case 'personal-incidents-set':
-      return `${detail.allowed ? 'Allowed' : 'Stopped'} points for outages of learners’ own choice`;
-    case 'incidents-chosen':
-      return `Chose the incidents: ${detail.incidents.map((slug) => incidentName(slug, detail.titles)).join('; ') || 'all'}`;
-    case 'incident-added':
-      return `Added the incident “${detail.title}”`;
-    case 'incident-edited':
-      return `Edited the incident “${detail.title}”: ${detail.changed.join(', ').replace('url', 'link')}`;
-    case 'incident-withdrawn':
-      return `Withdrew the incident “${detail.title}”`;
-    case 'incident-offered':
-      return `Offered the incident “${detail.title}” again`;
-    case 'extra-time-set':
-      return `Set extra time: ${extraWords(detail) ?? 'none'}`;
-    case 'grade-adjusted':
-      return `Adjusted ${adjustmentText(detail)}`;
-    case 'adjustment-undone':
-      return `Undid an adjustment to ${adjustmentText(detail)}`;
-    case 'lateness-excused':
-      return `Excused lateness in ${kataTitle(detail.kata)}`;
-    case 'excuse-withdrawn':
-      return `Withdrew the excuse for lateness in ${assignmentName(detail)}`;
-    case 'minutes-granted':
-      return `Granted ${counted(detail.minutes, 'minute')} for ${assignmentName(detail)}`;
-    case 'pass-added':
-      return `Added a pass for ${kataTitle(detail.kata)} on a submission that ${detail.outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`;
-    case 'points-regraded':
-      return `Regraded ${assignmentName(detail)} from ${detail.from} to ${counted(detail.to, 'point')}${detail.adjusted === null ? '' : `, but the adjustment to ${detail.adjusted} stands`}`;
-    case 'comment-written':
-      return `Commented on a submission for ${kataTitle(detail.kata)}`;
-    case 'request-closed':
-      return `Marked a question on ${kataTitle(detail.kata)} as answered`;
-    case 'text-reviewed':
-      return `${detail.outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle(detail.kata)}`;
-    case 'exam-set':
-      return `Made ${kataTitle(detail.kata)} an exam: ${counted(detail.minutes, 'minute')}, ${detail.fromMemory ? 'from memory' : 'timed'}, hints ${detail.hints ? 'on' : 'off'}`;
-    case 'exam-unset':
-      return `Made ${kataTitle(detail.kata)} an ordinary kata again`;
-    case 'room-code-set':
-      return `Set the room code for ${kataTitle(detail.kata)}`;
-    case 'room-code-removed':
-      return `Removed the room code for ${kataTitle(detail.kata)}`;
-    case 'window-set':
-      return `Set ${windowName(detail)}: ${datesText(detail)}`;
-    case 'window-removed':
-      return `Removed ${windowName(detail)}`;
-    case 'browser-admitted':
-      return `Admitted another browser to ${assignmentName(detail)}`;
-    case 'exam-reopened':
-      return `Reopened ${detail.title === undefined ? 'the exam in ' : ''}${assignmentName(detail)} for ${counted(detail.minutes, 'minute')}`;
-    case 'resit-allowed':
-      return `Allowed a resit of ${assignmentName(detail)}: ${datesText(detail)}`;
-  }
-}
+type Details = { [Kind in ChangeKind]: ChangeOf<Kind>['detail'] };
 
-const windowName = ({ section, ...about }: ChangeOf<'window-removed'>['detail']): string =>
+export const changeWords = <Kind extends ChangeKind>(change: { kind: Kind; detail: Details[Kind] }): string =>
+  wordings[change.kind](change.detail);
+
+const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
+  'account-removed': () => 'Removed the account',
+  'account-restored': () => 'Restored the account',
+  'email-changed': () => 'Changed the account’s email from the command line',
+  'account-erased': () => 'Erased the account',
+  'erasure-repeated': () => 'Erased the account again, after a restore or an interruption',
+  'erasure-declined': () => 'Declined a request for erasure',
+  'operator-made': () => 'Granted operator access',
+  'operator-dismissed': () => 'Revoked operator access',
+  'password-link-made': () => 'Created a password reset link',
+  'password-reset': () => 'Created a password reset link from the command line',
+  'text-imported': ({ incident, words }) => `Stored the report “${incidentTitle(incident)}”, ${counted(words, 'word')}`,
+  'text-undone': ({ incident }) => `Undid the latest change to the report “${incidentTitle(incident)}”`,
+  'text-removed': ({ incident }) => `Removed the report “${incidentTitle(incident)}”`,
+  'cohort-made': ({ name, from }) =>
+    `Created the cohort “${name}”${from === undefined ? '' : ` as a copy of “${from}”`}`,
+  'cohort-renamed': ({ from, to }) => `Renamed the cohort from “${from}” to “${to}”`,
+  'cohort-archived': () => 'Archived the cohort',
+  'cohort-restored': () => 'Restored the cohort',
+  'code-replaced': () => 'Replaced the join code',
+  'instructor-appointed': ({ assistant }) => `Appointed an ${assistant ? 'assistant' : 'instructor'}`,
+  'instructor-left': () => 'Stepped down as an instructor',
+  'instructor-dismissed': () => 'Removed an instructor',
+  'learner-dismissed': () => 'Removed a learner',
+  'learner-left': () => 'Left the cohort',
+  'learner-rejoined': () => 'Rejoined the cohort as a learner',
+  'learner-changed-email': () => 'Changed their email, which the gradebook uses',
+  'roster-imported': ({ added, updated, unlisted }) =>
+    `Imported a roster: ${added} added, ${updated} updated, ${unlisted} no longer listed`,
+  'invitation-corrected': ({ from, to }) =>
+    from === to
+      ? `Corrected the details for ${to} on the roster`
+      : `Corrected an email address on the roster from ${from} to ${to}`,
+  'invitation-matched': ({ email }) => `Matched a learner to ${email} on the roster`,
+  'invitations-mailed': ({ count }) => `Emailed ${count === 1 ? 'an invitation' : `${count} invitations`}`,
+  'invitation-replaced': ({ email }) => `Replaced the personal link for ${email}`,
+  'invitation-removed': ({ email }) => `Removed the invitation for ${email}`,
+  'notice-posted': ({ text }) => `Posted the notice “${text}”`,
+  'notice-removed': () => 'Removed the notice',
+  'rule-note-saved': ({ rule, kata, text }) => `Saved a note on the rule ${rule} of ${kataTitle(kata)}: “${text}”`,
+  'rule-note-removed': ({ rule, kata }) => `Removed the note on the rule ${rule} of ${kataTitle(kata)}`,
+  'zone-set': ({ from, to }) => `Changed the time zone from ${from} to ${to}`,
+  'assignment-saved': savedWords,
+  'assignment-removed': (detail) => `Removed ${assignmentName(detail)} from the course`,
+  'assignment-restored': (detail) => `Restored ${assignmentName(detail)} to the course`,
+  'dates-set': (detail) => `Set the dates for ${kataTitle(detail.kata)}: ${datesText(detail)}`,
+  'dates-removed': ({ kata }) => `Removed the dates for ${kataTitle(kata)}`,
+  'kata-set': ({ kata }) => `Added ${kataTitle(kata)} to the course`,
+  'kata-unset': ({ kata }) => `Took ${kataTitle(kata)} out of the course`,
+  'kata-locked': ({ kata }) => `Locked ${kataTitle(kata)} until it opens`,
+  'kata-unlocked': ({ kata }) => `Unlocked ${kataTitle(kata)}`,
+  'partial-credit-set': ({ partial, kata }) => `Turned partial credit ${partial ? 'on' : 'off'} for ${kataTitle(kata)}`,
+  'points-set': ({ kata, from, to }) =>
+    `Changed ${kataTitle(kata)} from ${counted(from, 'point')} to ${counted(to, 'point')}`,
+  'languages-set': ({ languages }) => `Set the languages that earn points: ${languagesText(languages)}`,
+  'solutions-set': ({ closedUntilPass }) =>
+    closedUntilPass ? 'Closed solutions and levels until a pass' : 'Opened solutions and levels before a pass',
+  'personal-incidents-set': ({ allowed }) =>
+    `${allowed ? 'Allowed' : 'Stopped'} points for outages of learners’ own choice`,
+  'incidents-chosen': ({ incidents, titles }) =>
+    `Chose the incidents: ${incidents.map((slug) => incidentName(slug, titles)).join('; ') || 'all'}`,
+  'incident-added': ({ title }) => `Added the incident “${title}”`,
+  'incident-edited': ({ title, changed }) =>
+    `Edited the incident “${title}”: ${changed.join(', ').replace('url', 'link')}`,
+  'incident-withdrawn': ({ title }) => `Withdrew the incident “${title}”`,
+  'incident-offered': ({ title }) => `Offered the incident “${title}” again`,
+  'extra-time-set': (detail) => `Set extra time: ${extraWords(detail) ?? 'none'}`,
+  'grade-adjusted': (detail) => `Adjusted ${adjustmentText(detail)}`,
+  'adjustment-undone': (detail) => `Undid an adjustment to ${adjustmentText(detail)}`,
+  'lateness-excused': ({ kata }) => `Excused lateness in ${kataTitle(kata)}`,
+  'excuse-withdrawn': (detail) => `Withdrew the excuse for lateness in ${assignmentName(detail)}`,
+  'minutes-granted': (detail) => `Granted ${counted(detail.minutes, 'minute')} for ${assignmentName(detail)}`,
+  'pass-added': ({ kata, outcome }) =>
+    `Added a pass for ${kataTitle(kata)} on a submission that ${outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`,
+  'points-regraded': (detail) =>
+    `Regraded ${assignmentName(detail)} from ${detail.from} to ${counted(detail.to, 'point')}${detail.adjusted === null ? '' : `, but the adjustment to ${detail.adjusted} stands`}`,
+  'comment-written': ({ kata }) => `Commented on a submission for ${kataTitle(kata)}`,
+  'request-closed': ({ kata }) => `Marked a question on ${kataTitle(kata)} as answered`,
+  'text-reviewed': ({ outcome, kata }) =>
+    `${outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle(kata)}`,
+  'exam-set': ({ kata, minutes, fromMemory, hints }) =>
+    `Made ${kataTitle(kata)} an exam: ${counted(minutes, 'minute')}, ${fromMemory ? 'from memory' : 'timed'}, hints ${hints ? 'on' : 'off'}`,
+  'exam-unset': ({ kata }) => `Made ${kataTitle(kata)} an ordinary kata again`,
+  'room-code-set': ({ kata }) => `Set the room code for ${kataTitle(kata)}`,
+  'room-code-removed': ({ kata }) => `Removed the room code for ${kataTitle(kata)}`,
+  'window-set': (detail) => `Set ${windowName(detail)}: ${datesText(detail)}`,
+  'window-removed': (detail) => `Removed ${windowName(detail)}`,
+  'browser-admitted': (detail) => `Admitted another browser to ${assignmentName(detail)}`,
+  'exam-reopened': (detail) =>
+    `Reopened ${detail.title === undefined ? 'the exam in ' : ''}${assignmentName(detail)} for ${counted(detail.minutes, 'minute')}`,
+  'resit-allowed': (detail) => `Allowed a resit of ${assignmentName(detail)}: ${datesText(detail)}`,
+};
+
+const windowName = ({ section, ...about }: Details['window-removed']): string =>
   `${section === null ? 'a learner’s other dates' : `the other dates of section “${section}”`} for ${assignmentName(about)}`;
 
-function adjustmentText({ points, due, reason, ...about }: ChangeOf<'grade-adjusted'>['detail']): string {
+function adjustmentText({ points, due, reason, ...about }: Details['grade-adjusted']): string {
   const subject = reason === undefined ? assignmentName(about) : `${assignmentName(about)} (“${reason}”)`;
   const moves = [
     points && `points from ${points.from} to ${points.to}`,
