@@ -1,5 +1,5 @@
 /** Sets the points of one assignment for any number of learners: for all of them, or for none. */
-import { findAssignment, type Assignment } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { fractionEarned } from '#content/course/credit.ts';
 import { misfitOf, type NewAdjustment } from '#contract/teaching/adjustment.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -9,19 +9,17 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { holdGrades, notSet } from './hold-grades.ts';
+import { holdGrades } from './hold-grades.ts';
 import { adjustmentsIn, gradeIn, isAdjustable, markOf, readLearners, type Learner } from './read-learners.ts';
 
 /** Refuses if the dialog showed outdated figures. The same request a second time succeeds, and changes nothing. */
 export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> {
   const ids = given.learners.map(({ id }) => id);
-  return holdGrades(actor, given.cohort, ids, async (transaction) => {
-    const { course, learners } = await readLearners(transaction, given.cohort, ids);
-    const assignment = findAssignment(course, given.assignment);
-    if (assignment === undefined) return notSet;
+  return holdGrades(actor, given, ids, async ({ transaction, course, assignment }) => {
     const misfit = misfitOf(given, assignment.points);
     if (misfit) return refused(misfit.message);
 
+    const learners = await readLearners(transaction, given.cohort, course, ids);
     const chosen = ids.flatMap((id) => learners.get(id) ?? []).filter(isAdjustable);
     if (chosen.length < ids.length)
       return refused('Nothing was saved. A learner you chose is no longer in this cohort.');
@@ -59,14 +57,8 @@ async function write(
   chosen: readonly Learner[],
 ): Promise<void> {
   const { id, kata, title, points: outOf } = assignment;
-  const common = {
-    cohortId,
-    assignment: id,
-    points,
-    outOf,
-    reason,
-    createdAt: await nextMoment(transaction, cohortId),
-  };
+  const createdAt = await nextMoment(transaction, cohortId);
+  const common = { cohortId, assignment: id, points, outOf, reason, createdAt };
   await transaction.adjustment.createMany({
     data: chosen.map((learner) => ({
       ...common,
@@ -75,13 +67,8 @@ async function write(
     })),
   });
   const changes = chosen.map((learner): NewChange => {
-    const detail = {
-      kata,
-      title,
-      points: { from: gradeIn(learner, assignment)!.points, to: points },
-      due: null,
-      reason,
-    };
+    const from = gradeIn(learner, assignment)!.points;
+    const detail = { kata, title, points: { from, to: points }, due: null, reason };
     return { kind: 'grade-adjusted', detail, by: actor.id, cohort: cohortId, about: learner.id };
   });
   await keepChanges(transaction, changes);

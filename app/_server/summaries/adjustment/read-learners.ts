@@ -20,15 +20,14 @@ export interface Learner extends Person, Enrolment {
   grades: readonly Grade[] | null;
 }
 
-export interface Learners {
-  course: Course;
-  /** By account id, with every former learner. */
-  learners: ReadonlyMap<string, Learner>;
-}
-
-/** `among` narrows the learners to some accounts. */
-export async function readLearners(reading: Reading, cohortId: string, among?: readonly string[]): Promise<Learners> {
-  const { course, learners: graded } = await readGrades(reading, cohortId, among);
+/** By account id, with every former learner. `among` narrows them to some accounts. */
+export async function readLearners(
+  reading: Reading,
+  cohortId: string,
+  course: Course,
+  among?: readonly string[],
+): Promise<ReadonlyMap<string, Learner>> {
+  const { learners: graded } = await readGrades(reading, cohortId, among, { course });
   const rows = await reading.$queryRaw<(Person & EnrolmentRow)[]>`
     select person.id, person.name, person.email, person."removedAt" is not null as removed, ${enrolmentColumns({ cohortId, among })}
     from "Membership" m join "Account" person on person.id = m."accountId"
@@ -37,7 +36,7 @@ export async function readLearners(reading: Reading, cohortId: string, among?: r
     const { id, name, email, removed } = rows[index]!;
     return [id, { ...enrolment, id, name, email, removed, grades: graded.get(id)?.grades ?? null }] as const;
   });
-  return { course, learners: new Map(learners) };
+  return new Map(learners);
 }
 
 /** A member, or a former one whose grades stay. */

@@ -1,8 +1,9 @@
 /** What the Adjust dialog shows. It asks when it opens, so no page pays for it. Dates are wall-clock times. */
 import { z } from 'zod';
 import type { Assignment } from '#content/course/course.ts';
-import { now } from '#domain/clock.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
+import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
@@ -70,8 +71,9 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
   const cohort = await selectOptionalCohort(actor, given.cohort);
   if (cohort === null) return refused(missing.cohort);
   if (cohort.archived) return archived;
-  const [{ course, learners }, students] = await Promise.all([
-    readLearners(database(), cohort.id, given.account === undefined ? undefined : [given.account]),
+  const course = await readCourse(database(), cohort.id);
+  const [learners, students] = await Promise.all([
+    readLearners(database(), cohort.id, course, given.account === undefined ? undefined : [given.account]),
     listStudents(cohort),
   ]);
   const rostered = new Map(students.map((student) => [student.id, student]));

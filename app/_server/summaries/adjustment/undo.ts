@@ -1,16 +1,15 @@
 /** Takes adjustments back, and the excuses of earlier versions. A repeat succeeds, and changes and logs nothing. */
 import { z } from 'zod';
-import { findAssignment, type Assignment } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { learnersMax } from '#contract/teaching/adjustment.ts';
 import { assignmentKeySchema } from '#contract/teaching/assignment-key.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { keepChange, keepChanges, type NewChange } from '#domain/change/keep-change.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { holdGrades, notSet } from './hold-grades.ts';
+import { holdGrades } from './hold-grades.ts';
 import { adjustmentsIn, gradeIn, readLearners, type Learner } from './read-learners.ts';
 
 export const undoSchema = assignmentKeySchema.extend({
@@ -25,21 +24,19 @@ export async function undo(actor: Actor, given: z.infer<typeof undoSchema>): Pro
   const where = { cohortId, assignment: given.assignment, id: { in: given.adjustments } };
   const rows = await database().adjustment.findMany({ where, select: { id: true, accountId: true } });
   const accountIds = rows.map(({ accountId }) => accountId);
-  return holdGrades(actor, cohortId, accountIds, async (transaction) => {
-    const before = await readLearners(transaction, cohortId, accountIds);
-    const assignment = findAssignment(before.course, given.assignment);
-    if (assignment === undefined) return notSet;
+  return holdGrades(actor, given, accountIds, async ({ transaction, course, assignment }) => {
+    const before = await readLearners(transaction, cohortId, course, accountIds);
     const undone = rows.flatMap(({ id, accountId }) => {
-      const learner = before.learners.get(accountId);
+      const learner = before.get(accountId);
       const adjustment = learner && adjustmentsIn(learner, assignment).find((one) => one.id === id);
       return adjustment ? { ...adjustment, learner } : [];
     });
     await transaction.adjustment.deleteMany({ where: { id: { in: undone.map(({ id }) => id) } } });
 
-    const after = await readLearners(transaction, cohortId, accountIds);
-    const { zone } = after.course;
+    const after = await readLearners(transaction, cohortId, course, accountIds);
+    const { zone } = course;
     const changes = undone.map(({ learner: was, points, dueMs, reason }): NewChange => {
-      const is = after.learners.get(was.id)!;
+      const is = after.get(was.id)!;
       const from = gradeIn(was, assignment);
       const to = gradeIn(is, assignment);
       const detail = {
@@ -64,15 +61,11 @@ function typedDueIn({ windows }: Learner, { id, due }: Assignment, zone: string)
 
 export const excuseSchema = assignmentKeySchema.extend({ account: z.uuid('Learner not found.') });
 
-export const withdrawExcuse = (
-  actor: Actor,
-  { cohort, assignment: id, account }: z.infer<typeof excuseSchema>,
-): Promise<CohortDone> =>
-  holdGrades(actor, cohort, [account], async (transaction) => {
-    const assignment = findAssignment(await readCourse(transaction, cohort), id);
-    if (assignment === undefined) return notSet;
+export const withdrawExcuse = (actor: Actor, given: z.infer<typeof excuseSchema>): Promise<CohortDone> =>
+  holdGrades(actor, given, [given.account], async ({ transaction, assignment }) => {
+    const { cohort, account } = given;
     const { count } = await transaction.excuse.deleteMany({
-      where: { cohortId: cohort, accountId: account, assignment: id },
+      where: { cohortId: cohort, accountId: account, assignment: assignment.id },
     });
     const detail = { kata: assignment.kata, title: assignment.title };
     if (count > 0)

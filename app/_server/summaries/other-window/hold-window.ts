@@ -1,14 +1,10 @@
 /** The transaction around every change to a section's or a learner's other dates. */
-import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import type { WindowKey } from '#contract/teaching/other-window.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { asUnconfirmed, type Unconfirmed } from '#server/cohorts/assignment/preview.ts';
-import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { refusalToLead, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { archived, notSet } from '../adjustment/hold-grades.ts';
+import { holdAssignment, type HeldAssignment } from '../adjustment/hold-grades.ts';
 import { readLearnerHolders, readSectionHolders, type LearnerHolder, type SectionHolder } from './read-holders.ts';
 
 /** A section or a learner. A section has no sittings, so its window is always for the first. */
@@ -17,11 +13,8 @@ interface Holder extends SectionHolder, Pick<LearnerHolder, 'sittings' | 'isWrit
   accountId: string | null;
 }
 
-export interface Held {
-  transaction: Prisma.TransactionClient;
+export interface Held extends HeldAssignment {
   cohortId: string;
-  course: Course;
-  assignment: Assignment;
   holder: Holder;
   confirmation: string | undefined;
 }
@@ -37,24 +30,19 @@ export async function holdWindow<Answer>(
   // A section's dates are part of the course.
   const refusal = 'section' in key.for ? await refusalToLead(actor, cohortId) : null;
   if (refusal !== null) return refusal;
-  return holdCohort<Answer | Refused>(cohortId, 'grades', async (transaction, isOpen) => {
-    if (!isOpen) return archived;
-    const course = await readCourse(transaction, cohortId);
-    const assignment = findAssignment(course, key.assignment);
-    if (assignment === undefined) return notSet;
-    const holder = await findHolder(transaction, key, assignment);
+  return holdAssignment<Answer | Refused>(key, async (held) => {
+    const holder = await findHolder(held, key);
     if (!holder) return refused(`This ${'account' in key.for ? 'learner' : 'section'} isn’t in the cohort.`);
     if (holder.accountId === actor.id) return refused('You can’t change your own dates.');
     if (holder.isWriting)
       return refused(`${holder.name} is sitting this exam now. Grant them minutes, or wait until it ends.`);
-    return change({ transaction, cohortId, course, assignment, holder, confirmation });
+    return change({ ...held, cohortId, holder, confirmation });
   }).catch(asUnconfirmed);
 }
 
 async function findHolder(
-  transaction: Prisma.TransactionClient,
+  { transaction, assignment }: HeldAssignment,
   { cohort, for: whom }: WindowKey,
-  assignment: Assignment,
 ): Promise<Holder | undefined> {
   if ('account' in whom) {
     const [learner] = await readLearnerHolders(transaction, cohort, assignment, [whom.account]);

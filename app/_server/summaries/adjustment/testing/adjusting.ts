@@ -1,6 +1,7 @@
 /** Adjusts grades as the dialog does. */
 import { findAssignment } from '#content/course/course.ts';
 import { adjustmentSchema, type TypedAdjustment } from '#contract/teaching/adjustment.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -13,7 +14,8 @@ type People = readonly { id: string }[];
 /** What a dialog that opened now would send. The assignment is Raft, unless `typed` names another. */
 export async function typedFor(cohort: string, people: People, typed: Typed): Promise<TypedAdjustment> {
   const fields = { cohort, assignment: 'raft-election', points: '', reason: 'Appeal upheld.', ...typed };
-  const { course, learners } = await readLearners(database(), cohort);
+  const course = await readCourse(database(), cohort);
+  const learners = await readLearners(database(), cohort, course);
   const assignment = findAssignment(course, fields.assignment);
   const seen = people.map(({ id }) => {
     const learner = learners.get(id);
