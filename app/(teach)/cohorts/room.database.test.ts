@@ -6,6 +6,7 @@ import { readStages } from '#content/kata-files/read-stages.ts';
 import { withClock } from '#domain/clock.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
 import { finished, report, someHall } from '#server/summaries/room/testing/hall.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -13,7 +14,7 @@ import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/t
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
 import { checkNumberOf } from '#server/work/seat/waiting.ts';
-import RoomPage from './[id]/exams/[assignment]/page.tsx';
+import RoomPage, { generateMetadata } from './[id]/exams/[assignment]/page.tsx';
 import CohortPage from './[id]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -113,6 +114,20 @@ it('a final has a room of its own beside a midterm on its kata, and folds the ka
   expect(page.each('h2')).toEqual(['Silent 1', 'Not started 1']);
   expect(page.each('details')).toContain(`Show ${findKata(kata)!.title}`);
   expect(page.targetsOf('Results')).toEqual([`/cohorts/${cohort}/assignments/${assignment}`]);
+});
+
+it('the room’s tab names the exam and not its kata, and tells others nothing', async () => {
+  const { cohort, instructor } = await someHall();
+  await storeExam(cohort, { title: 'Final' });
+  const { name } = await database().cohort.findUniqueOrThrow({ where: { id: cohort } });
+  const titleFor = async (reader: Actor, assignment = kata) => {
+    const Title = async (props: Parameters<typeof generateMetadata>[0]) =>
+      (await generateMetadata(props)).title as string;
+    return (await readPage(Title, reader, { params: { id: cohort, assignment } })).text;
+  };
+  expect(await titleFor(instructor)).toBe(`Final · Exam room · ${name}`);
+  expect(await titleFor(instructor, 'logical-clocks')).toBe('Page not found');
+  expect(await titleFor(hall.instructor)).toBe('Page not found');
 });
 
 it('more learners cost the room no more statements', async () => {

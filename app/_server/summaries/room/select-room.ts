@@ -1,16 +1,16 @@
 /** Reads an exam's room, in a fixed number of queries. */
-import { findAssignment, type Assignment } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { readStages } from '#content/kata-files/read-stages.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
-import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listWaiting, type WaitingBrowser } from '#server/work/seat/waiting.ts';
 import { readLearners } from './read-learners.ts';
 import { rowsOf, type RoomRow, type RoomWindow } from './room-row.ts';
+import { selectOptionalExam } from './select-exam.ts';
 
 export type Waiter = WaitingBrowser & { learner: RoomRow };
 
@@ -32,11 +32,9 @@ export interface Room {
 
 /** Null unless the actor manages the cohort, it is open, and the assignment is one of its exams. */
 export async function selectOptionalRoom(actor: Actor, cohortId: string, id: string): Promise<Room | null> {
-  const cohort = await selectManagedCohort(actor, cohortId);
-  if (cohort === null || cohort.archived) return null;
-  const course = await readCourse(database(), cohortId);
-  const assignment = findAssignment(course, id);
-  if (!assignment?.supervised) return null;
+  const found = await selectOptionalExam(actor, cohortId, id);
+  if (found === null) return null;
+  const { cohort, course, exam: assignment } = found;
   const isOfExam = (one: { assignment: string }): boolean => one.assignment === id;
 
   const nowMs = now().getTime();

@@ -1,13 +1,14 @@
 /** An exam's room, live: who waits, who is silent, who is writing, who has not started and who is done. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { LiveCohort } from '#app/(teach)/cohorts/_cohort/live-cohort.tsx';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
+import { selectOptionalExam } from '#server/summaries/room/select-exam.ts';
 import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
 import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { RoomHead } from './_room/room-head.tsx';
 import { RoomView } from './_room/room-view.tsx';
@@ -17,8 +18,11 @@ interface RoomPageProps {
   params: Promise<{ id: string; assignment: string }>;
 }
 
+/** The hall may see this tab on a projector, so it never names the kata. */
 export async function generateMetadata({ params }: RoomPageProps): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Exam room');
+  const { id, assignment } = await params;
+  const found = await selectOptionalExam(await requireTeacher(), id, assignment);
+  return found ? titled(found.exam.title, 'Exam room', found.cohort.name) : notFoundTitle;
 }
 
 export default async function RoomPage({ params }: RoomPageProps) {

@@ -51,18 +51,15 @@ export function RoomHead({ room }: { room: Room }) {
         <Fact name={`${rows.some((row) => row.window !== null) ? 'Usual window' : 'Window'}, ${phaseWords[phase]}`}>
           {zoneClock(zone, nowMs).window(window)} <span className="text-ink-3">{zone.replaceAll('_', ' ')}</span>
         </Fact>
-        <div className="min-w-0">
-          <dt>Room code</dt>
-          <dd>
-            {exam.roomCode === null ? (
-              'None'
-            ) : (
-              <bdi className="font-mono font-semibold wrap-anywhere" translate="no">
-                {visibleText(exam.roomCode)}
-              </bdi>
-            )}
-          </dd>
-        </div>
+        <Fact name="Room code">
+          {exam.roomCode === null ? (
+            'None'
+          ) : (
+            <bdi className="font-mono font-semibold wrap-anywhere" translate="no">
+              {visibleText(exam.roomCode)}
+            </bdi>
+          )}
+        </Fact>
         <Fact name="Kata">
           {/* The hall may see this page on a projector, for the room code. */}
           {exam.examNamed ? (
