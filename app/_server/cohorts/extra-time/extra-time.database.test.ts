@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
@@ -78,7 +79,8 @@ describe('extra time in advance', () => {
     const { id, instructor } = await someCohort(learner);
     await (await someCohort(learner)).give(50, 0);
     await storeExam(id, { kata, number: 2, title: 'Final', examMinutes: 60 });
-    const limits = await listTimeLimits((await selectOptionalPlace(instructor, id, learner.id))!);
+    const place = (await selectOptionalPlace(instructor, id, learner.id))!;
+    const limits = await listTimeLimits(place, await readCourse(database(), id));
     expect(limits.filter((one) => one.id.startsWith(kata))).toMatchObject([
       { minutes: 20, elsewhere: 10 },
       { title: 'Final', minutes: 60, elsewhere: 0 },

@@ -1,10 +1,9 @@
 /** Finds a learner's extra time, for their pages and their next attempt. */
 import { catalogue, findKata } from '#content/catalogue.ts';
+import type { Course } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { database } from '#server/database.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { listOwnMemberships, learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
 
@@ -61,8 +60,8 @@ export interface TimeLimit {
 }
 
 /** One per assignment of the place's course. Only for its instructors, because it lists every exam. */
-export async function listTimeLimits({ id: account, cohort }: LearnerPlace): Promise<TimeLimit[]> {
-  const [course, memberships] = await Promise.all([readCourse(database(), cohort.id), listOwnMemberships(account)]);
+export async function listTimeLimits({ id: account, cohort }: LearnerPlace, course: Course): Promise<TimeLimit[]> {
+  const memberships = await listOwnMemberships(account);
   const others = extraTimesOf(memberships.filter(({ id }) => id !== cohort.id));
   return course.assignments.map(({ id, title, kata, examMinutes }) => {
     if (examMinutes !== null) return { id, title, minutes: examMinutes, elsewhere: 0 };

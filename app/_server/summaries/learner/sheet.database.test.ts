@@ -100,8 +100,8 @@ describe('a learner’s page', () => {
   });
 
   it('a learner sees the same page about themselves as their instructor', async () => {
-    const { hidden: _, ...own } = (await sheetFor(learner))!;
-    expect(own).toMatchObject({ attempts: [{}, {}], writings: [{}], work: { trouble: { rule } } });
+    const own = await sheetFor(learner);
+    expect(own).toMatchObject({ attempts: [{}, {}], writings: [{}], work: { trouble: { rule } }, limits: null });
   });
 
   it('other users cannot open a learner’s page', async () => {

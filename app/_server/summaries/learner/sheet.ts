@@ -16,6 +16,7 @@ import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { isKept } from '#server/cohorts/cohort/kept-work.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/queries.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -67,7 +68,7 @@ interface Work {
 }
 
 /** What stays of a former learner, besides their texts. */
-export interface KeptWork {
+interface KeptWork {
   course: LearnerGrades | null;
   /** Newest first. */
   submissions: readonly SubmissionItem[];
@@ -84,11 +85,14 @@ export interface LearnerSheet {
   work: Work | null;
   /** Null for a member. A former learner has this, and neither `attempts` nor `work`. */
   kept: KeptWork | null;
+  /** The grades of a member who shares nothing but the exams that they have sat. Null for anybody else. */
+  exams: LearnerGrades | null;
+  /** Null unless the reader may give extra time. */
+  limits: readonly TimeLimit[] | null;
   absences: readonly Absence[];
   /** Those of this cohort's exams, newest first. */
   sittings: readonly ExamAttempt[];
-  /** The slugs of the katas that the viewer's `hidings` keep off the sheet. */
-  hidden: readonly string[];
+  /** The reader's. They keep their katas off the sheet. */
   hidings: readonly Hiding[];
   /** Only this cohort's, even for a reader who knows another's: the sheet is what this cohort sees. */
   titles: IncidentTitles;
@@ -98,8 +102,9 @@ export interface LearnerSheet {
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads, joinedAt, leftAt } = place;
   const hidings = closingOf(await listHidings(actor));
-  const [{ attempts: all, work: own }, around, results, entry, titles, absences] = await Promise.all([
+  const [{ attempts: all, work: own }, whole, around, results, entry, titles, absences] = await Promise.all([
     selectLearnerWork(place, hidings),
+    readCourse(database(), place.cohort.id),
     readAround(id),
     readResults(id),
     selectRosterEntry(place.cohort.id, id),
@@ -115,8 +120,9 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
   const attempts = (await withExams(all, place.cohort.id)).filter((attempt) => isSeen(attempt.kata, attempt.id));
   const sittings = attempts.filter(({ sittingOf }) => sittingOf).toReversed();
-  const about = { entry, titles, absences, sittings, hidings, hidden: hidings.map(({ kata }) => kata) };
-  if (leftAt !== null) return { ...about, attempts: [], work: null, ...(await selectKept(place, leftAt, seen)) };
+  const limits = place.own || leftAt ? null : await listTimeLimits(place, whole);
+  const about = { entry, titles, absences, sittings, hidings, limits, work: null, kept: null, exams: null };
+  if (leftAt !== null) return { ...about, attempts: [], ...(await selectKept(place, leftAt, whole, seen)) };
   const submitted = seen.filter((item) => item.kind === 'submission');
   const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
@@ -129,9 +135,11 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
       writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
     }))
     .toReversed();
-  const rest = { ...about, writings: writings.toReversed(), kept: null };
-  if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
-  const whole = await readCourse(database(), place.cohort.id);
+  const rest = { ...about, writings: writings.toReversed() };
+  if (!shares) {
+    const exams = sittings.length > 0 ? await selectLearnerGrades(place, whole) : null;
+    return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), exams };
+  }
   const [course, allScores] = await Promise.all([selectLearnerGrades(place, whole), selectScores(place)]);
   const { measured, ...stuck } = await selectStuck(place, whole, course, submissions);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
@@ -142,9 +150,10 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
 async function selectKept(
   place: LearnerPlace,
   leftAt: Date,
+  whole: Course,
   work: readonly WorkItem[],
 ): Promise<Pick<LearnerSheet, 'kept' | 'writings'>> {
-  const course = await selectLearnerGrades(place);
+  const course = await selectLearnerGrades(place, whole);
   const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt: place.joinedAt, leftAt };
   const items = work.filter(({ kata, at }) => isKept(stay, { kata, createdAt: at })).toReversed();
   return {

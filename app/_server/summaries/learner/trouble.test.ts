@@ -14,7 +14,6 @@ it('an instructor sees the newest try that broke the recurring rule, and how man
     kata,
     submission: '4',
     rule: 'b',
-    outcome: 'failed',
     alike: 2,
     judged: 4,
   });

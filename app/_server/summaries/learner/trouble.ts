@@ -12,7 +12,6 @@ export interface FailedTry {
   submission: string;
   /** Null if it ended without breaking a rule. */
   rule: string | null;
-  outcome: Verdict['kind'];
   /** `alike` of the kata's `judged` submissions broke this rule or ended the same way. */
   alike: number;
   judged: number;
@@ -31,7 +30,7 @@ export interface Trouble extends FailedTry {
 
 type Try = Pick<SubmissionItem, 'id' | 'kata' | 'outcome' | 'unfinished'> & { rules: readonly string[] };
 
-const isVerdict = (outcome: Try['outcome']): outcome is Verdict['kind'] =>
+const isVerdict = (outcome: Try['outcome']): boolean =>
   outcome !== 'queued' && outcome !== 'running' && outcome !== 'internal-error';
 
 /**
@@ -42,13 +41,12 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
   for (const reason of stuck) {
     const judged = tries.filter(({ kata, outcome }) => kata === reason.kata && isVerdict(outcome));
     const last = judged.at(-1);
-    if (last === undefined || !isVerdict(last.outcome) || last.outcome === 'passed' || last.unfinished) continue;
+    if (last === undefined || last.outcome === 'passed' || last.unfinished) continue;
     const rule = last.rules[0] ?? null;
     const alike = judged.filter(({ rules, outcome, unfinished }) =>
       rule === null ? outcome === last.outcome && !unfinished : rules.includes(rule),
     );
-    const { id: submission, kata, outcome } = last;
-    return { kata, submission, rule, outcome, alike: alike.length, judged: judged.length };
+    return { kata: last.kata, submission: last.id, rule, alike: alike.length, judged: judged.length };
   }
   return null;
 }

@@ -1,26 +1,22 @@
 /** One learner's exam as an instructor marks it: the grade, the last code and its verdict, and who comes next. */
-import { findAssignment, type Assignment } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
-import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { lastToShow } from '#server/work/submission/last-to-show.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
 import { hidingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
+import { selectOptionalExam, type ManagedExam } from '../room/select-exam.ts';
 import { listUnsubmitted, type Unsubmitted } from './unsubmitted.ts';
 
-export interface Examinee {
+interface Examinee {
   id: string;
   name: string;
 }
 
-export interface MarkingPlace {
-  cohort: ManagedCohort;
-  exam: Assignment;
+export interface MarkingPlace extends ManagedExam {
   learner: Examinee;
   /** Everybody who has started the exam, in the room's order. */
   examinees: Examinee[];
@@ -49,10 +45,8 @@ export async function selectOptionalMarkingPlace(
   actor: Actor,
   { id, assignment, account }: { id: string; assignment: string; account: string },
 ): Promise<MarkingPlace | null> {
-  const cohort = await selectManagedCohort(actor, id);
-  if (cohort === null || cohort.archived) return null;
-  const exam = findAssignment(await readCourse(database(), id), assignment);
-  if (!exam?.supervised) return null;
+  const found = await selectOptionalExam(actor, id, assignment);
+  if (found === null) return null;
   const rows = await database().account.findMany({
     where: {
       removedAt: null,
@@ -64,7 +58,7 @@ export async function selectOptionalMarkingPlace(
   });
   const examinees = rows.toSorted((one, other) => byName.compare(one.name, other.name));
   const learner = examinees.find((one) => one.id === account);
-  return learner ? { cohort, exam, learner, examinees } : null;
+  return learner ? { ...found, learner, examinees } : null;
 }
 
 /** Null if the assignment has just ceased to be an exam. */

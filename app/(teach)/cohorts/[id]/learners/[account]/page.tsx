@@ -9,9 +9,10 @@ import { roomAddress } from '#server/summaries/room/address.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { cohortHref, neighbourHref, readQuery } from './_learner/attempts/sheet-address.ts';
+import { neighboursIn } from '../neighbours.ts';
+import { hrefIn, readQuery } from './_learner/attempts/sheet-address.ts';
 import { LearnerView } from './_learner/learner-view.tsx';
-import { selectNeighbours } from './_learner/select-neighbours.ts';
+import { listShown } from './_learner/list-shown.ts';
 
 interface LearnerPageProps {
   params: Promise<{ id: string; account: string }>;
@@ -32,12 +33,8 @@ export default async function LearnerPage({ params, searchParams }: LearnerPageP
     return exam === null ? notFound() : redirect(`${roomAddress(cohort, exam)}/${account}`);
   }
   const query = readQuery(given);
-  const [sheet, { previous, next, place: placeInList }] = await Promise.all([
-    selectLearnerSheet(actor, place),
-    selectNeighbours(actor, place, query),
-  ]);
-  const linked = (learner: { id: string; name: string } | null) =>
-    learner && { name: learner.name, href: neighbourHref(cohort, learner.id, query) };
+  const [sheet, shown] = await Promise.all([selectLearnerSheet(actor, place), listShown(actor, cohort, query)]);
+  const pathOf = (learner: string): string => `/cohorts/${cohort}/learners/${learner}`;
   return (
     <>
       <TopBar person={actor} />
@@ -45,9 +42,9 @@ export default async function LearnerPage({ params, searchParams }: LearnerPageP
         place={place}
         sheet={sheet}
         query={query}
-        base={`/cohorts/${cohort}/learners/${account}`}
-        cohortHref={cohortHref(cohort, query)}
-        pager={<Pager previous={linked(previous)} next={linked(next)} place={placeInList} />}
+        base={pathOf(account)}
+        cohortHref={hrefIn(`/cohorts/${cohort}`, query)}
+        pager={<Pager {...neighboursIn(shown, account, (other) => hrefIn(pathOf(other), query))} />}
       />
     </>
   );

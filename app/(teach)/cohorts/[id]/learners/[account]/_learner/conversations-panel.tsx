@@ -3,61 +3,32 @@ import { Hourglass, MessageSquareText } from 'lucide-react';
 import { placePath } from '#contract/teaching/conversation.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { listConversationsOf, type ListedConversation } from '#server/work/conversation/lists.ts';
+import { listConversationsOf } from '#server/work/conversation/lists.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { placeInKata } from '#ui/conversation/words.ts';
-import { Status } from '#ui/signs/status.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { Moment } from '#ui/time/moment.tsx';
+import { DatedLine, FoldedLines, Panel, type Sign } from './panel.tsx';
 
-/** The rest are folded away. */
-const shownMax = 4;
+const waits: Sign = { tone: 'caution', glyph: Hourglass, word: 'Waiting for an answer' };
+const rests: Sign = { tone: 'none', glyph: MessageSquareText, word: 'Not waiting' };
 
-export async function ConversationsPanel({ place }: { place: LearnerPlace }) {
-  const conversations = await listConversationsOf(await requireActor(), place);
+export async function ConversationsPanel({ learner }: { learner: LearnerPlace }) {
+  const conversations = await listConversationsOf(await requireActor(), learner);
   if (conversations.length === 0) return null;
-  const rest = conversations.slice(shownMax);
   return (
-    <section aria-labelledby="conversations" className="print:hidden">
+    <Panel id="conversations" title="Questions and comments" className="print:hidden">
       <KeepFresh />
-      <h2 id="conversations" className="side-head">
-        Questions and comments
-      </h2>
-      <Lines conversations={conversations.slice(0, shownMax)} />
-      {rest.length > 0 && (
-        <details className="sheet-details text-13">
-          <summary className="text-ink-2">{rest.length} more</summary>
-          <Lines conversations={rest} />
-        </details>
-      )}
-    </section>
+      <FoldedLines shownMax={4} rest="more">
+        {conversations.map(({ id, submission, kata, place, waiting, opening, at }) => (
+          <DatedLine key={id} sign={waiting ? waits : rests} at={at}>
+            <Link href={placePath(submission, place)}>On {placeInKata(place, kata)}</Link>
+            <bdi className="line-clamp-2 text-12 text-ink-2">
+              <WithCode>{opening}</WithCode>
+            </bdi>
+          </DatedLine>
+        ))}
+      </FoldedLines>
+    </Panel>
   );
 }
-
-const Lines = ({ conversations }: { conversations: readonly ListedConversation[] }) => (
-  <ul className="lines">
-    {conversations.map(({ id, submission, kata, place, waiting, opening, at }) => (
-      <li key={id}>
-        <Status
-          tone={waiting ? 'caution' : 'none'}
-          glyph={waiting ? Hourglass : MessageSquareText}
-          small
-          wordHidden
-          className="mt-0.5"
-        >
-          {waiting ? 'Waiting for an answer' : 'Not waiting'}
-        </Status>
-        <span className="min-w-0 grow">
-          <Link href={placePath(submission, place)}>On {placeInKata(place, kata)}</Link>
-          <bdi className="line-clamp-2 text-12 wrap-anywhere text-ink-2">
-            <WithCode>{opening}</WithCode>
-          </bdi>
-        </span>
-        <span className="text-ink-3">
-          <Moment ms={at.getTime()} />
-        </span>
-      </li>
-    ))}
-  </ul>
-);

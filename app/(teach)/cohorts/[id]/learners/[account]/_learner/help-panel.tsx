@@ -1,65 +1,50 @@
 /** The help that a learner had: opened hints and granted minutes. */
-import { findKata } from '#content/catalogue.ts';
+import { findKata, kataTitle } from '#content/catalogue.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
-
-interface HelpPanelProps {
-  /** Newest first. */
-  attempts: readonly SheetAttempt[];
-  /** Hint titles by kata, in order. */
-  hintTitles: ReadonlyMap<string, readonly string[]>;
-}
+import { DatedLine, Panel } from './panel.tsx';
 
 /** Shows only the newest. Each attempt's timeline has them all. */
 const shownMax = 8;
 
-export function HelpPanel({ attempts, hintTitles }: HelpPanelProps) {
+export async function HelpPanel({ attempts }: { attempts: readonly SheetAttempt[] }) {
+  const hintName = await readHintNames(attempts);
   const helps = attempts
-    .flatMap(({ id, kata, number, granted, hints }) => {
-      const attempt = { attempt: id, kata: findKata(kata)?.title ?? kata, number };
-      return [
-        ...granted.map(({ minutes, by, at }) => ({
-          ...attempt,
-          at,
-          what: `${minutes} min granted by ${visibleText(by)}`,
-        })),
-        ...hints.map(({ hint, at }) => ({ ...attempt, at, what: hintName(hintTitles.get(kata), hint) })),
-      ];
-    })
+    .flatMap((attempt) => [
+      ...attempt.granted.map(({ minutes, by, at }) => ({
+        attempt,
+        at,
+        what: `${minutes} min granted by ${visibleText(by)}`,
+      })),
+      ...attempt.hints.map(({ hint, at }) => ({ attempt, at, what: hintName(attempt.kata, hint) })),
+    ])
     .toSorted((one, other) => other.at.getTime() - one.at.getTime());
+  const aside = helps.length > shownMax && `last ${shownMax} of ${helps.length}`;
   return (
-    <section aria-labelledby="help">
-      <div className="side-head">
-        <h2 id="help">Hints and extra time</h2>
-        {helps.length > shownMax && (
-          <span className="text-12 text-ink-3">
-            last {shownMax} of {helps.length}
-          </span>
-        )}
-      </div>
+    <Panel id="help" title="Hints and extra time" aside={aside}>
       {helps.length === 0 && <p className="py-2 text-13 text-ink-3">No hints used or extra time granted.</p>}
       <ul className="lines">
-        {helps.slice(0, shownMax).map(({ attempt, kata, number, at, what }) => (
-          <li key={`${attempt} ${what} ${at.getTime()}`}>
-            <span className="min-w-0 grow">
-              {what}
-              <Link href={`/attempts/${attempt}`} className="block w-fit text-12">
-                {kata}, attempt {number}
-              </Link>
-            </span>
-            <span className="text-ink-3">
-              <Moment ms={at.getTime()} />
-            </span>
-          </li>
+        {helps.slice(0, shownMax).map(({ attempt: { id, kata, number }, at, what }) => (
+          <DatedLine key={`${id} ${what} ${at.getTime()}`} at={at}>
+            {what}
+            <Link href={`/attempts/${id}`} className="block w-fit text-12">
+              {kataTitle(kata)}, attempt {number}
+            </Link>
+          </DatedLine>
         ))}
       </ul>
-    </section>
+    </Panel>
   );
 }
 
-const hintName = (titles: readonly string[] | undefined, hint: number): string => {
-  const title = titles?.[hint - 1];
-  return title === undefined ? `Hint ${hint}` : `Hint ${hint}: ${title}`;
-};
+/** Reads only the katas in which a hint was opened. */
+async function readHintNames(attempts: readonly SheetAttempt[]): Promise<(kata: string, hint: number) => string> {
+  const helped = new Set(attempts.flatMap(({ kata, hints }) => (hints.length > 0 && findKata(kata) ? kata : [])));
+  const texts = new Map(await Promise.all([...helped].map(async (kata) => [kata, await readKataTexts(kata)] as const)));
+  return (kata, hint) => {
+    const heading = texts.get(kata)?.hints[hint - 1]?.split('\n', 1)[0];
+    return heading === undefined ? `Hint ${hint}` : `Hint ${hint}: ${heading.replace(/^## /, '')}`;
+  };
+}

@@ -1,22 +1,19 @@
 /** A former learner's submissions. Their attempts may have gone on since, so this shows no timelines. */
-import { findKata } from '#content/catalogue.ts';
+import { kataTitle } from '#content/catalogue.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import type { KeptWork } from '#server/summaries/learner/sheet.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { spanText } from '#ui/history/time-words.ts';
 import { OutcomeStatus } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
+import { Panel } from './panel.tsx';
 
-export function KeptSubmissions({ kept: { submissions }, own }: { kept: KeptWork; own: boolean }) {
+export function KeptSubmissions({ submissions, own }: { submissions: readonly SubmissionItem[]; own: boolean }) {
   const they = own ? 'you' : 'they';
   return (
-    <section aria-labelledby="submissions">
-      <h2 id="submissions" className="side-head">
-        Submissions
-      </h2>
+    <Panel id="submissions" title="Submissions">
       <p className="max-w-[68ch] py-2 text-13 text-ink-2">
         The cohort keeps only what {they} submitted for its course as a member. The points may also rest on work from
         before {they} joined.
@@ -27,7 +24,7 @@ export function KeptSubmissions({ kept: { submissions }, own }: { kept: KeptWork
           <Line key={submission.id} submission={submission} />
         ))}
       </ul>
-    </section>
+    </Panel>
   );
 }
 
@@ -36,7 +33,7 @@ function Line({ submission }: { submission: SubmissionItem }) {
   return (
     <li>
       <span className="min-w-0 grow">
-        <Link href={`/submissions/${id}`}>{findKata(kata)?.title ?? kata}</Link> {part !== null && partOnly(part)}
+        <Link href={`/submissions/${id}`}>{kataTitle(kata)}</Link> {part !== null && partOnly(part)}
         <span className="block text-12 text-ink-2">
           {attempt.standardDeadlineAt ? 'Exam' : modeNames[attempt.mode]}, attempt {attempt.number}, after{' '}
           {spanText(usedMs)}

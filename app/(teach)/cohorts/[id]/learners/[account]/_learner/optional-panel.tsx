@@ -5,6 +5,7 @@ import type { SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
+import { Panel } from './panel.tsx';
 
 interface OptionalPanelProps {
   submitted: readonly SheetSubmission[];
@@ -16,11 +17,8 @@ export function OptionalPanel({ submitted, grades }: OptionalPanelProps) {
   const tried = optional.filter(({ slug }) => submitted.some(({ kata }) => kata === slug));
   if (tried.length === 0) return null;
   return (
-    <section aria-labelledby="optional">
-      <div className="side-head">
-        <h2 id="optional">Optional katas</h2>
-      </div>
-      <ul className="lines text-13">
+    <Panel id="optional" title="Optional katas">
+      <ul className="lines">
         {tried.map(({ slug, title }) => {
           const best = passesThatCount(submitted, slug)[0]?.submission;
           return (
@@ -38,6 +36,6 @@ export function OptionalPanel({ submitted, grades }: OptionalPanelProps) {
           );
         })}
       </ul>
-    </section>
+    </Panel>
   );
 }

@@ -1,15 +1,13 @@
 /** The stage that a learner has reached in each kata that they are still building. */
 import { findKata } from '#content/catalogue.ts';
 import type { KataStage } from '#server/summaries/learner/sheet.ts';
+import { Panel } from './panel.tsx';
 
 export function StagesPanel({ stages }: { stages: readonly KataStage[] }) {
   if (stages.length === 0) return null;
   return (
-    <section aria-labelledby="stages">
-      <h2 id="stages" className="side-head">
-        Stage reached
-      </h2>
-      <ul className="lines text-13">
+    <Panel id="stages" title="Stage reached">
+      <ul className="lines">
         {stages.map(({ kata, title, number, of }) => (
           <li key={kata}>
             <span className="grow">
@@ -21,6 +19,6 @@ export function StagesPanel({ stages }: { stages: readonly KataStage[] }) {
           </li>
         ))}
       </ul>
-    </section>
+    </Panel>
   );
 }

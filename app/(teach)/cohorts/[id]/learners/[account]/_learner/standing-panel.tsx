@@ -1,5 +1,5 @@
 /** The five requirements, each of which opens its evidence. The course matters more here, so they are folded away. */
-import { findKata } from '#content/catalogue.ts';
+import { kataTitle } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding, Standing } from '#content/standing/standing.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
@@ -95,7 +95,7 @@ function EvidenceLine({ evidence, titles }: { evidence: Evidence; titles: Incide
       );
     case 'explanation': {
       const { kata, writing } = evidence;
-      const title = findKata(kata)?.title ?? kata;
+      const title = kataTitle(kata);
       if (writing === null) return <span className="text-ink-3">{title}, not written yet</span>;
       return (
         <>

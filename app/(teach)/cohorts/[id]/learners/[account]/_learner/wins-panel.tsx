@@ -2,16 +2,13 @@
 import { countWon, type KataScores } from '#content/standing/level-scores.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { BestMoves } from '#ui/standing/best-moves.tsx';
+import { Panel } from './panel.tsx';
 
 export function WinsPanel({ scores }: { scores: readonly KataScores[] }) {
   const begun = scores.filter(({ levels }) => countWon(levels) > 0);
   if (begun.length === 0) return null;
   return (
-    <section aria-labelledby="wins">
-      <div className="side-head">
-        <h2 id="wins">Break it</h2>
-        <span className="text-12 text-ink-3">optional</span>
-      </div>
+    <Panel id="wins" title="Break it" aside="optional">
       {begun.map(({ kata, name, levels }) => (
         <table key={kata} className="ledger ledger-dense" aria-label={name}>
           <LedgerHead
@@ -40,6 +37,6 @@ export function WinsPanel({ scores }: { scores: readonly KataScores[] }) {
           </tbody>
         </table>
       ))}
-    </section>
+    </Panel>
   );
 }

@@ -1,16 +1,15 @@
 /** Whose exam it is, with Adjust and the way to the next learner. */
+import { neighboursIn } from '#app/(teach)/cohorts/[id]/learners/neighbours.ts';
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Examinee, MarkingPlace } from '#server/summaries/marking/select-marking.ts';
+import type { MarkingPlace } from '#server/summaries/marking/select-marking.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 
 export function MarkingHead({ place }: { place: MarkingPlace }) {
   const { cohort, exam, learner, examinees } = place;
   const room = roomAddress(cohort.id, exam.id);
-  const index = examinees.indexOf(learner);
-  const linked = (other: Examinee | undefined) => (other ? { name: other.name, href: `${room}/${other.id}` } : null);
   return (
     <div className="flex flex-wrap items-end justify-between gap-x-8 gap-y-4">
       <div className="min-w-0">
@@ -24,11 +23,7 @@ export function MarkingHead({ place }: { place: MarkingPlace }) {
         </h1>
       </div>
       <div className="flex flex-wrap items-end gap-x-6 gap-y-2 max-wide:w-full max-wide:justify-between print:hidden">
-        <Pager
-          previous={linked(examinees[index - 1])}
-          next={linked(examinees[index + 1])}
-          place={`${index + 1} of ${examinees.length}`}
-        />
+        <Pager {...neighboursIn(examinees, learner.id, (other) => `${room}/${other}`)} />
         <AdjustButton key={learner.id} cohort={cohort.id} learner={learner} assignment={exam.id} hotkey />
       </div>
     </div>

@@ -1,7 +1,9 @@
 /** Every attempt as a line on one scale of minutes, with a mark for each submission. */
 import type { CSSProperties } from 'react';
 import { isPasted } from '#content/attempt/arrival.ts';
+import { kataTitle } from '#content/catalogue.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { PastedSign } from '#ui/history/arrival.tsx';
 import { spanText } from '#ui/history/time-words.ts';
@@ -9,7 +11,7 @@ import { Moment } from '#ui/time/moment.tsx';
 import { layoutLine, type Scale } from './line-layout.ts';
 import { MarkKeys } from './mark-keys.tsx';
 import { RowOutcome } from './row-outcome.tsx';
-import type { AttemptLine, LineMark } from './sheet-lines.ts';
+import type { AttemptLine } from './sheet-lines.ts';
 
 interface AttemptsTableProps {
   /** Newest first. */
@@ -17,8 +19,28 @@ interface AttemptsTableProps {
   scale: Scale;
 }
 
+const legend = {
+  failed: 'submission failed',
+  undecided: 'unfinished or undecided',
+  passed: 'passed or accepted',
+  limit: 'time limit',
+};
+
 export function AttemptsTable({ lines, scale }: AttemptsTableProps) {
   const place = (minutes: number): string => `${((minutes * minuteMs) / scale.endMs) * 100}%`;
+  const axis = (
+    <>
+      <span className="sr-only">Submissions</span>
+      <span className="line-axis" aria-hidden="true">
+        {scale.ticks.map((minutes) => (
+          <i key={minutes} style={{ left: place(minutes) }}>
+            {minutes}
+            {minutes === scale.ticks.at(-1) && ' min'}
+          </i>
+        ))}
+      </span>
+    </>
+  );
   return (
     <MarkKeys>
       <table
@@ -26,48 +48,34 @@ export function AttemptsTable({ lines, scale }: AttemptsTableProps) {
         style={{ '--tick': place(scale.ticks[1] ?? 60) } as CSSProperties}
       >
         <caption className="sr-only">Attempts, newest first, on a shared time scale in minutes</caption>
-        <thead>
-          <tr>
-            <th scope="col">Started</th>
-            <th scope="col">Kata</th>
-            <th scope="col" className="line-cell">
-              <span className="sr-only">Submissions</span>
-              <span className="line-axis" aria-hidden="true">
-                {scale.ticks.map((minutes) => (
-                  <i key={minutes} style={{ left: place(minutes) }}>
-                    {minutes}
-                    {minutes === scale.ticks.at(-1) && ' min'}
-                  </i>
-                ))}
-              </span>
-            </th>
-            <th scope="col" className="num">
-              Used
-            </th>
-            <th scope="col" className="num">
-              Outcome
-            </th>
-          </tr>
-        </thead>
+        <LedgerHead columns={['Started', 'Kata', [axis, 'line-cell'], ['Used', 'num'], ['Outcome', 'num']]} />
         <tbody>
           {lines.map((line) => (
             <Row key={line.id} line={line} scale={scale} />
           ))}
         </tbody>
       </table>
+      <p className="mt-2 flex flex-wrap gap-x-4 text-12 text-ink-3">
+        {Object.entries(legend).map(([mark, words]) => (
+          <span key={mark} className="whitespace-nowrap">
+            <span className="line-key" data-mark={mark} aria-hidden="true" /> {words}
+          </span>
+        ))}
+      </p>
     </MarkKeys>
   );
 }
 
 function Row({ line, scale }: { line: AttemptLine; scale: Scale }) {
-  const { id, title, about, startedMs, usedMs, outcome, open, passedPercent } = line;
+  const { id, kata, about, startedMs, usedMs, outcome, open, passedPercent } = line;
   return (
     <tr data-entry={id}>
       <td className="text-ink-3">
         <Moment ms={startedMs} />
       </td>
       <th scope="row">
-        <Link href={`/attempts/${id}`}>{title}</Link> <span className="wrap-anywhere text-ink-3">{about}</span>
+        <Link href={`/attempts/${id}`}>{kataTitle(kata)}</Link>{' '}
+        <span className="wrap-anywhere text-ink-3">{about}</span>
       </th>
       <td className="line-cell">
         <Line line={line} scale={scale} />
@@ -85,32 +93,27 @@ function Row({ line, scale }: { line: AttemptLine; scale: Scale }) {
   );
 }
 
+/** Tab stops at the first mark. The arrow keys move to the others. */
 function Line({ line, scale }: { line: AttemptLine; scale: Scale }) {
   const { length, limit, goesOn, marks } = layoutLine(line, scale);
   return (
     <span className="line" data-open={line.open || undefined} data-goes-on={goesOn || undefined}>
       <i style={{ width: `${length}%` }} />
       {limit !== null && <s style={{ left: `${limit}%` }} />}
-      {line.marks.map((mark, index) => (
-        <Mark key={mark.id} mark={mark} at={marks[index]!.at} reached={index === 0} />
+      {line.marks.map(({ id, href, kind, name }, index) => (
+        <Link
+          key={id}
+          href={href}
+          className="line-mark"
+          data-mark={kind}
+          data-side={marks[index]!.at > 50 ? 'left' : 'right'}
+          style={{ left: `${marks[index]!.at}%` }}
+          tabIndex={index === 0 ? 0 : -1}
+          aria-label={name}
+        >
+          <span aria-hidden="true">{name}</span>
+        </Link>
       ))}
     </span>
-  );
-}
-
-/** `reached`: Tab stops here. The arrow keys move to the line's other marks. */
-function Mark({ mark: { href, kind, name }, at, reached }: { mark: LineMark; at: number; reached: boolean }) {
-  return (
-    <Link
-      href={href}
-      className="line-mark"
-      data-mark={kind}
-      data-side={at > 50 ? 'left' : 'right'}
-      style={{ left: `${at}%` }}
-      tabIndex={reached ? 0 : -1}
-      aria-label={name}
-    >
-      <span aria-hidden="true">{name}</span>
-    </Link>
   );
 }

@@ -3,12 +3,13 @@ import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
 import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
-import { outcomes, Status, type StatusProps } from '#ui/signs/status.tsx';
+import { outcomes, Status } from '#ui/signs/status.tsx';
+import type { Sign } from '../panel.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
 
 type Review = Extract<LineOutcome, { kind: 'prose' }>['review'];
 
-export const reviewStatus: Record<Review, Pick<StatusProps, 'tone' | 'glyph'> & { word: string }> = {
+export const reviewSigns: Record<Review, Sign> = {
   accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
   returned: { tone: 'caution', glyph: RotateCcw, word: 'Returned' },
   waiting: { tone: 'caution', glyph: Hourglass, word: 'Waiting' },
@@ -35,7 +36,7 @@ export function RowOutcome({ outcome, open }: { outcome: LineOutcome; open: bool
       );
     }
     case 'prose': {
-      const { tone, glyph, word } = reviewStatus[outcome.review];
+      const { tone, glyph, word } = reviewSigns[outcome.review];
       return (
         <Status tone={tone} glyph={glyph} small>
           {word}

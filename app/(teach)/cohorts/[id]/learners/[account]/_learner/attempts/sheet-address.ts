@@ -17,20 +17,9 @@ export function readQuery(given: Record<string, string | string[] | undefined>):
   return Object.fromEntries(known) as SheetQuery;
 }
 
-/** The cohort's page, as the viewer left it. */
-export const cohortHref = (cohort: string, query: SheetQuery): string => `/cohorts/${cohort}${written(listOf(query))}`;
-
-/** Another learner's page, in the same list. */
-export const neighbourHref = (cohort: string, account: string, query: SheetQuery): string =>
-  `/cohorts/${cohort}/learners/${account}${written(listOf(query))}`;
-
-/** This page with another filter or another page of attempts. `base` has no query. */
-export const partHref = (base: string, query: SheetQuery, part: Pick<SheetQuery, 'kata' | 'page'>): string =>
-  `${base}${written({ ...listOf(query), ...part })}`;
-
-const listOf = ({ show, section, find, sort }: SheetQuery): SheetQuery => ({ show, section, find, sort });
-
-function written(query: SheetQuery): string {
-  const set = Object.entries(query).filter((pair): pair is [string, string] => pair[1] !== undefined);
-  return set.length > 0 ? `?${new URLSearchParams(set).toString()}` : '';
+/** An address in the same list: the cohort's page or a learner's. `part` chooses among that learner's attempts. */
+export function hrefIn(path: string, query: SheetQuery, part: Pick<SheetQuery, 'kata' | 'page'> = {}): string {
+  const pairs = [...ofCohort.map((key) => [key, query[key]]), ...Object.entries(part)];
+  const set = pairs.filter((pair): pair is [string, string] => pair[1] !== undefined);
+  return set.length > 0 ? `${path}?${new URLSearchParams(set).toString()}` : path;
 }

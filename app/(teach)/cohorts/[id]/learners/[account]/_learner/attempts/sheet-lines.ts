@@ -14,7 +14,7 @@ import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import { outcomes } from '#ui/signs/status.tsx';
 import type { LineAttempt } from './line-layout.ts';
 
-export interface LineMark {
+interface LineMark {
   id: string;
   afterMs: number;
   href: string;
@@ -33,7 +33,7 @@ export type LineOutcome =
 
 export interface AttemptLine extends LineAttempt {
   id: string;
-  title: string;
+  kata: string;
   /** "attempt 3, from memory" */
   about: string;
   startedMs: number;
@@ -53,7 +53,7 @@ export function lineOf(attempt: SheetAttempt, now: Date, titles?: IncidentTitles
   const prose = findKata(kata)?.languages.length === 0;
   return {
     id,
-    title: findKata(kata)?.title ?? kata,
+    kata,
     about: [
       incident === null ? `attempt ${number}` : incidentInSentence(incident, titles),
       (mode !== 'timed' || attempt.examKind) && modeName(mode, attempt.examKind).toLowerCase(),

@@ -12,10 +12,10 @@ import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
-import type { LearnerGrades } from '#server/summaries/gradebook/learner-grades.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
+import { Panel } from '../panel.tsx';
 import { Adjustments } from './adjustments.tsx';
 import { DateLines, EffortLine, SharesLine } from './grade-facts.tsx';
 
@@ -36,7 +36,8 @@ const outsideWords: Record<NonNullable<Grade['outside']>, string> = {
 
 interface CoursePanelProps {
   place: LearnerPlace;
-  course: LearnerGrades;
+  grades: readonly Grade[];
+  zone: string;
   /** Those that the reader may open. Points can rest on another, such as a former learner's from before they joined. */
   submissions: readonly SubmissionItem[];
   /** The katas that the reader is attempting from memory. */
@@ -44,17 +45,16 @@ interface CoursePanelProps {
   nowMs: number;
 }
 
-export function CoursePanel({ course: { grades, zone }, nowMs, ...setting }: CoursePanelProps) {
+export function CoursePanel({ grades, zone, nowMs, ...setting }: CoursePanelProps) {
   const outOf = grades.reduce((sum, grade) => sum + grade.outOf, 0);
   const when = (ms: number) => wallWords(wallAt(ms, zone), wallAt(nowMs, zone));
+  const total = (
+    <span className="num text-13" aria-live="polite" aria-atomic>
+      <b>{totalOf(grades)}</b> <span className="text-ink-3">of {counted(outOf, 'point')}</span>
+    </span>
+  );
   return (
-    <section aria-labelledby="course" tabIndex={-1} className="outline-none">
-      <div className="side-head">
-        <h2 id="course">Course</h2>
-        <span className="num text-13" aria-live="polite" aria-atomic>
-          <b>{totalOf(grades)}</b> <span className="text-ink-3">of {counted(outOf, 'point')}</span>
-        </span>
-      </div>
+    <Panel id="course" title="Course" aside={total} tabIndex={-1} className="outline-none">
       <ul className="lines">
         {/* Keys reach the browser, and an id such as `raft-election--2` would betray an exam on that kata. */}
         {grades.map((grade) => (
@@ -64,7 +64,7 @@ export function CoursePanel({ course: { grades, zone }, nowMs, ...setting }: Cou
       {grades.some(
         ({ opensMs, dueMs, submittedMs, adjusted }) => (opensMs ?? dueMs ?? submittedMs) !== null || adjusted !== 'no',
       ) && <p className="text-12 text-ink-3">Times are {placeOf(zone)}.</p>}
-    </section>
+    </Panel>
   );
 }
 

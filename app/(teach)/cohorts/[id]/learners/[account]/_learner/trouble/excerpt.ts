@@ -1,6 +1,6 @@
 /** The source lines around a given line. Pure. */
 
-export interface ExcerptLine {
+interface ExcerptLine {
   /** From 1. */
   number: number;
   text: string;

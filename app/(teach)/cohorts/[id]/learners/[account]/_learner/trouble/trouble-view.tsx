@@ -1,5 +1,5 @@
 /** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of code at fault. */
-import { findKata } from '#content/catalogue.ts';
+import { kataTitle } from '#content/catalogue.ts';
 import { ofKata } from '#content/find-words.ts';
 import { stuckThresholds } from '#content/trouble/stuck.ts';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -8,7 +8,8 @@ import type { Trouble } from '#server/summaries/learner/trouble.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { excerptOf, type ExcerptLine } from './excerpt.ts';
+import { Panel } from '../panel.tsx';
+import { excerptOf } from './excerpt.ts';
 import { TroubleFigure } from './trouble-figure.tsx';
 
 interface TroubleViewProps {
@@ -19,7 +20,7 @@ interface TroubleViewProps {
 
 export function TroubleView({ trouble, cohort }: TroubleViewProps) {
   const { kata, submission, rule, ruleTitle, alike, judged, source, line, shown } = trouble;
-  const title = findKata(kata)?.title ?? kata;
+  const title = kataTitle(kata);
   const counterexample = shown.kind === 'violation' ? shown.violation.counterexample : shown.counterexample;
   const violation = shown.kind === 'violation' ? shown.violation : undefined;
   const within = (violation?.cause ?? violation)?.within;
@@ -31,7 +32,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
           <b>Cause:</b> <WithCode>{visibleText(violation.cause.message)}</WithCode>
         </p>
       )}
-      {line !== null && <Excerpt line={line} lines={excerptOf(source, line)} broke={rule !== null} />}
+      {line !== null && <Excerpt source={source} line={line} broke={rule !== null} />}
       {line === null && within && (
         <p className="mt-3 text-13 wrap-anywhere text-ink-2">
           The code broke the rule in <code translate="no">{visibleText(within)}</code>.
@@ -49,31 +50,29 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
       </p>
     </>
   );
-  return (
-    <section aria-labelledby="trouble">
-      <div className="side-head flex-wrap gap-x-4">
-        <h2 id="trouble">
-          {rule === null || alike >= stuckThresholds.sameRuleTries ? 'Stuck on' : 'The last try broke'}{' '}
-          {ruleTitle === null ? (
-            title
-          ) : cohort === null ? (
-            <span className="text-shu">
-              “<WithCode>{ruleTitle}</WithCode>”
-            </span>
-          ) : (
-            <Link className="text-shu" href={`/cohorts/${cohort}/rules/${kata}/${rule}`}>
-              “<WithCode>{ruleTitle}</WithCode>”
-            </Link>
-          )}
-        </h2>
-        <span className="text-12 text-ink-3">
-          {rule ? 'broken in' : 'same result in'} {shareWords(alike, judged)} for {title}
+  const heading = (
+    <>
+      {rule === null || alike >= stuckThresholds.sameRuleTries ? 'Stuck on' : 'The last try broke'}{' '}
+      {ruleTitle === null ? (
+        title
+      ) : cohort === null ? (
+        <span className="text-shu">
+          “<WithCode>{ruleTitle}</WithCode>”
         </span>
-      </div>
+      ) : (
+        <Link className="text-shu" href={`/cohorts/${cohort}/rules/${kata}/${rule}`}>
+          “<WithCode>{ruleTitle}</WithCode>”
+        </Link>
+      )}
+    </>
+  );
+  const aside = `${rule ? 'broken in' : 'same result in'} ${shareWords(alike, judged)} for ${title}`;
+  return (
+    <Panel id="trouble" title={heading} aside={aside}>
       <div className="trouble">
         {counterexample ? (
           <TroubleFigure
-            message={shown.kind === 'violation' ? shown.violation.message : null}
+            message={violation?.message ?? null}
             counterexample={ofKata(kata, counterexample)}
             name={ruleTitle ? `Counterexample for “${ruleTitle.replaceAll('`', '')}”` : 'Execution up to the failure'}
             rule={rule ?? undefined}
@@ -84,7 +83,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
           <div className="min-w-0">{code}</div>
         )}
       </div>
-    </section>
+    </Panel>
   );
 }
 
@@ -96,7 +95,8 @@ const shareWords = (alike: number, judged: number): string =>
       : `all ${judged} submissions`;
 
 /** `broke`: the line broke a rule rather than threw. */
-function Excerpt({ line, lines, broke }: { line: number; lines: readonly ExcerptLine[]; broke: boolean }) {
+function Excerpt({ source, line, broke }: { source: string; line: number; broke: boolean }) {
+  const lines = excerptOf(source, line);
   if (lines.length === 0) return null;
   return (
     <figure className="mt-3">

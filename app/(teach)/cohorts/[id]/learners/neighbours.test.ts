@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { neighboursIn } from './select-neighbours.ts';
+import { neighboursIn } from './neighbours.ts';
 
 const list = ['a', 'b', 'c'].map((id) => ({ id, name: id.toUpperCase() }));
 const around = (id: string) => {
-  const { previous, next, place } = neighboursIn(list, id);
+  const { previous, next, place } = neighboursIn(list, id, (other) => `/${other}`);
   return [previous?.name, next?.name, place];
 };
 
