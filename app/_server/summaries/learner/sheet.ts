@@ -89,6 +89,8 @@ export interface LearnerSheet {
   exams: LearnerGrades | null;
   /** Null unless the reader may give extra time. */
   limits: readonly TimeLimit[] | null;
+  /** When each assignment is usually due, or else closes. By its title, which is all that a secret exam shows. */
+  endsMs: ReadonlyMap<string, number | null>;
   absences: readonly Absence[];
   /** Those of this cohort's exams, newest first. */
   sittings: readonly ExamAttempt[];
@@ -121,7 +123,8 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const attempts = (await withExams(all, place.cohort.id)).filter((attempt) => isSeen(attempt.kata, attempt.id));
   const sittings = attempts.filter(({ sittingOf }) => sittingOf).toReversed();
   const limits = place.own || leftAt ? null : await listTimeLimits(place, whole);
-  const about = { entry, titles, absences, sittings, hidings, limits, work: null, kept: null, exams: null };
+  const endsMs = new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs]));
+  const about = { entry, titles, absences, sittings, hidings, limits, endsMs, work: null, kept: null, exams: null };
   if (leftAt !== null) return { ...about, attempts: [], ...(await selectKept(place, leftAt, whole, seen)) };
   const submitted = seen.filter((item) => item.kind === 'submission');
   const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);

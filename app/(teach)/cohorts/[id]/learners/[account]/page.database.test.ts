@@ -1,5 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import SharedPage from '#app/(learn)/shared/[cohort]/page.tsx';
+import { inDateOrder } from '#app/(teach)/cohorts/_board/board-view.ts';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '#app/(teach)/testing/work.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -7,15 +8,18 @@ import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
+import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { etcd, explain, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import type { PageText } from '#server/testing/page-text.ts';
 import { keepWin } from '#server/work/level/wins.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
+import { ExtraTime } from './_learner/extra-time.tsx';
 import LearnerPage from './page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+vi.mock('./_learner/extra-time.tsx', { spy: true });
 withServerDatabase();
 
 let term: Awaited<ReturnType<typeof someTerm>>;
@@ -89,6 +93,28 @@ it('an instructor sees a learner’s own dates, and why their pass does not coun
   expect(section(await read(ben), 'Course')).toContain(
     'before the opening doesn’t count Opens Wed 21 Oct, 09:00 Due Sun 25 Oct, 23:59 Closes Mon 26 Oct, 23:59',
   );
+});
+
+it('the course and the Extra time dialog follow the board’s order, whatever the learner’s own dates', async () => {
+  const cohortId = term.cohortId;
+  const second = { cohortId, number: 2, opens: '2020-09-01T09:00' };
+  await database().assignment.createMany({
+    data: [
+      { ...second, kata: raft, title: 'Resubmission', closes: '2020-12-01T12:00' },
+      { ...second, kata: etcd, title: 'Warm-up', due: '2020-09-10T12:00' },
+    ],
+  });
+  await database().otherWindow.create({
+    data: { cohortId, assignment: raft, accountId: ben.id, due: '2021-01-01T09:00' },
+  });
+  const titles = ['Warm-up', 'Raft leader election', 'Resubmission', 'Leader election on etcd'];
+  const { columns } = (await selectOptionalBoard(term.instructor, cohortId))!;
+  expect(inDateOrder(columns).map(({ hint }) => hint)).toEqual(titles);
+
+  const inOrder = new RegExp(titles.join('.*'));
+  expect(section(await read(ben), 'Course')).toMatch(inOrder);
+  expect(vi.mocked(ExtraTime).mock.lastCall![0].limits.map(({ title }) => title)).toEqual(titles);
+  expect(section(await readThen(SharedPage, ben, { params: { cohort: cohortId } }), 'Course')).toMatch(inOrder);
 });
 
 it('a learner’s own page is the same whichever kata an unnamed exam has', async () => {

@@ -45,7 +45,7 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
   const coursePanel = course && (
     <CoursePanel
       place={place}
-      grades={course.grades}
+      grades={inDateOrder(course.grades, sheet)}
       zone={course.zone}
       hidden={hidings.map(({ kata }) => kata)}
       submissions={kept?.submissions ?? submitted}
@@ -62,7 +62,7 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
           {!place.own && (work ?? kept ?? exams) && (
             <AdjustButton key={place.id} cohort={place.cohort.id} learner={{ id: place.id, name: place.name }} />
           )}
-          {limits && <ExtraTime place={place} limits={limits} />}
+          {limits && <ExtraTime place={place} limits={inDateOrder(limits, sheet)} />}
           <PrintButton />
         </div>
       </header>
@@ -105,4 +105,10 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
       )}
     </main>
   );
+}
+
+/** Orders assignments as the board does: by their usual dates, not the learner's own. Those without one come last. */
+function inDateOrder<One extends { title: string }>(items: readonly One[], { endsMs }: LearnerSheet): One[] {
+  const endOf = ({ title }: One): number => endsMs.get(title) ?? Number.MAX_SAFE_INTEGER;
+  return items.toSorted((one, other) => endOf(one) - endOf(other));
 }
