@@ -1,5 +1,5 @@
 'use server';
-/** How instructors change a cohort's course. Each action is safe to repeat, and `editCourse` checks who may call it. */
+/** How instructors change a cohort's course. Each action is safe to repeat, and `changeCourse` checks who may call it. */
 import type { z } from 'zod';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import { currentCaller } from '#server/requests/session/session.ts';

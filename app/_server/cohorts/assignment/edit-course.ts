@@ -1,16 +1,13 @@
-/** What every change to a course's assignments or settings goes through: the policy, the preview and the exams' clocks. */
+/** Adds what a change to a course's assignments or settings needs: the stored terms, and the exams' clocks. */
 import { z } from 'zod';
 import { findAssignment } from '#content/course/course.ts';
 import { confirmationSchema } from '#contract/teaching/point-changes.ts';
 import { ranOutWords } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { ChangeOf } from '#domain/change/changes.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { refusalToLead } from '../cohort/managed.ts';
-import { changeCourse } from './change-course.ts';
+import { changeCourse, type Changing } from './change-course.ts';
 import { readUses } from './exam-uses.ts';
 import { extendClocks } from './extend-clocks.ts';
 import type { CourseChange, Unconfirmed } from './preview.ts';
@@ -21,12 +18,7 @@ export const editSchema = z.object({ cohort: z.uuid(missing.cohort), confirmatio
 export type Saved = { kind: 'done'; message: string } | Refused;
 export type Edited = Saved | Unconfirmed;
 
-export interface Editing {
-  transaction: Prisma.TransactionClient;
-  cohort: string;
-  stored: EditableCourse;
-  log(change: ChangeOf): Promise<void>;
-}
+export type Editing = Changing & { stored: EditableCourse };
 
 export const done = (message: string): Saved => ({ kind: 'done', message });
 export const unchanged = done('No changes to save.');
@@ -40,20 +32,15 @@ export const whileWriting = (learners: number, rule: string): Refused =>
   refused(`Nothing was saved, because ${counted(learners, 'learner is', 'learners are')} sitting this exam. ${rule}`);
 
 /** If `write` refuses, it must do so before it has written anything. */
-export async function editCourse(
+export function editCourse(
   actor: Actor,
   edit: z.output<typeof editSchema>,
   write: (editing: Editing) => Promise<Saved>,
 ): Promise<Edited> {
-  const { cohort } = edit;
-  const refusal = await refusalToLead(actor, cohort);
-  if (refusal !== null) return refusal;
   return changeCourse(
+    actor,
     edit,
-    async (transaction) => {
-      const log = (change: ChangeOf) => keepChange(transaction, { ...change, by: actor.id, cohort });
-      return write({ transaction, cohort, stored: await readEditable(transaction, cohort), log });
-    },
+    async (changing) => write({ ...changing, stored: await readEditable(changing.transaction, changing.cohort) }),
     async (answer, transaction, change) => {
       const extended = await extendClocks(transaction, change, actor.id);
       const sentences = [answer.message, extended, await tooLateWords(transaction, change)];

@@ -5,11 +5,7 @@ import { defaultTerms } from '#content/course/terms.ts';
 import type { Editing } from './edit-course.ts';
 import type { Entry } from './select-course.ts';
 
-export interface Place {
-  id: string;
-  kata: string;
-  number: number;
-}
+export type Place = Pick<Entry, 'id' | 'kata' | 'number'>;
 
 /** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. */
 const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>

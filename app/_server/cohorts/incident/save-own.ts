@@ -6,15 +6,11 @@ import {
   type OwnIncidentFields,
 } from '#content/course/own-incident-fields.ts';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { changeCourse } from '../assignment/change-course.ts';
-import { refusalToLead } from '../cohort/managed.ts';
-import { readChoices } from './select-choice.ts';
+import { changeCourse, type Changing } from '../assignment/change-course.ts';
 import { fieldsOf, versionOf } from './select-own.ts';
 
 const saveSchema = z.object({
@@ -34,50 +30,38 @@ export const saveOwn = (actor: Caller, given: unknown): Promise<OwnSaved> =>
   answerJson(
     {
       schema: saveSchema,
-      act: async (actor, { cohort, edited, fields }) =>
-        (await refusalToLead(actor, cohort)) ??
-        changeCourse({ cohort }, async (transaction) => {
-          const choices = await readChoices(transaction, cohort);
-          const saving = { by: actor.id, cohort, fields };
-          if (edited !== null) return edit(transaction, saving, edited);
-          // Another try after a lost answer. A second copy could never be deleted.
-          const same = { cohortId: cohort, ...columnsOf(fields), withdrawnAt: null };
-          const added = await transaction.ownIncident.findFirst({ where: same, select: { id: true } });
-          if (added !== null) return { kind: 'done', id: added.id } as const;
-          return choices.filter(({ own }) => own !== null).length < ownIncidentsMax
-            ? add(transaction, saving)
-            : refused(`A cohort holds up to ${ownIncidentsMax} incidents of its own, including withdrawn ones.`);
-        }),
+      act: (actor, { cohort, edited, fields }) =>
+        changeCourse(actor, { cohort }, (changing) =>
+          edited ? edit(changing, fields, edited) : add(changing, fields),
+        ),
     },
     actor,
     given,
   );
 
-interface Saving {
-  by: string;
-  cohort: string;
-  fields: OwnIncidentFields;
-}
-
 const columnsOf = (fields: OwnIncidentFields) => ({ ...fields, url: fields.url || null, text: fields.text || null });
 
-async function add(transaction: Prisma.TransactionClient, { by, cohort, fields }: Saving): Promise<OwnSaved> {
-  const { id } = await transaction.ownIncident.create({
-    data: { cohortId: cohort, ...columnsOf(fields), createdAt: now() },
-    select: { id: true },
-  });
+async function add({ transaction, cohort, log }: Changing, fields: OwnIncidentFields): Promise<OwnSaved> {
+  const columns = { cohortId: cohort, ...columnsOf(fields), withdrawnAt: null };
+  // Another try after a lost answer. A second copy could never be deleted.
+  const same = await transaction.ownIncident.findFirst({ where: columns, select: { id: true } });
+  if (same !== null) return { kind: 'done', id: same.id };
+  if ((await transaction.ownIncident.count({ where: { cohortId: cohort } })) >= ownIncidentsMax)
+    return refused(`A cohort holds up to ${ownIncidentsMax} incidents of its own, including withdrawn ones.`);
+
+  const { id } = await transaction.ownIncident.create({ data: { ...columns, createdAt: now() }, select: { id: true } });
   // An empty list already means all.
   await transaction.cohort.updateMany({
     where: { id: cohort, incidents: { isEmpty: false } },
     data: { incidents: { push: ownSlug(id) } },
   });
-  await keepChange(transaction, { kind: 'incident-added', detail: { title: fields.title }, by, cohort });
+  await log({ kind: 'incident-added', detail: { title: fields.title } });
   return { kind: 'done', id };
 }
 
 async function edit(
-  transaction: Prisma.TransactionClient,
-  { by, cohort, fields }: Saving,
+  { transaction, cohort, log }: Changing,
+  fields: OwnIncidentFields,
   { id, version }: { id: string; version: string },
 ): Promise<OwnSaved> {
   const row = await transaction.ownIncident.findFirst({ where: { id, cohortId: cohort } });
@@ -87,6 +71,6 @@ async function edit(
   if (changed.length === 0) return { kind: 'done', id };
   if (versionOf(before) !== version) return { kind: 'changed-elsewhere', version: versionOf(before) };
   await transaction.ownIncident.update({ where: { id }, data: columnsOf(fields) });
-  await keepChange(transaction, { kind: 'incident-edited', detail: { title: fields.title, changed }, by, cohort });
+  await log({ kind: 'incident-edited', detail: { title: fields.title, changed } });
   return { kind: 'done', id };
 }

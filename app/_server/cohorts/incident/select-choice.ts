@@ -1,7 +1,9 @@
 /** What a cohort's managers see of its incidents. */
-import { isTicked, type Choosable } from '#content/course/incident-choice.ts';
+import type { Course } from '#content/course/course.ts';
+import { earnsPoints, type Choosable } from '#content/course/incident-choice.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -15,20 +17,16 @@ export interface IncidentChoice extends Choosable {
 
 /** The cohort's own incidents, oldest first, then the catalogue's. Checks no policy. */
 export async function readChoices(
-  from: Pick<Prisma.TransactionClient, 'cohort'>,
+  reading: Prisma.TransactionClient,
   cohortId: string,
+  course: Course,
 ): Promise<IncidentChoice[]> {
-  const { incidents: stored, ownIncidents } = await from.cohort.findUniqueOrThrow({
-    where: { id: cohortId },
-    select: {
-      incidents: true,
-      ownIncidents: { select: { id: true, title: true, withdrawnAt: true }, orderBy: { id: 'asc' } },
-    },
-  });
+  const select = { id: true, title: true, withdrawnAt: true };
+  const ownIncidents = await reading.ownIncident.findMany({ where: { cohortId }, select, orderBy: { id: 'asc' } });
   return [
     ...ownIncidents.map(({ withdrawnAt, ...own }) => ({ slug: ownSlug(own.id), withdrawn: withdrawnAt !== null, own })),
     ...incidents.map(({ slug }) => ({ slug, withdrawn: false, own: null })),
-  ].map((choice) => ({ ...choice, ticked: isTicked(stored, choice.slug) }));
+  ].map((choice) => ({ ...choice, ticked: earnsPoints(course, choice.slug) }));
 }
 
 export interface CohortIncidents {
@@ -45,11 +43,12 @@ export interface CohortIncidents {
 export async function selectOptionalCohortIncidents(actor: Actor, cohortId: string): Promise<CohortIncidents | null> {
   const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null) return null;
-  const [choices, counts, { personalIncidents }] = await Promise.all([
-    readChoices(database(), cohortId),
+  const [course, counts] = await Promise.all([
+    readCourse(database(), cohortId),
     cohort.archived ? [] : countAnalysers(cohortId),
-    database().cohort.findUniqueOrThrow({ where: { id: cohortId }, select: { personalIncidents: true } }),
   ]);
+  const choices = await readChoices(database(), cohortId, course);
+  const personal = counts.filter(({ slug }) => isPersonalIncident(slug));
   const foreign = counts.filter(
     ({ slug }) => !isPersonalIncident(slug) && !choices.some((choice) => choice.slug === slug),
   );
@@ -59,7 +58,7 @@ export async function selectOptionalCohortIncidents(actor: Actor, cohortId: stri
       ...choice,
       analysedBy: counts.find(({ slug }) => slug === choice.slug)?.learners ?? 0,
     })),
-    personal: { ticked: personalIncidents, analyses: counts.filter(({ slug }) => isPersonalIncident(slug)).length },
+    personal: { ticked: course.personalIncidents, analyses: personal.length },
     analysesFromElsewhere: foreign.reduce((sum, { learners }) => sum + learners, 0),
   };
 }

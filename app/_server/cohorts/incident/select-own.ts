@@ -1,5 +1,5 @@
 /** Reads instructors' own incidents. To an outsider, every answer is the same as if the incident did not exist. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { OwnIncidentFields } from '#content/course/own-incident-fields.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { OwnIncident } from '#prisma/generated/client.ts';
@@ -68,6 +68,4 @@ export const fieldsOf = ({ title, url, text, key }: OwnIncident): OwnIncidentFie
 
 /** A form sends this back, so that a save notices a colleague's changes. */
 export const versionOf = ({ title, url, text, key }: OwnIncidentFields): string =>
-  createHash('sha256')
-    .update(JSON.stringify([title, url, text, key]))
-    .digest('base64url');
+  hash('sha256', JSON.stringify([title, url, text, key]), 'base64url');
