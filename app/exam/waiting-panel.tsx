@@ -1,6 +1,7 @@
 'use client';
 /** The live part of the waiting page. It asks for admission, and leaves when the wait is over. */
 import { useEffect, useState, type ReactNode } from 'react';
+import { useRunningTime } from '#app/(learn)/_course/use-running-time.ts';
 import type { Waiting } from '#contract/exam/presence.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { clockText } from '#ui/attempt/countdown.ts';
@@ -22,6 +23,7 @@ interface WaitingPanelProps {
 export function WaitingPanel({ kata, cohort, rendered, children }: WaitingPanelProps) {
   const [waiting, setWaiting] = useState(rendered);
   const [isHeard, setHeard] = useState(true);
+  const leftMs = waiting.deadlineAt - useRunningTime(waiting.serverNow);
   useEffect(showSitting, []);
   useEffect(() => {
     const stop = keepReporting('waiting', (presence) => {
@@ -42,7 +44,9 @@ export function WaitingPanel({ kata, cohort, rendered, children }: WaitingPanelP
           <span role="status" className={isHeard ? undefined : 'text-ochre'}>
             {isHeard ? 'Waiting for an instructor' : 'Can’t reach the site. Still trying.'}
           </span>
-          <TimeLeft key={waiting.serverNow} saidMs={waiting.deadlineAt - waiting.serverNow} />
+          <span role="timer" className="flex-none font-medium text-ink tabular-nums">
+            {leftMs > 0 ? `${clockText(leftMs)} left` : 'Time is up'}
+          </span>
         </div>
       </div>
       <div aria-live="polite" className="mb-5 empty:mb-0">
@@ -50,20 +54,5 @@ export function WaitingPanel({ kata, cohort, rendered, children }: WaitingPanelP
       </div>
       <Button onClick={() => void signOut()}>Sign out</Button>
     </>
-  );
-}
-
-/** Counts down from what the server last said. */
-function TimeLeft({ saidMs }: { saidMs: number }) {
-  const [leftMs, setLeftMs] = useState(saidMs);
-  useEffect(() => {
-    const endMs = performance.now() + saidMs;
-    const timer = setInterval(() => setLeftMs(endMs - performance.now()), 250);
-    return () => clearInterval(timer);
-  }, [saidMs]);
-  return (
-    <span role="timer" className="flex-none font-medium text-ink tabular-nums">
-      {leftMs > 0 ? `${clockText(leftMs)} left` : 'Time is up'}
-    </span>
   );
 }

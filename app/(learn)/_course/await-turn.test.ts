@@ -4,11 +4,9 @@ import { awaitTurn } from './await-turn.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const ticks = () => ({ monotonicMs: performance.now(), wallMs: Date.now() });
-
 it('a page turns at the hour, and tries again until the next page stops it', () => {
   const turn = vi.fn();
-  const stop = awaitTurn(60_000, ticks, turn);
+  const stop = awaitTurn(60_000, turn);
   vi.advanceTimersByTime(59_999);
   expect(turn).not.toHaveBeenCalled();
   vi.advanceTimersByTime(1);
@@ -21,7 +19,7 @@ it('a page turns at the hour, and tries again until the next page stops it', () 
 
 it('a page asks the server as soon as its machine wakes', () => {
   const turn = vi.fn();
-  const stop = awaitTurn(3_600_000, ticks, turn);
+  const stop = awaitTurn(3_600_000, turn);
   vi.setSystemTime(Date.now() + 600_000);
   vi.advanceTimersByTime(1000);
   stop();

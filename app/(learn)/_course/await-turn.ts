@@ -5,11 +5,13 @@ const lookMs = 500;
 /** The server's answer may be lost on its way. */
 const againMs = 15_000;
 
+const ticks = (): Ticks => ({ monotonicMs: performance.now(), wallMs: Date.now() });
+
 /**
  * Calls `turn` after `leftMs`, and again now and then until the returned function stops it. It also calls it if the
  * machine has slept or its clock was set, because only the server then knows the time.
  */
-export function awaitTurn(leftMs: number, ticks: () => Ticks, turn: () => void): () => void {
+export function awaitTurn(leftMs: number, turn: () => void): () => void {
   let seen = ticks();
   let dueMs = seen.monotonicMs + leftMs;
   const timer = setInterval(() => {

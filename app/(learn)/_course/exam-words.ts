@@ -1,15 +1,13 @@
 /** Tells a learner what an exam is worth, when it is, and how it went. Pure. */
 import { counted } from '#contract/text/counted.ts';
 import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
-import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
+import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { inCohort, quotedLabel, scoreWords } from './grade-words.ts';
 import type { DateWords } from './use-date-words.ts';
 
 export const earningRule = (byStages: boolean): string =>
   byStages ? 'Each stage earns a share, up to the first that doesn’t pass.' : 'Only a pass earns points.';
-
-export const resitRule = 'The resit’s grade replaces your earlier one, even if it is lower.';
 
 /** "today, 10:00 (11:00 Berlin time)" */
 export const bothTimes = ({ when, there }: DateWords): string => (there ? `${when} (${there})` : when);

@@ -4,7 +4,7 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
+import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { OpenPoints } from '#ui/attempt/mode-words.ts';
 import { phaseOf, type PageAttempt } from '#ui/attempt/page-attempt.ts';
@@ -12,8 +12,7 @@ import { phaseOf, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 const needsClock = ({ clock }: OwnGrade): boolean => clock !== 'needless';
 
 /** Whether the learner's ordinary work can still raise the points. */
-export const canRise = ({ points, outOf, adjustedPoints, exam, phase, state }: OwnGrade): boolean =>
-  points < outOf && adjustedPoints === null && !exam && (phase !== 'closed' || state === 'returned');
+export const canRise = ({ points, outOf, followsWork }: OwnGrade): boolean => followsWork && points < outOf;
 
 export function openPointsOf(grades: readonly OwnGrade[]): OpenPoints {
   const open = grades.filter(needsClock);

@@ -10,12 +10,10 @@ interface TurnPageProps extends Turn {
   save?: () => Promise<unknown>;
 }
 
-const ticks = () => ({ monotonicMs: performance.now(), wallMs: Date.now() });
-
 export function TurnPage({ atMs, readMs, save }: TurnPageProps) {
   const { refresh } = useRefresh();
   useEffect(
-    () => awaitTurn(atMs - readMs, ticks, () => (save ? void save().then(refresh) : refresh())),
+    () => awaitTurn(atMs - readMs, () => (save ? void save().then(refresh) : refresh())),
     [atMs, readMs, save, refresh],
   );
   return null;

@@ -1,6 +1,6 @@
 import { placeOf } from '#contract/teaching/zones.ts';
 import { ownWall, nearDayWords, timeOf, wallWords, weekdayOf } from '#contract/text/wall-time.ts';
-import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
+import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import { useAwake } from '#ui/browser/use-awake.ts';
 
 export interface DateWords {

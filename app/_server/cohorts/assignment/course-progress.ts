@@ -8,7 +8,7 @@ import { bestLanguages } from './earning-languages.ts';
 import type { ExamProgress } from './exam-progress.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type NextDate } from './next-date.ts';
-import { assignmentsOn, dateIn, type OwnCourse } from './own-course.ts';
+import type { OwnCourse } from './own-course.ts';
 import { dueMarkOf, examClosing, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
 import { ownGradesOf, type OwnGrade } from './own-grade.ts';
 
@@ -57,8 +57,7 @@ export function courseProgressOf(
   const slugs = catalogue.map(({ slug }) => slug);
   const set = slugs.filter((slug) => all.some(({ kata }) => kata === slug));
   const dated = all
-    .filter(({ exam }) => exam === null)
-    .map((grade) => ({ ...grade, opens: grade.opens ?? earlierOpening(courses, grade) }))
+    .map((grade) => ({ ...grade, opens: grade.listedOpens }))
     .filter(({ opens, due }) => opens !== null || due !== null);
   const dates = [...Map.groupBy(dated, ({ kata }) => kata!)].flatMap(([kata, some]) => {
     const date = nextDateOf(some, lockedUntil(courses, kata, nowMs), nowMs);
@@ -78,16 +77,8 @@ export function courseProgressOf(
       .toSorted((one, other) => one.exam.closes.atMs - other.exam.closes.atMs || one.title.localeCompare(other.title)),
     closed: slugs.filter((slug) => examClosing(exams, slug) !== null),
     turn: nextTurn(exams, nowMs),
-    dueMark: courses.length === 0 ? null : dueMarkOf(exams),
+    dueMark: dueMarkOf(courses, nowMs),
   };
-}
-
-/** Under the earlier rules an opening limits no points, so a grade lacks it. Learners still see it. */
-function earlierOpening(courses: readonly OwnCourse[], { kata, cohortId, title }: OwnGrade) {
-  const { course, assignment } = assignmentsOn(courses, kata!).find(
-    (one) => one.course.enrolment.cohortId === cohortId && one.assignment.title === title,
-  )!;
-  return assignment.opensMs === null ? null : dateIn(course, assignment.opensMs);
 }
 
 const scoreOf = ({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score => ({

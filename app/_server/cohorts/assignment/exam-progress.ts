@@ -1,8 +1,7 @@
 /** Where a learner stands with an exam, as their own pages get it. Pure. */
 import { earnsByStages, knowsKata, type ExamState } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
-import type { DateAt } from './next-date.ts';
-import { dateIn } from './own-course.ts';
+import { dateIn, type DateAt } from './own-course.ts';
 import type { CourseExam } from './own-exams.ts';
 
 export interface ExamProgress {

@@ -5,8 +5,8 @@ import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { earliest, type DateAt } from './next-date.ts';
-import { assignmentsOn, dateIn, type OwnCourse } from './own-course.ts';
+import { earliest } from './next-date.ts';
+import { assignmentsOn, dateIn, type DateAt, type OwnCourse } from './own-course.ts';
 import { examClosing, ownExamsOf } from './own-exams.ts';
 
 /** When the lock ends, which is when the first of the cohorts opens the kata. Null if it is not locked. */

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
-import { inOrderOfDates, nextDateOf, type DateAt, type DatedWork, type NextDate } from './next-date.ts';
+import { inOrderOfDates, nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
+import type { DateAt } from './own-course.ts';
 
 type CohortDates = Pick<DatedWork, 'opens' | 'due'>;
 

@@ -2,25 +2,11 @@
 import type { DateName } from '#content/course/terms.ts';
 import type { Lateness } from '#content/course/window.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
+import type { DateAt } from './own-course.ts';
+import type { OwnGrade } from './own-grade.ts';
 
-/** A date, both as an instant and as the cohort's wall-clock time. */
-export interface DateAt {
-  /** ms since 1970. */
-  atMs: number;
-  /** The time in the cohort's zone. */
-  wall: string;
-  zone: string;
-  /** The cohort's name. */
-  cohort: string;
-}
-
-/** How a learner stands with one homework's dates. `owed`: some of the work is not submitted yet. */
-export interface DatedWork extends Record<DateName, DateAt | null> {
-  label: string | null;
-  phase: 'early' | 'open' | 'closed';
-  owed: boolean;
-  lateness: Lateness;
-}
+/** How a learner stands with one homework's dates. */
+export type DatedWork = Pick<OwnGrade, DateName | 'label' | 'phase' | 'owed' | 'lateness'>;
 
 export type NextDate = {
   /** `late`: work is still missing. `opens` and `locked` hold the opening, `closed` the close, and the others the due date. */

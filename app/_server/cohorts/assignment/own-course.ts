@@ -7,8 +7,7 @@ import { remembered } from '#content/course/remembered.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { courseOfRow } from '#domain/grade/read-course.ts';
 import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
-import { learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
-import type { DateAt } from './next-date.ts';
+import { learnsIn, listOwnMemberships, type OwnMembership } from '../cohort/own-memberships.ts';
 
 export interface OwnCourse extends Course {
   /** The cohort's name. */
@@ -20,11 +19,26 @@ export interface OwnCourse extends Course {
 export const ownCoursesOf = (memberships: readonly OwnMembership[]): OwnCourse[] =>
   memberships.filter(learnsIn).map((membership) => ownCourseOf(membership));
 
+/** Costs no query on a page that has read the learner's memberships. */
+export const listOwnCourses = (accountId: string): Promise<OwnCourse[]> =>
+  listOwnMemberships(accountId).then(ownCoursesOf);
+
 /** A page asks several times. */
 const ownCourseOf = remembered((membership: OwnMembership): OwnCourse => {
   const course = courseOfRow(membership);
   return { ...course, cohort: membership.name, enrolment: enrolmentsOf(membership.id, course.zone, [membership])[0]! };
 });
+
+/** A date, both as an instant and as the cohort's wall-clock time. */
+export interface DateAt {
+  /** ms since 1970. */
+  atMs: number;
+  /** The time in the cohort's zone. */
+  wall: string;
+  zone: string;
+  /** The cohort's name. */
+  cohort: string;
+}
 
 export const dateIn = ({ zone, cohort }: Pick<OwnCourse, 'zone' | 'cohort'>, atMs: number): DateAt => ({
   atMs,

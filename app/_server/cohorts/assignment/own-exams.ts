@@ -34,12 +34,14 @@ export const examsOver = (exams: readonly CourseExam[], kata: string): CourseExa
 export const examClosing = (exams: readonly CourseExam[], kata: string): CourseExam | null =>
   examsOver(exams, kata).find(({ state }) => state.kind === 'due') ?? null;
 
-/** As in contract/exam/due.ts. */
-export const dueMarkOf = (exams: readonly OwnExam[]): string =>
-  exams
+/** As in contract/exam/due.ts. Null for someone who learns in no cohort, and whose pages need not ask. */
+export function dueMarkOf(courses: readonly OwnCourse[], nowMs: number): string | null {
+  if (courses.length === 0) return null;
+  return ownExamsOf(courses, nowMs)
     .filter(({ state }) => state.kind === 'due')
     .map(({ assignment, minutes, closesMs }) => `${assignment.title} ${minutes} ${closesMs}`)
     .join();
+}
 
 /** When a page must ask the server again. Both are ms since 1970, by the server's clock. */
 export interface Turn {

@@ -9,8 +9,7 @@ import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { earningWords } from './earning-languages.ts';
 import { examProgressOf, type ExamProgress } from './exam-progress.ts';
-import type { DateAt } from './next-date.ts';
-import { dateIn, labelOf, type OwnCourse } from './own-course.ts';
+import { dateIn, labelOf, type DateAt, type OwnCourse } from './own-course.ts';
 import { examsOver, ownExamsOf, type CourseExam } from './own-exams.ts';
 
 /** An adjustment that is in force. */
@@ -38,7 +37,11 @@ export interface OwnGrade extends Pick<
   opens: DateAt | null;
   due: DateAt | null;
   closes: DateAt | null;
+  /** Under the earlier rules an opening limits no points, so `opens` lacks it. Learners still see it. */
+  listedOpens: DateAt | null;
   phase: 'early' | 'open' | 'closed';
+  /** Homework asks for no more work once an instructor has set its points, and after its close only for a revision. */
+  followsWork: boolean;
   /** Whether some of the work that the due time covers is not submitted yet. */
   owed: boolean;
   adjustedPoints: InForce | null;
@@ -100,7 +103,9 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
     opens: dated(grade.opensMs),
     due: dated(grade.dueMs),
     closes: dated(grade.closesMs),
+    listedOpens: dated(grade.opensMs ?? assignment.opensMs),
     phase,
+    followsWork: !exam && !set && (phase !== 'closed' || state === 'returned'),
     owed: owesWork(grade, nowMs),
     // A resit will replace them.
     adjustedPoints: !set || (exam?.isResit && exam.state !== 'sat') ? null : inForce(set.reason),

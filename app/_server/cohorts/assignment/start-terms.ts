@@ -4,18 +4,13 @@ import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
-import type { DateAt } from './next-date.ts';
-import { ownCoursesOf } from './own-course.ts';
+import { listOwnCourses, type DateAt } from './own-course.ts';
 import { examsOver, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
 
-export interface Lock {
-  until: DateAt;
-  /** By the server's clock. */
-  leftMs: number;
-}
+/** The date on which a kata's lock ends. */
+export type Lock = DateAt & Turn;
 
 export interface StartTerms {
   /** Null unless the kata is locked. */
@@ -33,11 +28,11 @@ export interface StartTerms {
 /** Costs no query on a page that has read the learner's memberships. */
 export async function selectStartTerms(learner: Actor, whole: Kata): Promise<StartTerms> {
   const kata = asOffered(learner, whole);
-  const courses = ownCoursesOf(await listOwnMemberships(learner.id));
+  const courses = await listOwnCourses(learner.id);
   const nowMs = now().getTime();
   const until = lockedUntil(courses, kata.slug, nowMs);
   return {
-    lock: until && { until, leftMs: until.atMs - nowMs },
+    lock: until && { ...until, readMs: nowMs },
     turn: nextTurn(examsOver(ownExamsOf(courses, nowMs), kata.slug), nowMs),
     offered: kata.languages,
     best: bestLanguages(courses, kata),

@@ -41,7 +41,7 @@ export function studyPlanOf(
   const askersOf = (kata: string): Asker[] =>
     assignmentsOn(courses, kata).flatMap(({ course, assignment }, index) => {
       const grade = grades[kata]![index]!;
-      if (!followsWork(grade)) return [];
+      if (!grade.followsWork) return [];
       const own = ofAssignment(countedIn(work, course.enrolment), assignment, course);
       return { course, assignment, grade, counted: inScope(own, scopeOf(assignment, course.enrolment)) };
     });
@@ -70,15 +70,11 @@ export function studyPlanOf(
     requirements: inOrderOfDates([...standard.map(measure), ...extras.flat()], dates),
     katas: katas.map((kata) => ({
       ...kata,
-      required: courses.length > 0 ? grades[kata.slug]!.some(followsWork) : kata.required,
+      required: courses.length > 0 ? grades[kata.slug]!.some(({ followsWork }) => followsWork) : kata.required,
       status: dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) ? 'coming' : kata.status,
     })),
   };
 }
-
-/** Homework asks for no more work once an instructor has set its points, and after its close only for a revision. */
-const followsWork = ({ adjustedPoints, exam, phase, state }: OwnGrade): boolean =>
-  adjustedPoints === null && exam === null && (phase !== 'closed' || state === 'returned');
 
 const knownIn = ({ assignments, enrolment }: OwnCourse): Assignment[] =>
   assignments.filter((one) => knowsKata(one, enrolment));

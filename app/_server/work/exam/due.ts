@@ -1,19 +1,16 @@
 /** Tells a page which exams its learner may start now: when it renders, and whenever it asks again. */
 import { now } from '#domain/clock.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { dueMarkOf, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
-import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
+import { dueMarkOf } from '#server/cohorts/assignment/own-exams.ts';
 import { database } from '#server/database.ts';
 import { answerNothing, json } from '#server/requests/request/answers.ts';
 import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { hasOpened, nearWindows, type NearWindows } from '../visibility/due-exams.ts';
 
-/** Null for someone who learns in no cohort, and whose pages need not ask. It costs a page no query. */
-export async function selectDueMark(accountId: string): Promise<string | null> {
-  const courses = ownCoursesOf(await listOwnMemberships(accountId));
-  return courses.length === 0 ? null : dueMarkOf(ownExamsOf(courses, now().getTime()));
-}
+/** It costs a page no query. */
+export const selectDueMark = async (accountId: string): Promise<string | null> =>
+  dueMarkOf(await listOwnCourses(accountId), now().getTime());
 
 /** Answers GET /api/exam/due. A whole class asks all the time, so it is one statement unless a window has opened. */
 export async function answerDue(session: Session | null): Promise<Response> {

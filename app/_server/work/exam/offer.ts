@@ -7,8 +7,7 @@ import { languages, type Language } from '#contract/language/languages.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
-import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
-import { dateIn, ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { dateIn, listOwnCourses, type DateAt } from '#server/cohorts/assignment/own-course.ts';
 import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
@@ -42,7 +41,7 @@ export interface ExamOffer {
 
 /** The exams that the learner may start now. The one that closes first comes first. */
 export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
-  const courses = ownCoursesOf(await listOwnMemberships(learner.id));
+  const courses = await listOwnCourses(learner.id);
   const due = ownExamsOf(courses, now().getTime()).filter(({ state }) => state.kind === 'due');
   return Promise.all(
     due.map(async ({ course, assignment, state, extraMinutes, closesMs }) => {

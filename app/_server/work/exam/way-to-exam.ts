@@ -1,8 +1,7 @@
 /** When a kata's page gives way to the page that starts exams. */
 import { now } from '#domain/clock.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
 import { examClosing, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
-import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalTrial } from './offer.ts';
 
@@ -16,7 +15,7 @@ export async function selectWayToExam(
   { exam, trial = exam, assignment = kata }: { exam?: unknown; trial?: unknown; assignment?: unknown },
 ): Promise<string | null> {
   if (actor.seat) return null;
-  const exams = ownExamsOf(ownCoursesOf(await listOwnMemberships(actor.id)), now().getTime());
+  const exams = ownExamsOf(await listOwnCourses(actor.id), now().getTime());
   if (examClosing(exams, kata)) return '/exam';
   const offer = await selectOptionalTrial(actor, trial, assignment);
   return offer && `/exam?trial=${offer.cohort.id}&assignment=${assignment as string}`;

@@ -1,14 +1,13 @@
 /** What one kata's pages say about a learner's points. */
 import { now } from '#domain/clock.ts';
-import { assignmentsOn, ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { assignmentsOn, listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
 import { isWorthShowing, ownGradesOf, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
-import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectKataWork } from './work.ts';
 
 /** One per assignment that gives the kata points. Unless a cohort sets it, this reads only the page's memberships. */
 export async function listOwnGrades(learner: Actor, kata: string): Promise<OwnGrade[]> {
-  const courses = ownCoursesOf(await listOwnMemberships(learner.id));
+  const courses = await listOwnCourses(learner.id);
   if (assignmentsOn(courses, kata).length === 0) return [];
   const grades = ownGradesOf(courses, await selectKataWork(learner, kata), now().getTime());
   return grades.filter((grade) => grade.kata === kata && isWorthShowing(grade));

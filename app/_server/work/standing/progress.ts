@@ -7,8 +7,7 @@ import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import { now } from '#domain/clock.ts';
 import { studyPlanOf, type StudyPlan } from '#server/cohorts/assignment/study-plan.ts';
 import { courseProgressOf, type CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -36,7 +35,7 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
   const [read, katas, courses] = await Promise.all([
     selectLearnerWork(actor),
     selectOwnKatas(actor).then((own) => own.map((kata) => asOffered(actor, kata))),
-    listOwnMemberships(actor.id).then(ownCoursesOf),
+    listOwnCourses(actor.id),
   ]);
   const cohorts = courses.map(({ cohort, enrolment }) => ({
     name: cohort,
