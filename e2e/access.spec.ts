@@ -21,8 +21,10 @@ const ruleTitle = (await findRule('logical-clocks', 'merge-takes-maximum'))!.tit
 const subjects: [string, string][] = [
   ['/attempts/', `Attempt 1 · ${clocks}`],
   ['/break-it/', levels.name],
-  ['/cohorts/[id]/assignments/', `Results · ${cohortName}`],
+  ['/cohorts/[id]/assignments/', `${clocks} · Results · ${cohortName}`],
   ['/cohorts/[id]/course', `Course · ${cohortName}`],
+  ['/cohorts/[id]/exams/[assignment]/', cohortName],
+  ['/cohorts/[id]/exams/', `Exam room · ${cohortName}`],
   ['/cohorts/[id]/learners/', `${ownerName} · ${cohortName}`],
   ['/cohorts/[id]/rules/', `${ruleTitle} · ${cohortName}`],
   ['/cohorts/', cohortName],
