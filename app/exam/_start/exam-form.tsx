@@ -3,12 +3,12 @@
 import { useActionState, useId, useRef, useState, type Ref } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { beginExam, postExamStart } from '#server/work/exam/actions.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { LanguageField } from '#ui/attempt/start/language-field.tsx';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Field } from '#ui/controls/field.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 import { useEditorFirst } from '#app/(learn)/katas/[slug]/_workbench/use-editor-first.ts';
@@ -93,31 +93,19 @@ export function ExamForm({ kata, offer, usual, leads }: ExamFormProps) {
   );
 }
 
-function CodeField({ ref }: { ref: Ref<HTMLInputElement> }) {
-  const id = useId();
-  return (
-    <div className="mt-4">
-      <label htmlFor={id} className="field-label">
-        Room code
-      </label>
-      <div className="flex items-center gap-4">
-        <input
-          ref={ref}
-          id={id}
-          name="code"
-          className="input w-44 flex-none font-mono uppercase"
-          aria-describedby={`${id}-source`}
-          autoComplete="off"
-          autoCapitalize="characters"
-          spellCheck={false}
-          maxLength={fieldLengthMax}
-          required
-          translate="no"
-        />
-        <p id={`${id}-source`} className="text-13 text-ink-2">
-          Your instructor gives it out in the room.
-        </p>
-      </div>
-    </div>
-  );
-}
+const CodeField = ({ ref }: { ref: Ref<HTMLInputElement> }) => (
+  <div className="mt-4">
+    <Field
+      ref={ref}
+      label="Room code"
+      hint="Your instructor gives it out in the room."
+      name="code"
+      className="w-44 font-mono uppercase"
+      autoComplete="off"
+      autoCapitalize="characters"
+      spellCheck={false}
+      required
+      translate="no"
+    />
+  </div>
+);
