@@ -1,19 +1,17 @@
 /** A row that unfolds. It needs no script, and paper shows it unfolded. */
 import { ChevronRight } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { smallIcon } from '../signs/icon.ts';
 
-interface FoldProps {
-  title: string;
+interface FoldProps extends Omit<ComponentProps<'details'>, 'title'> {
+  title: ReactNode;
   /** Quiet text at the row's end, such as a count. */
-  aside?: string;
-  open?: boolean;
-  children: ReactNode;
+  aside?: ReactNode;
 }
 
-export function Fold({ title, aside, open, children }: FoldProps) {
+export function Fold({ title, aside, children, ...details }: FoldProps) {
   return (
-    <details className="verdict-fold" open={open}>
+    <details className="verdict-fold" {...details}>
       <summary className="verdict-fold-head">
         <ChevronRight {...smallIcon} />
         <span className="grow">{title}</span>
