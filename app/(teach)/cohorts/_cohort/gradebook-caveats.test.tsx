@@ -41,7 +41,7 @@ it('the export warns of each gap in the grades, even if it affects one learner',
   expect(wordsFor({ withoutId: ada })).toMatch(/no student ID.* Ada/);
   for (const gap of ['offRoster', 'formulaLike']) expect(wordsFor({ [gap]: ada })).toMatch(/leave them out.* Ada/);
   expect(wordsFor({ clashes: [{ name: 'Ada', identifier: '12', rival: 'Ben' }] })).toMatch(
-    /leave out 1 learner .* Ada shares 12 with Ben\.$/,
+    /leave them out.* Ada: shares 12 with Ben$/,
   );
 });
 

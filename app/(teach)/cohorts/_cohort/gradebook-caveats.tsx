@@ -1,9 +1,7 @@
 /** What an instructor should know before they submit the gradebook. */
-import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Checked } from '#server/summaries/gradebook/actions.ts';
-import type { Caveats } from '#server/summaries/gradebook/caveats.ts';
-import type { Clash } from '#server/summaries/gradebook/clashes.ts';
+import type { Affected, Caveats } from '#server/summaries/gradebook/caveats.ts';
 import { AffectedNote } from './affected-note.tsx';
 
 const ungradedWords = ({ ungraded }: Caveats): string | null =>
@@ -22,6 +20,11 @@ export function GradebookCaveats({ checked }: { checked: Checked | null }) {
   );
 }
 
+const sharing = ({ name, identifier, rival }: Caveats['clashes'][number]): Affected => ({
+  name,
+  titles: [`shares ${identifier} with ${rival}`],
+});
+
 function Named({ caveats }: { caveats: Caveats }) {
   return (
     <>
@@ -32,7 +35,9 @@ function Named({ caveats }: { caveats: Caveats }) {
         Their address, ID or username looks like a formula, so the platforms’ files leave them out. Correct it, or enter
         their grades by hand:
       </AffectedNote>
-      <Clashes clashes={caveats.clashes} />
+      <AffectedNote people={caveats.clashes.map(sharing)}>
+        They share an identifier, so the platforms’ files leave them out. Match or correct them under Invite people:
+      </AffectedNote>
       <AffectedNote people={caveats.withoutId}>
         They have no student ID, so an import by ID would fail. Add it under Invite people, or let Moodle match by email
         address:
@@ -59,29 +64,5 @@ function Named({ caveats }: { caveats: Caveats }) {
       <AffectedNote people={caveats.overtaken}>Later work would earn more than their adjusted points:</AffectedNote>
       <AffectedNote people={caveats.left}>They left, but the files keep their grades:</AffectedNote>
     </>
-  );
-}
-
-/** A wrong column may give a whole class the same identifier. */
-const shownMax = 5;
-
-function Clashes({ clashes }: { clashes: readonly Clash[] }) {
-  if (clashes.length === 0) return null;
-  return (
-    <div className="note note-ochre flex-col gap-1! px-2! py-2!">
-      <p>
-        The platforms’ files leave out {counted(clashes.length, 'learner')} with a shared identifier. Match or correct
-        them under Invite people.
-      </p>
-      <ul className="list-disc pl-4 wrap-anywhere">
-        {clashes.slice(0, shownMax).map(({ name, identifier, rival }, index) => (
-          <li key={index}>
-            <bdi className="font-medium">{visibleText(name)}</bdi> shares <bdi>{visibleText(identifier)}</bdi> with{' '}
-            <bdi>{visibleText(rival)}</bdi>.
-          </li>
-        ))}
-      </ul>
-      {clashes.length > shownMax && <p>The gradebook’s notes name them all.</p>}
-    </div>
   );
 }
