@@ -38,7 +38,11 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await expect(row).toContainText('15 min added');
   await expect(row.getByRole('timer')).toHaveText(/^7\d:\d\d left$/);
   await expect(learner.getByText(/15 min added by Ada Learner/)).toBeVisible();
-  await page.getByText('Archive', { exact: true }).click();
+  await page.getByRole('button', { name: 'Rename cohort' }).click();
+  await expect(dialog.getByLabel('Cohort name')).toBeFocused();
+  await dialog.getByLabel('Cohort name').fill(`${cohortName}, renamed`);
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${cohortName}, renamed`);
   await page.getByRole('button', { name: 'Archive cohort' }).click();
   await expect(dialog).toContainText(/1 learner become final.*waiting for a verdict:Ada Learner/);
   await takeScreenshots(page, 'archive-dialog', expectAccessible);

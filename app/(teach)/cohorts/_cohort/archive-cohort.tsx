@@ -6,6 +6,7 @@ import { checkArchiving } from '#server/summaries/gradebook/actions.ts';
 import type { ArchivePreview, RestorePreview } from '#server/summaries/gradebook/preview-archiving.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { useSending } from '../_forms/use-sending.tsx';
 import { IfArchived, IfRestored } from './archive-consequences.tsx';
 
@@ -18,19 +19,10 @@ export function ArchiveCohort({ cohort, archived }: { cohort: string; archived: 
   const fields = { cohort, archived: archived ? 'no' : 'yes' };
   return (
     <>
-      <p className="mb-2 text-13 text-ink-2">
-        {archived
-          ? 'Restore the cohort to continue with the same people.'
-          : 'Archive the cohort when the term is over.'}
-      </p>
       <Button aria-disabled={pending} onClick={() => send(() => checkArchiving(fields), setPreview)}>
         {verb} cohort
       </Button>
-      {refusal && (
-        <p role="alert" className="note note-shu mt-3">
-          {refusal}
-        </p>
-      )}
+      <RefusalNote message={refusal} className="w-full" />
       {preview && (
         <Question
           question={`${verb} this cohort?`}

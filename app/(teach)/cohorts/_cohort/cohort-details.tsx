@@ -1,15 +1,16 @@
-/** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name, archiving and copying. */
-import type { ReactNode } from 'react';
+/** A cohort's rarely needed settings: joining, members, instructors, copying, its name and archiving. */
+import type { ComponentProps } from 'react';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { replaceJoinCodeByForm, stepDownByForm } from '#server/cohorts/cohort/actions.ts';
+import { renameCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '#server/cohorts/cohort/actions.ts';
 import type { CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { KeptField } from '../_forms/kept-field.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';
 import { ArchiveCohort } from './archive-cohort.tsx';
 import { JoinCode } from './join-code.tsx';
 import { Members, type PackedMember } from './members.tsx';
-import { RenameCohort } from './rename-cohort.tsx';
 
 interface CohortDetailsProps {
   cohort: CohortDetail;
@@ -33,15 +34,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
     <section>
       <h2 className="side-head">Cohort</h2>
       {!archived && joinCode !== null && (
-        <Details
-          title="Join code"
-          open={learners === 0}
-          note={
-            <span className="font-mono" translate="no">
-              {showJoinCode(joinCode)}
-            </span>
-          }
-        >
+        <Details title="Join code" open={learners === 0}>
           <JoinCode code={showJoinCode(joinCode)} link={`/join/${joinCode}`} />
           <div className="mt-3">
             <AskFirst
@@ -57,7 +50,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
         </Details>
       )}
       <Members cohort={id} count={members.length} members={JSON.stringify(rows)} own={own} leads={leads} />
-      <Details title="Instructors" note={instructors}>
+      <Details title="Instructors" aside={String(instructors)}>
         {leads ? (
           <AppointInstructor cohort={id} />
         ) : (
@@ -80,16 +73,6 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
           </div>
         )}
       </Details>
-      {leads && (
-        <>
-          <Details title="Name">
-            <RenameCohort cohort={id} name={name} />
-          </Details>
-          <Details title={archived ? 'Restore' : 'Archive'}>
-            <ArchiveCohort cohort={id} archived={archived} />
-          </Details>
-        </>
-      )}
       <ul className="lines">
         {leads && (
           <li>
@@ -100,26 +83,26 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
           <Link href={`/cohorts/${id}/changes`}>Change history</Link>
         </li>
       </ul>
+      {leads && (
+        <div className="mt-2 flex flex-wrap gap-2">
+          <AskFirst
+            label="Rename cohort"
+            question="Rename this cohort"
+            yes="Rename"
+            action={renameCohortByForm}
+            fields={{ cohort: id }}
+          >
+            <KeptField label="Cohort name" name="name" initial={name} required data-first-focus />
+          </AskFirst>
+          <ArchiveCohort cohort={id} archived={archived} />
+        </div>
+      )}
     </section>
   );
 }
 
-interface DetailsProps {
-  title: string;
-  note?: ReactNode;
-  /** Whether it starts unfolded. */
-  open?: boolean;
-  children: ReactNode;
-}
-
-function Details({ title, note, open, children }: DetailsProps) {
-  return (
-    <details className="cohort-details" open={open}>
-      <summary>
-        <span>{title}</span>
-        <span className="text-ink-3">{note}</span>
-      </summary>
-      <div className="py-3">{children}</div>
-    </details>
-  );
-}
+const Details = ({ children, ...fold }: ComponentProps<typeof Fold>) => (
+  <Fold {...fold}>
+    <div className="pt-1 pb-3">{children}</div>
+  </Fold>
+);
