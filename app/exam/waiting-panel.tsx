@@ -1,7 +1,6 @@
 'use client';
 /** The live part of the waiting page. It asks for admission, and leaves when the wait is over. */
 import { useEffect, useState, type ReactNode } from 'react';
-import { useRunningTime } from '#app/(learn)/_course/use-running-time.ts';
 import type { Waiting } from '#contract/exam/presence.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { clockText } from '#ui/attempt/countdown.ts';
@@ -9,6 +8,7 @@ import { showSitting } from '#ui/browser/earlier-pages.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { keepReporting } from '#ui/exam/keep-reporting.ts';
 import { signOut } from '#ui/shell/auth-client.ts';
+import { useRunningTime } from '#ui/time/use-running-time.ts';
 
 interface WaitingPanelProps {
   /** Its slug. */

@@ -2,10 +2,10 @@
 /** Warns that an attempt would start before an opening, or run past a due time or a close. It keeps up while the learner reads. */
 import { minuteMs } from '#contract/time-units.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { useRunningTime } from '#ui/time/use-running-time.ts';
 import { forAssignment, keyOf } from './grade-words.ts';
 import { canRise, limitPassed } from './open-points.ts';
 import { useDateWords } from './use-date-words.ts';
-import { useRunningTime } from './use-running-time.ts';
 
 interface WindowWarningProps {
   grades: readonly OwnGrade[];

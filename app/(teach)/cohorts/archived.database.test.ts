@@ -29,7 +29,7 @@ test('a cohort that an earlier version archived shows no grades', async () => {
   const { cohortId: id, instructor } = await someEndOfTerm();
   await database().cohort.update({ where: { id }, data: { archivedAt: new Date() } });
   const { text } = await readPage(CohortPage, instructor, { params: { id } });
-  expect(text).toContain('This cohort is archived Restore it to see learners’ work.');
+  expect(text).toContain('This cohort is archived. Restore it to see learners’ work.');
   expect(text).not.toMatch(/Final grades|Export/);
 });
 

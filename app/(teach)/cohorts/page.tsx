@@ -8,9 +8,9 @@ import { listCohorts } from '#server/cohorts/cohort/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { MakeCohort } from './_cohort/make-cohort.tsx';
+import { Page } from './_cohort/subpage.tsx';
 
 export const metadata: Metadata = { title: 'Cohorts' };
 
@@ -20,50 +20,47 @@ export default async function CohortsPage({ searchParams }: { searchParams: Prom
   const led = cohorts.filter((place) => mayLeadCohort(actor, place).kind === 'allowed');
   const [sources, { copy }] = await Promise.all([listCopySources(led.map(({ id }) => id)), searchParams]);
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <h1>Cohorts</h1>
-        <p className="mt-1 max-w-[68ch] text-ink-2">
-          Instructors review the work of everyone in the cohort, and can see what each learner submits and when.
+    <Page actor={actor}>
+      <h1>Cohorts</h1>
+      <p className="mt-1 max-w-[68ch] text-ink-2">
+        Instructors review the work of everyone in the cohort, and can see what each learner submits and when.
+      </p>
+      {cohorts.length === 0 ? (
+        <p className="mt-8 flex items-center gap-4 text-ink-2">
+          <EmptyRing size={48} /> No cohorts yet. Create one below, then share its join code with your learners.
         </p>
-        {cohorts.length === 0 ? (
-          <p className="mt-8 flex items-center gap-4 text-ink-2">
-            <EmptyRing size={48} /> No cohorts yet. Create one below, then share its join code with your learners.
-          </p>
-        ) : (
-          <table className="ledger mt-5">
-            <LedgerHead columns={['Cohort', ['Your role', 'max-wide:hidden'], 'Join code', ['Learners', 'num']]} />
-            <tbody>
-              {cohorts.map(({ id, name, role, assistant, learners, archived, joinCode }) => (
-                <tr key={id} className={archived ? 'text-ink-3' : undefined}>
-                  <th scope="row" className="wrap-anywhere">
-                    <Link href={`/cohorts/${id}`}>
-                      <bdi>{visibleText(name)}</bdi>
-                    </Link>
-                  </th>
-                  <td className="max-wide:hidden">
-                    {role !== 'instructor' ? 'Operator' : assistant ? 'Assistant' : 'Instructor'}
-                  </td>
-                  <td className="whitespace-nowrap">
-                    {archived
-                      ? 'Archived'
-                      : joinCode && (
-                          <span className="font-mono" translate="no">
-                            {showJoinCode(joinCode)}
-                          </span>
-                        )}
-                  </td>
-                  <td className="num">{learners.toLocaleString('en-GB')}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}
-        {mayMakeCohort(actor, led.length > 0).kind === 'allowed' && (
-          <MakeCohort key={copy} sources={sources} copy={copy} />
-        )}
-      </main>
-    </>
+      ) : (
+        <table className="ledger mt-5">
+          <LedgerHead columns={['Cohort', ['Your role', 'max-wide:hidden'], 'Join code', ['Learners', 'num']]} />
+          <tbody>
+            {cohorts.map(({ id, name, role, assistant, learners, archived, joinCode }) => (
+              <tr key={id} className={archived ? 'text-ink-3' : undefined}>
+                <th scope="row" className="wrap-anywhere">
+                  <Link href={`/cohorts/${id}`}>
+                    <bdi>{visibleText(name)}</bdi>
+                  </Link>
+                </th>
+                <td className="max-wide:hidden">
+                  {role !== 'instructor' ? 'Operator' : assistant ? 'Assistant' : 'Instructor'}
+                </td>
+                <td className="whitespace-nowrap">
+                  {archived
+                    ? 'Archived'
+                    : joinCode && (
+                        <span className="font-mono" translate="no">
+                          {showJoinCode(joinCode)}
+                        </span>
+                      )}
+                </td>
+                <td className="num">{learners.toLocaleString('en-GB')}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {mayMakeCohort(actor, led.length > 0).kind === 'allowed' && (
+        <MakeCohort key={copy} sources={sources} copy={copy} />
+      )}
+    </Page>
   );
 }

@@ -105,7 +105,7 @@ it('an instructor who works from memory cannot read a learner’s question', asy
 
 it('a cohort’s page leads to its own reviews, subpages and exports', () => {
   expect(board.text).toContain('5 learners. Join code ABCD-EFGH is active. Invite people Post notice');
-  expect(board.each('summary')).toEqual(['Join codeABCD-EFGH', 'Members6', 'Instructors1', 'Name', 'Archive']);
+  expect(board.each('summary')).toEqual(['Join code', 'Members6', 'Instructors1']);
   expect(board.each('button')).toContain('Step down');
   expect(board.targetsOf('Review 1')).toEqual([`/reviews?cohort=${term.cohortId}`]);
   const paths = {
@@ -149,7 +149,8 @@ it('an archived cohort’s pages say so, and show neither work nor a join code',
   await past.member('Ada');
   await database().cohort.update({ where: { id: past.cohortId }, data: { archivedAt: minutesAgo(1) } });
   const page = await read(CohortPage, past);
-  expect(page.each('h2')).toEqual(['This cohort is archived', 'Cohort']);
+  expect(page.text).toContain('This cohort is archived. Restore it');
+  expect(page.each('h2')).toEqual(['Cohort']);
   expect(page.each('button')).toContain('Restore cohort');
   expect(page.text).not.toMatch(/Join code|Invite people|Gradebook/);
   for (const subpage of [WinsPage, ConceptsPage, CoursePage, IncidentsPage, PeoplePage, RulePage])
@@ -176,6 +177,7 @@ it('a rule’s page counts who fixed it, and lists the others with the most trie
   await database().ruleNote.create({ data: { ...note, rule: oneLeader, text: 'Count votes.' } });
   const page = await read(RulePage, term, rule);
   expect(page.each('dl')).toContain('Learners who broke it 3 of 3 Fixed 1 Not fixed 2 Tries to fix 2 median');
+  expect(page.text).toMatch(/1 try: 0 learners.*2 tries: 1 learner.*10 tries or more: 0 learners/);
   expect(page.text).toContain('out of 8 submissions It went wrong.');
   expect(page.each('tbody')).toContain('Cy 4of 4 Ben 1of 1');
   expect(page.targetsOf('Cy')).toEqual([`${home}/learners/${cy.id}`]);

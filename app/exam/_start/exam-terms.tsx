@@ -3,12 +3,12 @@
 import type { ReactNode } from 'react';
 import { bothTimes, earningRule } from '#app/(learn)/_course/exam-words.ts';
 import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
-import { useRunningTime } from '#app/(learn)/_course/use-running-time.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { memoryTask } from '#ui/attempt/mode-words.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
+import { useRunningTime } from '#ui/time/use-running-time.ts';
 import { timeWords } from './time-words.ts';
 
 export function ExamTerms({ kata, offer }: { kata: Kata | null; offer: ExamOffer }) {

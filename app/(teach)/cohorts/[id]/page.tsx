@@ -1,5 +1,4 @@
 /** A cohort: each learner's points, what to teach next, who needs help, and who is working now. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { now } from '#domain/clock.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
@@ -12,7 +11,6 @@ import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
 import { countWaitingIn, requireTeacher } from '#server/work/review/teaching.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { Checklist } from '#ui/controls/checklist.tsx';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { CohortWork } from '../_activity/cohort-work.tsx';
 import { ExamLines } from '../_activity/exam-lines.tsx';
@@ -21,19 +19,14 @@ import { Board } from '../_board/board.tsx';
 import { packRows } from '../_board/packed-rows.ts';
 import { CohortDetails } from '../_cohort/cohort-details.tsx';
 import { CohortHead } from '../_cohort/cohort-head.tsx';
-import { cohortTitle } from '../_cohort/cohort-title.ts';
+import { cohortTitle, type CohortPageProps } from '../_cohort/cohort-title.ts';
 import { FinalGrades } from '../_cohort/final-grades.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
+import { Page } from '../_cohort/subpage.tsx';
 import './cohort.css';
 
-interface CohortPageProps {
-  params: Promise<{ id: string }>;
-}
-
-export async function generateMetadata({ params }: CohortPageProps): Promise<Metadata> {
-  return cohortTitle((await params).id);
-}
+export const generateMetadata = cohortTitle();
 
 export default async function CohortPage({ params }: CohortPageProps) {
   const actor = await requireTeacher();
@@ -55,51 +48,39 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const steps = cohort.archived || hasWork ? null : await selectFirstSteps(id);
   const final = cohort.archived ? await selectGradebook(actor, id) : null;
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <CohortHead cohort={cohort} notice={notice} waiting={waiting} hasFinalGrades={final?.kind === 'found'} />
-        <ExamLines cohort={id} exams={exams} nowMs={nowMs} />
-        {notice && (
-          <div className="mb-5">
-            <NoticeLine from={cohort.name} notice={notice} />
-          </div>
-        )}
-        <div className="cohort">
-          <div className="grid min-w-0 gap-8">
-            {steps && <Checklist title="Before the first day" steps={listFirstSteps(id, steps, cohort.learners)} />}
-            {works && (
-              <Board
-                cohort={id}
-                columns={board.columns}
-                rows={packRows(board.rows)}
-                timeZone={cohort.timeZone}
-                nowMs={nowMs}
-              />
-            )}
-            {final?.kind === 'found' && <FinalGrades gradebook={final.gradebook} />}
-            {final?.kind === 'refused' && <NoBoard />}
-          </div>
-          <div className="cohort-side">
-            {works && <CohortWork cohort={id} board={board} side={side} nowMs={nowMs} />}
-            <CohortDetails cohort={cohort} own={actor.id} />
-          </div>
+    <Page actor={actor}>
+      <CohortHead cohort={cohort} notice={notice} waiting={waiting} hasFinalGrades={final?.kind === 'found'} />
+      <ExamLines cohort={id} exams={exams} nowMs={nowMs} />
+      {notice && (
+        <div className="mb-5">
+          <NoticeLine from={cohort.name} notice={notice} />
         </div>
-      </main>
-      {!cohort.archived && <LiveCohort cohort={id} pulse={pulse} />}
-    </>
-  );
-}
-
-/** Replaces the board of an archived cohort that has no final grades. */
-function NoBoard() {
-  return (
-    <section className="flex items-start gap-6 py-6 max-wide:flex-col">
-      <EmptyRing />
-      <div>
-        <h2>This cohort is archived</h2>
-        <p className="mt-1 text-ink-2">Restore it to see learners’ work.</p>
+      )}
+      <div className="cohort">
+        <div className="grid min-w-0 gap-8">
+          {steps && <Checklist title="Before the first day" steps={listFirstSteps(id, steps, cohort.learners)} />}
+          {works && (
+            <Board
+              cohort={id}
+              columns={board.columns}
+              rows={packRows(board.rows)}
+              timeZone={cohort.timeZone}
+              nowMs={nowMs}
+            />
+          )}
+          {final?.kind === 'found' && <FinalGrades gradebook={final.gradebook} />}
+          {final?.kind === 'refused' && (
+            <p className="flex items-center gap-4 text-ink-2">
+              <EmptyRing size={48} /> This cohort is archived. Restore it to see learners’ work.
+            </p>
+          )}
+        </div>
+        <div className="cohort-side">
+          {works && <CohortWork cohort={id} board={board} side={side} nowMs={nowMs} />}
+          <CohortDetails cohort={cohort} own={actor.id} />
+        </div>
       </div>
-    </section>
+      {!cohort.archived && <LiveCohort cohort={id} pulse={pulse} />}
+    </Page>
   );
 }

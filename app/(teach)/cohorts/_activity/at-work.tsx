@@ -3,9 +3,9 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import type { AtWork as OpenAttempt } from '#server/summaries/board/at-work.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
+import { useFirst } from '../_panel/use-first.tsx';
 import { GrantMinutes } from './grant-minutes.tsx';
-import { TimeLeft, useServerTime } from './time-left.tsx';
-import { useFirst } from './use-first.tsx';
+import { ServerTime, TimeLeft } from './time-left.tsx';
 
 const examNames = { here: 'exam', elsewhere: 'another cohort’s exam' };
 
@@ -21,11 +21,10 @@ const firstEntries = 8;
 
 /** `serverMs`: the server's time when it rendered this page. */
 export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[]; serverMs: number }) {
-  const nowMs = useServerTime(serverMs);
   const { shown, showAll } = useFirst(entries, firstEntries);
   if (entries.length === 0) return <p className="py-3 text-13 text-ink-3">No open attempts.</p>;
   return (
-    <>
+    <ServerTime serverMs={serverMs}>
       <ul className="lines">
         {shown.map(({ attempt, name, title, mode, exam, deadlineMs, minutesGranted }) => (
           <li key={attempt} className="items-center" data-attempt={attempt}>
@@ -42,7 +41,7 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
               <span className="text-12 text-ink-3">untimed</span>
             ) : (
               <>
-                <TimeLeft leftMs={deadlineMs - nowMs} />
+                <TimeLeft deadlineMs={deadlineMs} />
                 {exam !== 'elsewhere' && <GrantMinutes attempt={attempt} name={name} />}
               </>
             )}
@@ -50,6 +49,6 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
         ))}
       </ul>
       {showAll}
-    </>
+    </ServerTime>
   );
 }

@@ -3,7 +3,7 @@
 import type { BrokenRule } from '#server/summaries/board/board.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { useFirst } from './use-first.tsx';
+import { useFirst } from '../_panel/use-first.tsx';
 
 /** As many as one lesson can cover. */
 const firstRules = 4;

@@ -1,11 +1,11 @@
 /** The panel beside a cohort's board: what to teach next, who needs help, and who is working now. */
-import { findKata } from '#content/catalogue.ts';
+import { kataTitle } from '#content/catalogue.ts';
 import type { Board } from '#server/summaries/board/board.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
+import { Panel } from '../_panel/panel.tsx';
 import { AtWork } from './at-work.tsx';
 import { NeedsYou } from './needs-you.tsx';
 import { needsOf } from './needs.ts';
-import { Panel } from './panel.tsx';
 import type { Side } from './select-side.ts';
 import { TeachNext } from './teach-next.tsx';
 
@@ -19,7 +19,7 @@ interface CohortWorkProps {
 export function CohortWork({ cohort, board, side: { atWork, requests, unjoined, titles }, nowMs }: CohortWorkProps) {
   const entries = atWork.map(({ accountId: _, kata, incident, deadlineAt, ...attempt }) => ({
     ...attempt,
-    title: incident === null ? (findKata(kata)?.title ?? kata) : incidentName(incident, titles),
+    title: incident === null ? kataTitle(kata) : incidentName(incident, titles),
     deadlineMs: deadlineAt?.getTime() ?? null,
   }));
   const needs = needsOf(board, requests, nowMs);

@@ -2,9 +2,9 @@
 /** The requests for help that wait. Each name leads to the place where an instructor answers. */
 import { findKata } from '#content/catalogue.ts';
 import { agoText } from '../_board/cell-words.ts';
+import { useFirst } from '../_panel/use-first.tsx';
 import { NeedLine } from './need-line.tsx';
 import type { Needs } from './needs.ts';
-import { useFirst } from './use-first.tsx';
 
 const firstRequests = 4;
 

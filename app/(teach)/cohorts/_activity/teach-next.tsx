@@ -4,8 +4,8 @@ import { dayWords } from '#contract/text/wall-time.ts';
 import type { Lesson } from '#server/summaries/board/board.ts';
 import { resultsAddress } from '#server/summaries/board/results-address.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { Panel } from '../_panel/panel.tsx';
 import { BrokenRules } from './broken-rules.tsx';
-import { Panel } from './panel.tsx';
 
 /** Rules beyond these are too rare to concern the whole class. The homework's results list them all. */
 const commonRules = 8;

@@ -9,6 +9,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { SectionSelect } from '#ui/controls/select.tsx';
 import { searchFor } from '../_board/board-view.ts';
 import { Checkbox } from '../_forms/checkbox.tsx';
+import { FindField } from '../_forms/find-field.tsx';
 import { PresentGrade } from './present-grade.tsx';
 import type { Typed } from './typed.ts';
 
@@ -44,16 +45,14 @@ export function LearnerPicker({ learners, assignment, typed, onTick }: LearnerPi
     <fieldset className="min-w-0 text-13">
       <legend className="field-label">Learners</legend>
       <div className="flex gap-2">
-        <input
+        <FindField
+          label="Find learners"
           name="learners"
-          type="search"
-          className="input min-w-0"
-          aria-label="Find learners"
+          className="min-w-0"
           placeholder="Name, email or ID"
-          autoComplete="off"
           maxLength={254}
           value={find}
-          onChange={({ target }) => setFind(target.value)}
+          onType={setFind}
           onKeyDown={moveFocus}
         />
         <SectionSelect

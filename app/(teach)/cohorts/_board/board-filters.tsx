@@ -5,6 +5,7 @@ import { stuckRules } from '#content/trouble/stuck-words.ts';
 import { Tip } from '#ui/controls/tip.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { SectionSelect } from '#ui/controls/select.tsx';
+import { FindField } from '../_forms/find-field.tsx';
 import { shows, type BoardView, type Show } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {
@@ -59,17 +60,13 @@ export function BoardFilters({ sections, view, counts, field, onChange }: BoardF
         value={sections.includes(view.section) ? view.section : ''}
         onChoose={(section) => onChange({ section })}
       />
-      <input
+      <FindField
         ref={field}
-        type="search"
-        className="input board-find"
-        aria-label="Find a learner"
+        label="Find a learner"
+        className="board-find"
         aria-keyshortcuts="/"
-        placeholder="Find a learner"
-        autoComplete="off"
-        maxLength={100}
         value={view.find}
-        onChange={({ target }) => onChange({ find: target.value })}
+        onType={(find) => onChange({ find })}
       />
     </div>
   );

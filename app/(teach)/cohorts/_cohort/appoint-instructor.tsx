@@ -7,6 +7,7 @@ import { appointInstructorByForm, findAppointeeByEmail, type Found } from '#serv
 import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Moment } from '#ui/time/moment.tsx';
+import { answered } from '../_forms/answered.ts';
 import { Checkbox } from '../_forms/checkbox.tsx';
 
 export const staffRights =
@@ -23,7 +24,7 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
   const find = () =>
     look(async () => {
       setTold('');
-      setFound(await findAppointeeByEmail({ cohort, email }));
+      setFound(await answered(findAppointeeByEmail({ cohort, email })));
     });
   return (
     <>
@@ -52,7 +53,7 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
           {found?.kind === 'refused' ? <span className="text-shu">{found.message}</span> : told}
         </p>
       </form>
-      {found?.kind === 'found' && (
+      {found?.kind === 'done' && (
         <Question
           question={
             <>

@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { appointInstructorByForm, dismissMemberByForm } from '#server/cohorts/cohort/actions.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { Fold } from '#ui/controls/fold.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { staffRights } from './appoint-instructor.tsx';
 
@@ -46,11 +47,7 @@ export function Members({ cohort, count, members, own, leads }: MembersProps) {
   const [open, setOpen] = useState(false);
   const [told, setTold] = useState('');
   return (
-    <details className="cohort-details" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>
-        <span>Members</span>
-        <span className="text-ink-3">{count}</span>
-      </summary>
+    <Fold title="Members" aside={String(count)} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <p role="status" className="text-12 text-ink-2">
         {told}
       </p>
@@ -86,7 +83,7 @@ export function Members({ cohort, count, members, own, leads }: MembersProps) {
           ))}
         </ul>
       )}
-    </details>
+    </Fold>
   );
 }
 

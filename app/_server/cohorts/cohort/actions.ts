@@ -7,7 +7,7 @@ import { emailSchema, nameSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
-import { missing, type Refused } from '#server/refusal.ts';
+import { missing } from '#server/refusal.ts';
 import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import { requireActor, currentCaller, type Actor } from '#server/requests/session/session.ts';
@@ -164,16 +164,10 @@ export async function answerSharingByForm(_state: FormState, data: FormData): Pr
   );
 }
 
-export type Found = { kind: 'found'; appointee: Appointee } | Refused;
-
-const appointment = z.object({ cohort, email: emailSchema });
+export type Found = CohortDone<{ appointee: Appointee }>;
 
 /** Looks up the account with this email, for an actor who may appoint instructors in the cohort. Changes nothing. */
 export async function findAppointeeByEmail(given: { cohort: string; email: string }): Promise<Found> {
-  return answerJson({ schema: appointment, act: find }, await currentCaller(), given);
-}
-
-async function find(actor: Actor, { cohort, email }: z.infer<typeof appointment>): Promise<Found> {
-  const found = await findAppointee(actor, cohort, email);
-  return found.kind === 'done' ? { kind: 'found', appointee: found.appointee } : found;
+  const act = (actor: Actor, { cohort, email }: typeof given) => findAppointee(actor, cohort, email);
+  return answerJson({ schema: z.object({ cohort, email: emailSchema }), act }, await currentCaller(), given);
 }

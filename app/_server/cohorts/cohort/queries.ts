@@ -50,6 +50,8 @@ export type Member = {
   examined: boolean;
 };
 
+export const hasGrades = ({ removed, shares, examined }: Member): boolean => !removed && (shares || examined);
+
 type MemberRow = Omit<Member, 'joinedAt'> & { joinedMs: number; leftMs: number | null };
 
 const present = { leftAt: null };

@@ -5,7 +5,7 @@ import { measure, type Activity, type Measured } from '#content/course/measure.t
 import { farBehind } from '#content/course/behind.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
-import { selectOptionalCohort, byName, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import { selectOptionalCohort, byName, hasGrades, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -86,9 +86,7 @@ export const readCohortCourse = cache((cohortId: string): Promise<Course> => rea
 
 /** A cohort's learners and their work. The caller must have checked the policy. */
 export async function readClass(cohort: CohortDetail, course: Course): Promise<Class> {
-  const graded = [...cohort.members, ...cohort.former]
-    .filter(({ shares, examined, removed }) => (shares || examined) && !removed)
-    .map(({ id }) => id);
+  const graded = [...cohort.members, ...cohort.former].filter(hasGrades).map(({ id }) => id);
   const [facts, bare] = await Promise.all([listLearnerFacts(cohort.id, graded, course), listBareRows(cohort)]);
   const at = now();
   const members = new Map(

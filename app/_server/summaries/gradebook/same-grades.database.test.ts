@@ -111,7 +111,7 @@ test('every page shows the gradebook’s points and lateness', () =>
           (await selectOptionalPlace(instructor, cohortId, learner.id))!,
         );
         const { scores, dates } = (await selectProgress(learner)).course;
-        expect(sheet.work!.course!.grades).toMatchObject(grades);
+        expect(sheet.course!.grades).toMatchObject(grades);
         expect([total, scores[0]!.earned]).toEqual([totalOf(grades), totalOf(grades)]);
         for (const [index, { kata, state, lateness }] of grades.entries()) {
           const cell = cells[index]!;

@@ -4,7 +4,7 @@ import { now } from '#domain/clock.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
-import { readMembers } from '#server/cohorts/cohort/queries.ts';
+import { hasGrades, readMembers } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -15,7 +15,7 @@ import type { Gradebook, GradebookRow } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { pageStudentIds } from './page-students.ts';
 import { plainCsv } from './plain.ts';
-import { hasGrades, listStudents } from './students.ts';
+import { listStudents } from './students.ts';
 import { workbookOf, workbookType } from './workbook.ts';
 
 /** For an archived cohort without final grades. A file of empty cells could pass for them. */

@@ -1,6 +1,6 @@
 /** Decides who has a row in a gradebook: learners, former learners whose grades stay, and the rest of the roster. */
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
-import { byName, type Member, type Members } from '#server/cohorts/cohort/queries.ts';
+import { byName, hasGrades, type Members } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import type { Student, Ungraded } from './gradebook.ts';
 
@@ -8,8 +8,6 @@ export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded }
 
 /** An account may have used two invitations. The one that the roster still lists comes first, and then the newer. */
 const inOrder = [{ unlistedAt: { sort: 'desc', nulls: 'first' } }, { invitedAt: 'desc' }, { id: 'desc' }] as const;
-
-export const hasGrades = ({ removed, shares, examined }: Member): boolean => !removed && (shares || examined);
 
 /** A roster of bare addresses has only guessed the names. */
 const isGuessed = ({ name, email }: Pick<Student, 'name' | 'email'>): boolean => name === nameFromAddress(email);

@@ -8,7 +8,7 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import type { SubmissionItem, WorkItem, WritingItem } from '#content/standing/work.ts';
+import type { SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
@@ -57,7 +57,6 @@ export interface SheetAttempt extends ExamAttempt, Around {
 interface Work {
   /** As the cohort counts it. */
   standing: Standing;
-  course: LearnerGrades | null;
   /** Without the katas that they have passed. */
   stages: readonly KataStage[];
   /** The most urgent first. */
@@ -65,13 +64,6 @@ interface Work {
   trouble: Trouble | null;
   /** In Break it. */
   scores: readonly KataScores[];
-}
-
-/** What stays of a former learner, besides their texts. */
-interface KeptWork {
-  course: LearnerGrades | null;
-  /** Newest first. */
-  submissions: readonly SubmissionItem[];
 }
 
 export interface LearnerSheet {
@@ -83,10 +75,10 @@ export interface LearnerSheet {
   writings: readonly WritingItem[];
   /** Null if the learner does not share their work. */
   work: Work | null;
-  /** Null for a member. A former learner has this, and neither `attempts` nor `work`. */
-  kept: KeptWork | null;
-  /** The grades of a member who shares nothing but the exams that they have sat. Null for anybody else. */
-  exams: LearnerGrades | null;
+  /** The submissions that stay of a former learner, newest first. Null for a member. */
+  kept: readonly SubmissionItem[] | null;
+  /** Null for a member who shares nothing, and has sat no exam. */
+  course: LearnerGrades | null;
   /** Null unless the reader may give extra time. */
   limits: readonly TimeLimit[] | null;
   /** When each assignment is usually due, or else closes. By its title, which is all that a secret exam shows. */
@@ -124,8 +116,14 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const sittings = attempts.filter(({ sittingOf }) => sittingOf).toReversed();
   const limits = place.own || leftAt ? null : await listTimeLimits(place, whole);
   const endsMs = new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs]));
-  const about = { entry, titles, absences, sittings, hidings, limits, endsMs, work: null, kept: null, exams: null };
-  if (leftAt !== null) return { ...about, attempts: [], ...(await selectKept(place, leftAt, whole, seen)) };
+  const course = shares || leftAt || sittings.length > 0 ? await selectLearnerGrades(place, whole) : null;
+  const about = { entry, titles, absences, sittings, hidings, limits, endsMs, course, work: null, kept: null };
+  if (leftAt !== null) {
+    const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt, leftAt };
+    const items = seen.filter(({ kata, at }) => isKept(stay, { kata, createdAt: at })).toReversed();
+    const kept = items.filter((item) => item.kind === 'submission');
+    return { ...about, attempts: [], kept, writings: items.filter((item) => item.kind !== 'submission') };
+  }
   const submitted = seen.filter((item) => item.kind === 'submission');
   const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
@@ -139,30 +137,14 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     }))
     .toReversed();
   const rest = { ...about, writings: writings.toReversed() };
-  if (!shares) {
-    const exams = sittings.length > 0 ? await selectLearnerGrades(place, whole) : null;
-    return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), exams };
-  }
-  const [course, allScores] = await Promise.all([selectLearnerGrades(place, whole), selectScores(place)]);
-  const { measured, ...stuck } = await selectStuck(place, whole, course, submissions);
+  if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf) };
+  const [allScores, { measured, ...stuck }] = await Promise.all([
+    selectScores(place),
+    selectStuck(place, whole, course, submissions),
+  ]);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
   const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
-  return { ...rest, attempts: sheet, work: { standing: standingOf(work), course, stages, scores, ...stuck } };
-}
-
-async function selectKept(
-  place: LearnerPlace,
-  leftAt: Date,
-  whole: Course,
-  work: readonly WorkItem[],
-): Promise<Pick<LearnerSheet, 'kept' | 'writings'>> {
-  const course = await selectLearnerGrades(place, whole);
-  const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt: place.joinedAt, leftAt };
-  const items = work.filter(({ kata, at }) => isKept(stay, { kata, createdAt: at })).toReversed();
-  return {
-    kept: { course, submissions: items.filter((item) => item.kind === 'submission') },
-    writings: items.filter((item) => item.kind !== 'submission'),
-  };
+  return { ...rest, attempts: sheet, work: { standing: standingOf(work), stages, scores, ...stuck } };
 }
 
 function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: KataStages): SheetSubmission {

@@ -1,6 +1,7 @@
 /** Illustrates what a learner is stuck on with one submission: the rule, the execution that breaks it, and the code. */
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Stuck } from '#content/trouble/stuck.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 import { database } from '#server/database.ts';
@@ -20,6 +21,7 @@ export interface FailedTry {
 export interface Trouble extends FailedTry {
   /** The rule's title, with code in backticks. Null if there is no rule. */
   ruleTitle: string | null;
+  language: Language;
   source: string;
   /** The source line, from 1: the cause's, if the verdict names one. Null if the judge reported none. */
   line: number | null;
@@ -55,12 +57,13 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
 export async function selectTrouble(failed: FailedTry, titleOf: TitleOfRule): Promise<Trouble | null> {
   const row = await database().submission.findUniqueOrThrow({
     where: { id: failed.submission },
-    select: { source: true, verdict: true },
+    select: { language: true, source: true, verdict: true },
   });
   const verdict = verdictSchema.safeParse(row.verdict).data;
   if (verdict === undefined) return null;
   const ruleTitle = failed.rule && titleOf(failed.kata, failed.rule);
-  return { ...failed, ruleTitle, source: decodeText(row.source), ...whatWentWrong(verdict, failed.rule) };
+  const code = { language: row.language as Language, source: decodeText(row.source) };
+  return { ...failed, ruleTitle, ...code, ...whatWentWrong(verdict, failed.rule) };
 }
 
 function whatWentWrong(verdict: Verdict, rule: string | null): Pick<Trouble, 'line' | 'shown'> {

@@ -2,6 +2,7 @@
 import type { Grade } from '#content/course/grade.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { byName } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { lastToShow } from '#server/work/submission/last-to-show.ts';
@@ -37,8 +38,6 @@ export interface Marking {
   /** The last draft's revision, if it arrived after the deadline, as it does after a lost network. */
   lateDraft: number | null;
 }
-
-const byName = new Intl.Collator('en');
 
 /** Null unless the actor manages the open cohort, and the learner has started this exam of its course. */
 export async function selectOptionalMarkingPlace(

@@ -4,13 +4,20 @@ import { isUndecided } from '#content/course/measure.ts';
 import { roundPoints } from '#content/course/points.ts';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 
-/** Holds the points from `from` up to the next bar's. The last bar holds full points. */
+/** Holds the values from `from` up to the next bar's. */
 export interface Bar {
   from: number;
   learners: number;
 }
 
+export const barsOf = (values: readonly number[], starts: readonly number[]): Bar[] =>
+  starts.map((from, index) => ({
+    from,
+    learners: values.filter((value) => value >= from && value < (starts[index + 1] ?? Infinity)).length,
+  }));
+
 export interface Distribution {
+  /** The last holds full points. */
   bars: readonly Bar[];
   /** How many learners the bars hold, and below it their median. */
   graded: number;
@@ -30,12 +37,12 @@ export const isAbsent = ({ exam, adjusted }: Grade): boolean => exam?.state === 
 
 export function distributionOf(grades: readonly Grade[], outOf: number): Distribution {
   const graded = grades.filter((grade) => !isUndecided(grade) && !isAbsent(grade));
-  const median = medianOf(graded.map(({ points }) => points));
+  const points = graded.map((grade) => grade.points);
+  const median = medianOf(points);
   const step = Math.max(1, Math.ceil(outOf / barsMax));
   const starts = [...Array.from({ length: Math.ceil(outOf / step) }, (_, index) => index * step), outOf];
-  const byStart = Map.groupBy(graded, ({ points }) => starts.findLast((from) => from <= points));
   return {
-    bars: starts.map((from) => ({ from, learners: byStart.get(from)?.length ?? 0 })),
+    bars: barsOf(points, starts),
     graded: graded.length,
     median: median && roundPoints(median),
     late: graded.filter(({ lateness }) => lateness === 'late').length,

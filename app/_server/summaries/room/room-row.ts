@@ -4,6 +4,7 @@ import { examOf, otherExamWindow, type OwnExam } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { tryIn } from '#content/trouble/stored-try.ts';
+import { byName } from '#server/cohorts/cohort/queries.ts';
 import { placeOf, type Place } from './place.ts';
 import type { ExamLearner } from './read-learners.ts';
 
@@ -38,8 +39,6 @@ export interface RoomTerms {
   gradeOf: (account: string) => Grade | undefined;
   nowMs: number;
 }
-
-const byName = new Intl.Collator('en');
 
 export function rowsOf(learners: readonly ExamLearner[], terms: RoomTerms): RoomRow[] {
   const namesakes = Map.groupBy(learners, ({ name }) => name);

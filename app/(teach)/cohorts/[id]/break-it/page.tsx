@@ -1,19 +1,16 @@
 /** Who in a cohort has won which levels of Break it, and the way to play one in class. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { selectCohortWins } from '#server/work/level/cohort-wins.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
-import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { Subpage } from '../../_cohort/subpage.tsx';
 import { ByLearner, ByLevel } from './win-tables.tsx';
 
-export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Levels won');
-}
+export const generateMetadata = cohortTitle('Levels won');
 
-export default async function CohortWinsPage({ params }: { params: Promise<{ id: string }> }) {
+export default async function CohortWinsPage({ params }: CohortPageProps) {
   const actor = await requireTeacher();
   const cohort = await selectManagedCohort(actor, (await params).id);
   if (cohort === null) notFound();

@@ -1,20 +1,16 @@
 /** A cohort's change log, for its managers. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { ChangeList } from '#app/(teach)/_changes/change-list.tsx';
 import { selectOptionalCohortChanges } from '#server/cohorts/change/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { Subpage } from '../../_cohort/subpage.tsx';
 
-interface CohortChangesPageProps {
-  params: Promise<{ id: string }>;
+interface CohortChangesPageProps extends CohortPageProps {
   searchParams: Promise<{ after?: string }>;
 }
 
-export async function generateMetadata({ params }: CohortChangesPageProps): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Changes');
-}
+export const generateMetadata = cohortTitle('Changes');
 
 export default async function CohortChangesPage({ params, searchParams }: CohortChangesPageProps) {
   const actor = await requireTeacher();

@@ -1,19 +1,16 @@
 /** The concepts that a cohort misses in the spotting drill, and what it mistakes them for. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { listSharing, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { listMissedConcepts } from '#server/summaries/board/concepts.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { MissedTable } from '#ui/spotting/missed-table.tsx';
-import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { Subpage } from '../../_cohort/subpage.tsx';
 
-export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Concepts missed');
-}
+export const generateMetadata = cohortTitle('Concepts missed');
 
-export default async function CohortConceptsPage({ params }: { params: Promise<{ id: string }> }) {
+export default async function CohortConceptsPage({ params }: CohortPageProps) {
   const actor = await requireTeacher();
   const cohort = await selectManagedCohort(actor, (await params).id);
   if (cohort === null) notFound();

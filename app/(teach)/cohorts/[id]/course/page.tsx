@@ -1,25 +1,21 @@
 /** A cohort's course: its assignments and its settings. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { catalogue } from '#content/catalogue.ts';
 import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { Subpage } from '../../_cohort/subpage.tsx';
 import { AssignmentLinks } from './_course/assignment-links.tsx';
 import { Assignments } from './_course/assignments.tsx';
 import { listedKata } from './_course/listed-kata.ts';
 import { Settings } from './_course/settings.tsx';
 
-interface CoursePageProps {
-  params: Promise<{ id: string }>;
+interface CoursePageProps extends CohortPageProps {
   /** `edit`: the assignment whose form opens at once. */
   searchParams: Promise<{ edit?: string | string[] }>;
 }
 
-export async function generateMetadata({ params }: CoursePageProps): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Course');
-}
+export const generateMetadata = cohortTitle('Course');
 
 export default async function CoursePage({ params, searchParams }: CoursePageProps) {
   const actor = await requireTeacher();

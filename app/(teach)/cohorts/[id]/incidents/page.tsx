@@ -1,23 +1,16 @@
 /** Which incidents earn a cohort's points, from the catalogue and of its own. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { selectOptionalCohortIncidents } from '#server/cohorts/incident/select-choice.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
-import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { Subpage } from '../../_cohort/subpage.tsx';
 import { ChoiceForm } from './_incidents/choice-form.tsx';
 
-interface IncidentsPageProps {
-  params: Promise<{ id: string }>;
-}
+export const generateMetadata = cohortTitle('Incidents');
 
-export async function generateMetadata({ params }: IncidentsPageProps): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Incidents');
-}
-
-export default async function IncidentsPage({ params }: IncidentsPageProps) {
+export default async function IncidentsPage({ params }: CohortPageProps) {
   const actor = await requireTeacher();
   const found = await selectOptionalCohortIncidents(actor, (await params).id);
   if (found === null) notFound();

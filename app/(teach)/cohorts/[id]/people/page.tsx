@@ -1,5 +1,4 @@
 /** Who is invited to a cohort: their roster, and a link for each of them. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
@@ -9,18 +8,16 @@ import { listPeople } from '#server/cohorts/roster/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
 import { LiveCohort } from '../../_cohort/live-cohort.tsx';
 import { Subpage } from '../../_cohort/subpage.tsx';
 import { PeopleDesk } from './_import/people-desk.tsx';
 import { LinksTable } from './_links/links-table.tsx';
 
-export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
-  return cohortTitle((await params).id, 'People');
-}
+export const generateMetadata = cohortTitle('People');
 
-export default async function PeoplePage({ params }: { params: Promise<{ id: string }> }) {
+export default async function PeoplePage({ params }: CohortPageProps) {
   const actor = await requireTeacher();
   const { id } = await params;
   // Read the pulse first. If someone joins during rendering, it changes and the page refreshes.

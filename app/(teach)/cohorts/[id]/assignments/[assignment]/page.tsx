@@ -3,19 +3,18 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { cache } from 'react';
 import { BrokenRules } from '#app/(teach)/cohorts/_activity/broken-rules.tsx';
-import { Panel } from '#app/(teach)/cohorts/_activity/panel.tsx';
+import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { selectOptionalResults } from '#server/summaries/results/select-results.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Mistakes } from './_results/mistakes.tsx';
+import { PassTimes } from './_results/pass-times.tsx';
 import { Points } from './_results/points.tsx';
 import { ResultsHead } from './_results/results-head.tsx';
 import { StageCounts } from './_results/stage-counts.tsx';
-import { TimesStrip } from './_results/times-strip.tsx';
-import './_results/results.css';
 
 interface ResultsPageProps {
   params: Promise<{ id: string; assignment: string }>;
@@ -42,37 +41,34 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
   if (results === null) notFound();
   const { tries, times } = results;
   return (
-    <>
-      <TopBar person={actor} />
+    <Page actor={actor}>
       <KeepFresh />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <ResultsHead {...results} />
-        <div className="panels mt-6">
-          <div>
-            <Panel title="Points" note="as they stand now">
-              <Points {...results} />
-            </Panel>
-            <Panel title="Mistakes that cost most" note="one per learner">
-              <Mistakes {...results} />
-            </Panel>
-          </div>
-          <div>
-            {tries && (
-              <>
-                <Panel title="Broken rules" note="still break it, tries to fix">
-                  <BrokenRules cohort={id} kata={results.assignment.kata} rules={tries.rules} />
-                </Panel>
-                <Panel title="Stages" note="learners at each">
-                  <StageCounts {...tries} />
-                </Panel>
-              </>
-            )}
-            <Panel title="Time to pass" note="one dot per learner">
-              <TimesStrip times={times} />
-            </Panel>
-          </div>
+      <ResultsHead {...results} />
+      <div className="panels mt-6">
+        <div>
+          <Panel title="Points" note="as they stand now">
+            <Points {...results} />
+          </Panel>
+          <Panel title="Mistakes that cost most" note="one per learner">
+            <Mistakes {...results} />
+          </Panel>
         </div>
-      </main>
-    </>
+        <div>
+          {tries && (
+            <>
+              <Panel title="Broken rules" note="still break it, tries to fix">
+                <BrokenRules cohort={id} kata={results.assignment.kata} rules={tries.rules} />
+              </Panel>
+              <Panel title="Stages" note="learners at each">
+                <StageCounts {...tries} />
+              </Panel>
+            </>
+          )}
+          <Panel title="Time to pass" note="learners by minutes">
+            <PassTimes {...times} />
+          </Panel>
+        </div>
+      </div>
+    </Page>
   );
 }

@@ -24,8 +24,8 @@ interface AssignmentsProps {
   edit: string;
 }
 
-/** One without dates comes last. */
-const dateOf = ({ terms: { opens, due, closes } }: Entry): string => due ?? closes ?? opens ?? '9999';
+/** As on the board, one that is never due comes last. */
+const dateOf = ({ terms: { due, closes } }: Entry): string => due ?? closes ?? '9999';
 
 export function Assignments({ course, katas, links, editable, edit }: AssignmentsProps) {
   const set = course.entries.filter(({ isSet }) => isSet).toSorted((a, b) => dateOf(a).localeCompare(dateOf(b)));

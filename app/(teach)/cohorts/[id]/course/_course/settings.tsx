@@ -1,6 +1,7 @@
 'use client';
 /** What holds for the whole course. A setting that the instructor has not touched shows what is saved. */
 import { useState, type SubmitEvent } from 'react';
+import { Tick } from '#app/(teach)/cohorts/_forms/tick.tsx';
 import { zoneWords } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { saveCourseSettings } from '#server/cohorts/assignment/actions.ts';
@@ -9,7 +10,6 @@ import { useWarningOnUnload } from '#ui/browser/use-unsaved.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { Tick } from './tick.tsx';
 import { useSaving } from './use-saving.ts';
 import { ZoneField } from './zone-field.tsx';
 

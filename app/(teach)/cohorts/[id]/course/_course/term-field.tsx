@@ -1,13 +1,13 @@
 'use client';
 /** The field for one term. It knows a term only by its kind of input, and takes its place in a grid of three columns. */
 import { useId } from 'react';
+import { Tick } from '#app/(teach)/cohorts/_forms/tick.tsx';
 import { fieldOf, type TermName } from '#content/course/terms.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { weekdayOf } from '#contract/text/wall-time.ts';
 import type { ManagedCourse } from '#server/cohorts/assignment/select-course.ts';
 import { Field } from '#ui/controls/field.tsx';
 import { partsOf, type Draft } from './draft.ts';
-import { Tick } from './tick.tsx';
 
 interface TermFieldProps {
   name: TermName;

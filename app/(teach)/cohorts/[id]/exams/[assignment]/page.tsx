@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { LiveCohort } from '#app/(teach)/cohorts/_cohort/live-cohort.tsx';
+import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { selectOptionalExam } from '#server/summaries/room/select-exam.ts';
@@ -9,7 +10,6 @@ import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
 import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { RoomHead } from './_room/room-head.tsx';
 import { RoomView } from './_room/room-view.tsx';
 import './_room/room.css';
@@ -34,13 +34,10 @@ export default async function RoomPage({ params }: RoomPageProps) {
   if (room === null || pulse === null) notFound();
   const notice = await selectOptionalNotice(room.cohort);
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page room outline-none">
-        <RoomHead room={room} />
-        <RoomView room={room} address={roomAddress(id, assignment)} notice={notice} />
-      </main>
+    <Page actor={actor} className="room">
+      <RoomHead room={room} />
+      <RoomView room={room} address={roomAddress(id, assignment)} notice={notice} />
       <LiveCohort cohort={id} pulse={pulse} />
-    </>
+    </Page>
   );
 }

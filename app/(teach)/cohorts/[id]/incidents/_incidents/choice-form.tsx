@@ -1,6 +1,7 @@
 'use client';
 /** Saves all ticks together. */
 import { Plus } from 'lucide-react';
+import { Tick } from '#app/(teach)/cohorts/_forms/tick.tsx';
 import { counted } from '#contract/text/counted.ts';
 import type { CohortIncidents } from '#server/cohorts/incident/select-choice.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
@@ -9,7 +10,6 @@ import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { ChoiceTable, type ChoiceRow } from './choice-table.tsx';
-import { PersonalTick } from './personal-tick.tsx';
 import { useTicks } from './use-ticks.ts';
 import './choice-form.css';
 
@@ -30,6 +30,10 @@ export function lossWords(saved: readonly Row[], shown: readonly Row[], analyses
   ].filter(Boolean);
   return lost.length === 0 ? null : `If you save, learners get no points for ${lost.join(' and ')}.`;
 }
+
+const personalHint = (analyses: number): string =>
+  'The learner gives a title and a link. With or without points, you review the analysis against a general rubric.' +
+  (analyses > 0 ? ` Your learners have submitted ${counted(analyses, 'such analysis', 'such analyses')}.` : '');
 
 interface ChoiceFormProps {
   cohort: string;
@@ -67,7 +71,10 @@ export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, read
             {readOnly ? 'None.' : 'Set an outage that your learners know. Only this cohort sees it.'}
           </p>
         )}
-        <PersonalTick ticked={personalTicked} analyses={personal.analyses} onTick={tickPersonal} />
+        <h2 className="mt-8 mb-2">Learners’ own</h2>
+        <Tick checked={personalTicked} hint={personalHint(personal.analyses)} onChange={tickPersonal}>
+          An outage of a learner’s own choice earns points
+        </Tick>
         <div className="mt-8 flex items-center justify-between gap-4">
           <h2>Published</h2>
           {!readOnly && (

@@ -134,7 +134,7 @@ it('a learner’s own page is the same whichever kata an unnamed exam has', asyn
     await database().assignment.create({ data: { ...exam, kata } });
     const sheet = await selectLearnerSheet(ben, (await selectOptionalPlace(ben, cohortId, ben.id))!);
     const { text, targets } = await readThen(SharedPage, ben, { params: { cohort: cohortId } });
-    return { course: sheet.work!.course, stages: sheet.work!.stages, text, targets };
+    return { course: sheet.course, stages: sheet.work!.stages, text, targets };
   }
   const first = await seenWith(raft);
   expect(first.text).toContain('Final');
@@ -205,7 +205,7 @@ it('an instructor sees where a learner is stuck, their question, and the help th
   await database().hintUse.create({ data: { attemptId, hint: 1, openedAt: minutesAgo(8) } });
   const page = await read(ben);
   expect(section(page, 'Working on')).toBe(
-    'Working on Raft leader election timed, first attempt, started nothing saved yet7 min added by Somebody15:00 left of 35:00 Grant minutes',
+    'Working on Raft leader election timed, first attempt, started nothing saved yet7 min added by Somebody15:00 left Grant minutes',
   );
   expect(section(page, 'Stuck on')).toMatch(/broken in all 4 submissions .*The code broke the rule at line 2/);
   expect(page.targetsOf('“At most one leader per term”')).toEqual([
@@ -224,7 +224,7 @@ it('an instructor sees only the texts and open attempt of a learner who does not
   const page = await read(ed);
   expect(page.text).toContain('Not shared. Ed joined when');
   expect(page.each('h2')).toEqual(['Written work and reviews']);
-  expect(section(page, 'Working on')).toBe('Working on Raft leader election timed 15:00 left of 35:00 Grant minutes');
+  expect(section(page, 'Working on')).toBe('Working on Raft leader election timed 15:00 left Grant minutes');
 });
 
 it('an instructor pages through one kata’s attempts, and keeps the filter both ways', async () => {
@@ -263,8 +263,8 @@ it('an instructor sees the evidence for each requirement, and the optional work'
     page
       .each('summary')
       .join()
-      .match(/Met|In review|\d older/g),
-  ).toEqual(['Met', 'Met', 'Met', 'In review', 'In review', '1 older']);
+      .match(/Met|In review|\d more/g),
+  ).toEqual(['Met', 'Met', 'Met', 'In review', 'In review', '1 more']);
   expect(page.text).toMatch(/Attempt 2, 12:00, from memory, Attempt 1, 12:00, .*2018, 15:00, .*review/);
   expect(section(page, 'Written work')!.match(/Self-assessed, awaiting review/g)).toHaveLength(7);
   expect(section(page, 'Optional katas')).toMatch(/etcd ?passed in 1:00$/);

@@ -1,5 +1,6 @@
 'use client';
 /** People whose email differs from the previous roster's, usually because that one was mistyped. */
+import { Checkbox } from '#app/(teach)/cohorts/_forms/checkbox.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Review, Sheet } from './sheet.ts';
 
@@ -22,11 +23,10 @@ export function MovedPeople({ moved, sheet, onChange }: MovedPeopleProps) {
       </p>
       {moved.map(({ row: { row, name, email }, person }) => (
         <label key={row} className="mt-2 flex items-start gap-2 text-13 wrap-anywhere max-wide:py-2">
-          <input
-            type="checkbox"
-            className="mt-0.5 size-4 flex-none accent-ai"
+          <Checkbox
+            className="mt-0.5"
             checked={!sheet.namesakes.includes(row)}
-            onChange={() => onChange({ ...sheet, namesakes: toggle(row) })}
+            onTick={() => onChange({ ...sheet, namesakes: toggle(row) })}
           />
           <span>
             <b>

@@ -1,6 +1,7 @@
 'use client';
 /** A roster's rows in three groups: those to fix, those that are ready, and those set aside. */
 import { useDeferredValue, useState } from 'react';
+import { FindField } from '#app/(teach)/cohorts/_forms/find-field.tsx';
 import { plainName } from '#contract/roster/compare.ts';
 import { detailFields } from '#contract/roster/details.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -49,16 +50,7 @@ export function PreviewRows({ sheet, review, wanted, onWant, onChange }: Preview
       )}
       {moved.length > 0 && <MovedPeople moved={moved} sheet={sheet} onChange={onChange} />}
       {sheet.reading.rows.length >= findableFrom && (
-        <input
-          type="search"
-          className="input mb-2 ml-auto w-56! max-wide:w-full!"
-          aria-label="Find a row"
-          placeholder="Find a row"
-          autoComplete="off"
-          maxLength={100}
-          value={find}
-          onChange={({ target }) => setFind(target.value)}
-        />
+        <FindField label="Find a row" className="mb-2 ml-auto w-56! max-wide:w-full!" value={find} onType={setFind} />
       )}
       {foundReady.length > 0 && <RowTable label="Ready" status="Status" lines={foundReady} {...actions} />}
       {sought !== '' && foundReady.length + foundAside.length === 0 && (

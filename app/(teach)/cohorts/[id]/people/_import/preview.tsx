@@ -2,6 +2,7 @@
 /** Previews a roster before anyone is invited: which columns were read, what to fix, who is new, and who is missing. */
 import { FileText } from 'lucide-react';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { Checkbox } from '#app/(teach)/cohorts/_forms/checkbox.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Choice } from '#contract/roster/row.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -112,11 +113,10 @@ export function Preview({ sheet, review, mails, phase, onChange, onChoose, onImp
       {!asks && <MissingPeople review={review} onChoose={(whole) => onChange({ ...sheet, whole })} />}
       {mails && newcomers > 0 && (
         <label className="mt-6 flex items-start gap-2 max-wide:py-2">
-          <input
-            type="checkbox"
-            className="mt-0.5 size-4 flex-none accent-ai"
+          <Checkbox
+            className="mt-0.5"
             checked={!sheet.withoutMail}
-            onChange={({ target }) => onChange({ ...sheet, withoutMail: !target.checked })}
+            onTick={(on) => onChange({ ...sheet, withoutMail: !on })}
           />
           Email each new person their link
         </label>

@@ -3,6 +3,7 @@
 import { useCallback, useLayoutEffect, useRef, useState, useEffect } from 'react';
 import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
 import { fileBytesMax, fileTooLarge, textTooLarge, type Choice, type GivenList } from '#contract/roster/row.ts';
+import { counted } from '#contract/text/counted.ts';
 import { inviteRoster, readRoster } from '#server/cohorts/roster/actions.ts';
 import type { Imported } from '#server/cohorts/roster/import-roster.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
@@ -31,12 +32,12 @@ function useKept<Value>(name: string, initial: Value): [Value, (value: Value) =>
 
 /** What an import did, in a sentence or two. */
 function importedWords({ added, updated, unlisted, mailed = 0 }: Extract<Imported, { kind: 'done' }>): string {
-  const people = (count: number) => (count === 1 ? '1 person' : `${count} people`);
+  const people = (count: number) => counted(count, 'person', 'people');
   const parts = [
-    ...(added > 0 ? [`${people(added)} added`] : []),
-    ...(updated > 0 ? [`${people(updated)} updated`] : []),
-    ...(unlisted > 0 ? [`${people(unlisted)} no longer on the list`] : []),
-  ];
+    added > 0 && `${people(added)} added`,
+    updated > 0 && `${people(updated)} updated`,
+    unlisted > 0 && `${people(unlisted)} no longer on the list`,
+  ].filter(Boolean);
   if (parts.length === 0) return 'No changes. Everyone was already on the list.';
   if (mailed > 0) return `${parts.join(', ')}. Emailing ${people(mailed)}.`;
   return `${parts.join(', ')}.${added > 0 ? ' Copy their links and send them out.' : ''}`;

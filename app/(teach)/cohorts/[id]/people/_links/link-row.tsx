@@ -1,6 +1,7 @@
 'use client';
 /** One invited person: their link while it is open, and afterwards when they joined. */
 import { Ellipsis } from 'lucide-react';
+import { CopyButton } from '#app/(teach)/cohorts/_forms/copy-button.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Person } from '#contract/roster/person.ts';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
@@ -8,7 +9,6 @@ import { icon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import type { LinkChange } from './change-link.tsx';
-import { CopyButton } from './copy-button.tsx';
 import { linkOf } from './link-lines.ts';
 import { Mailed } from './mailing.tsx';
 

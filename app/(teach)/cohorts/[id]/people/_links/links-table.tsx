@@ -2,16 +2,18 @@
 /** Everyone invited, with their personal links, and everyone who has joined. */
 import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { CopyButton } from '#app/(teach)/cohorts/_forms/copy-button.tsx';
+import { FindField } from '#app/(teach)/cohorts/_forms/find-field.tsx';
+import { useFirst } from '#app/(teach)/cohorts/_panel/use-first.tsx';
 import { plainName } from '#contract/roster/compare.ts';
 import { awaited, isUnmatched, type Person } from '#contract/roster/person.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
-import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { FollowDeliveries } from '#ui/mail/delivery.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { questionAbout, type LinkChange } from './change-link.tsx';
-import { CopyButton } from './copy-button.tsx';
 import { linkLines } from './link-lines.ts';
 import { LinkRow } from './link-row.tsx';
 import { MailTheRest } from './mailing.tsx';
@@ -39,8 +41,7 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
   );
   const unmatched = people.filter(isUnmatched);
   const roster = { exists: unmatched.length < people.length, unmatched: unmatched.length > 0 };
-  const [all, setAll] = useState(false);
-  const shown = all ? found : found.slice(0, shownAtFirst);
+  const { shown, showAll } = useFirst(found, shownAtFirst);
   const [outcome, setOutcome] = useState<{ message: string } | null>(null);
   const [asked, setAsked] = useState<{ change: LinkChange; person: Person } | null>(null);
   return (
@@ -48,15 +49,11 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
       <div className="flex flex-wrap items-center gap-2 border-b border-line-strong pb-2">
         <h2 className="flex-1 whitespace-nowrap">Personal links</h2>
         {people.length >= findableFrom && (
-          <input
-            type="search"
-            className="input w-48! max-wide:order-last max-wide:w-full!"
-            aria-label="Find a person"
-            placeholder="Find a person"
-            autoComplete="off"
-            maxLength={100}
+          <FindField
+            label="Find a person"
+            className="w-48! max-wide:order-last max-wide:w-full!"
             value={find}
-            onChange={({ target }) => setFind(target.value)}
+            onType={setFind}
           />
         )}
         {waiting.length > 0 && (
@@ -105,11 +102,7 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
         />
       )}
       {found.length === 0 && <p className="py-3 text-13 text-ink-2">No one matches that.</p>}
-      {found.length > shown.length && (
-        <Button look="ghost" className="mt-2 -ml-3" onClick={() => setAll(true)}>
-          Show {found.length - shown.length} more
-        </Button>
-      )}
+      {showAll}
     </section>
   );
 }

@@ -1,7 +1,6 @@
 /** An assignment's median and histogram, and who is not in them. */
-import type { CSSProperties } from 'react';
+import { Histogram } from '#app/(teach)/cohorts/_panel/histogram.tsx';
 import { counted } from '#contract/text/counted.ts';
-import type { Bar } from '#server/summaries/results/distribution.ts';
 import type { Results } from '#server/summaries/results/select-results.ts';
 import { Fact } from '#ui/history/fact.tsx';
 
@@ -30,7 +29,7 @@ export function Points({ assignment, distribution, unshared }: Results) {
           </Fact>
         ))}
       </dl>
-      {graded > 0 && <Histogram bars={bars} />}
+      {graded > 0 && <Histogram label="Learners by points" bars={bars} spanOf={spanOf} />}
       <p className="mt-2 text-12 text-ink-3">
         {graded > 0 && 'Each bar counts the learners from its points up to the next bar’s. '}
         {others.map(({ how }) => how).join(' ')}
@@ -39,23 +38,5 @@ export function Points({ assignment, distribution, unshared }: Results) {
   );
 }
 
-function Histogram({ bars }: { bars: readonly Bar[] }) {
-  const most = Math.max(...bars.map(({ learners }) => learners));
-  return (
-    <ol className="histogram" aria-label="Learners by points">
-      {bars.map(({ from, learners }, index) => {
-        const next = bars[index + 1];
-        const span = next ? `${from} to under ${counted(next.from, 'point')}` : 'Full points';
-        const words = `${span}: ${counted(learners, 'learner')}`;
-        return (
-          <li key={from} title={words}>
-            <span className="sr-only">{words}</span>
-            <b aria-hidden="true">{learners || ''}</b>
-            <i style={{ '--height': learners / most } as CSSProperties} />
-            <small aria-hidden="true">{from}</small>
-          </li>
-        );
-      })}
-    </ol>
-  );
-}
+const spanOf = (from: number, next?: number): string =>
+  next === undefined ? 'Full points' : `${from} to under ${counted(next, 'point')}`;

@@ -1,6 +1,7 @@
 /** One learner's exam, for an instructor who goes through them all. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
 import { languageTraits } from '#contract/language/languages.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectOptionalMarking, selectOptionalMarkingPlace } from '#server/summaries/marking/select-marking.ts';
@@ -10,7 +11,6 @@ import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { CodeAndVerdict } from './_marking/code-and-verdict.tsx';
 import { CodeSection } from './_marking/code-section.tsx';
 import { MarkingFacts } from './_marking/marking-facts.tsx';
@@ -36,38 +36,35 @@ export default async function MarkingPage({ params }: MarkingPageProps) {
   }
   const { code, attempt, unsubmitted } = marking;
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <MarkingHead place={place} />
-        <MarkingFacts marking={marking} />
-        <div className="mt-8 grid grid-cols-1 gap-8">
-          {code.kind === 'none' && <p className="text-ink-2">No code has been submitted in this attempt.</p>}
-          {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} />}
-          {code.kind === 'submitted' && (
-            <RuleGuideProvider guide={await selectRuleGuide(actor, place.exam.kata)}>
-              <CodeAndVerdict
-                key={code.submission.id}
-                subject={{
-                  id: code.submission.id,
-                  language: code.submission.language,
-                  source: shownSource(code.submission.source).text,
-                  createdAt: code.submission.createdAt.getTime(),
-                }}
-                state={code.submission.state}
-              />
-            </RuleGuideProvider>
-          )}
-          {unsubmitted.map(({ revision, language, source }) => (
-            <CodeSection
-              key={revision}
-              title={`Saved in ${languageTraits[language].name}, but not submitted`}
-              code={{ language, source: shownSource(source).text }}
-              page={{ of: 'draft', href: `/attempts/${attempt.id}/drafts/${revision}` }}
+    <Page actor={actor}>
+      <MarkingHead place={place} />
+      <MarkingFacts marking={marking} />
+      <div className="mt-8 grid grid-cols-1 gap-8">
+        {code.kind === 'none' && <p className="text-ink-2">No code has been submitted in this attempt.</p>}
+        {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} />}
+        {code.kind === 'submitted' && (
+          <RuleGuideProvider guide={await selectRuleGuide(actor, place.exam.kata)}>
+            <CodeAndVerdict
+              key={code.submission.id}
+              subject={{
+                id: code.submission.id,
+                language: code.submission.language,
+                source: shownSource(code.submission.source).text,
+                createdAt: code.submission.createdAt.getTime(),
+              }}
+              state={code.submission.state}
             />
-          ))}
-        </div>
-      </main>
-    </>
+          </RuleGuideProvider>
+        )}
+        {unsubmitted.map(({ revision, language, source }) => (
+          <CodeSection
+            key={revision}
+            title={`Saved in ${languageTraits[language].name}, but not submitted`}
+            code={{ language, source: shownSource(source).text }}
+            page={{ of: 'draft', href: `/attempts/${attempt.id}/drafts/${revision}` }}
+          />
+        ))}
+      </div>
+    </Page>
   );
 }

@@ -1,6 +1,8 @@
 'use client';
 /** One group of the room's learners. Rows come and go, so each button only opens a dialog that names its learner. */
-import { useFirst } from '#app/(teach)/cohorts/_activity/use-first.tsx';
+import { TimeLeft } from '#app/(teach)/cohorts/_activity/time-left.tsx';
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
+import { useFirst } from '#app/(teach)/cohorts/_panel/use-first.tsx';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { RoomRow } from '#server/summaries/room/room-row.ts';
@@ -9,7 +11,6 @@ import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { canReopen, groupTitles, isWriting, type Group } from './groups.ts';
 import { LearnerName, nameOf } from './learner-name.tsx';
-import { Countdown } from './room-clock.tsx';
 import type { Asked } from './room-dialog.tsx';
 import { cautionWords, resultWords, stateWords } from './row-words.ts';
 
@@ -26,21 +27,20 @@ const firstRows = 20;
 export function LearnerGroup({ group, rows, ...setting }: Setting & { group: Group; rows: readonly RoomRow[] }) {
   const { shown, showAll } = useFirst(rows, firstRows, { className: 'mt-2' });
   if (rows.length === 0) return null;
+  const title = (
+    <>
+      {groupTitles[group]} <span className="font-normal text-ink-3">{rows.length}</span>
+    </>
+  );
   return (
-    <section aria-labelledby={group}>
-      <div className="side-head">
-        <h2 id={group}>
-          {groupTitles[group]} <span className="font-normal text-ink-3">{rows.length}</span>
-        </h2>
-        {group === 'silent' && <span className="text-12 text-ink-3">no contact with their browser for a minute</span>}
-      </div>
+    <Panel id={group} title={title} note={group === 'silent' && 'no contact with their browser for a minute'}>
       <ul className="room-rows">
         {shown.map((row) => (
           <LearnerLine key={row.id} row={row} {...setting} />
         ))}
       </ul>
       {showAll}
-    </section>
+    </Panel>
   );
 }
 
@@ -66,7 +66,7 @@ function LearnerLine({ row, room, address, clock, onAsk }: Setting & { row: Room
         {state}
       </p>
       <p className="room-figure">
-        {isWriting(row) ? <Countdown deadlineMs={row.place.deadlineMs} /> : resultWords(row, room.exam.points)}
+        {isWriting(row) ? <TimeLeft deadlineMs={row.place.deadlineMs} saysLeft /> : resultWords(row, room.exam.points)}
       </p>
       <p className="room-offers">
         {isWriting(row) && offer('Grant minutes', 'to', { kind: 'grant', rows: [row] })}

@@ -1,6 +1,7 @@
 'use client';
 /** The search, the choice of a section, and what an instructor does for everyone in that section. */
 import { NoticeButton } from '#app/(teach)/cohorts/_announce/notice-button.tsx';
+import { FindField } from '#app/(teach)/cohorts/_forms/find-field.tsx';
 import { SectionSelect } from '#ui/controls/select.tsx';
 import { sectionsAmong } from '#contract/roster/sections.ts';
 import type { Room } from '#server/summaries/room/select-room.ts';
@@ -44,15 +45,11 @@ export function RoomTools({ room, notice, filter, onFilter, onAsk }: RoomToolsPr
           value={section}
           onChoose={(chosen) => onFilter({ section: chosen, find })}
         />
-        <input
-          type="search"
-          className="input min-h-control w-52 min-w-0 grow wide:text-13"
-          aria-label="Find a learner"
-          placeholder="Find a learner"
-          autoComplete="off"
-          maxLength={100}
+        <FindField
+          label="Find a learner"
+          className="min-h-control w-52 min-w-0 grow wide:text-13"
           value={find}
-          onChange={({ target }) => onFilter({ section, find: target.value })}
+          onType={(typed) => onFilter({ section, find: typed })}
         />
       </div>
     </div>

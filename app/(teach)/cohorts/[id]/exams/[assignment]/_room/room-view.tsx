@@ -1,6 +1,7 @@
 'use client';
 /** The room below its head. Everything that comes and goes lies below the waiting list, so nothing moves an Admit button. */
 import { useMemo, useState } from 'react';
+import { ServerTime, StaleNote } from '#app/(teach)/cohorts/_activity/time-left.tsx';
 import { zoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -13,7 +14,6 @@ import { Link } from '#ui/controls/link.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 import { groups, inGroup, matching, type Filter } from './groups.ts';
 import { LearnerGroup } from './learner-group.tsx';
-import { RoomClock, StaleNote } from './room-clock.tsx';
 import { RoomCounts } from './room-counts.tsx';
 import { RoomDialog, type Asked } from './room-dialog.tsx';
 import { RoomTools } from './room-tools.tsx';
@@ -43,7 +43,7 @@ export function RoomView({ room, address, notice }: { room: Room; address: strin
   };
   const rows = matching(room.rows, filter);
   return (
-    <RoomClock serverMs={nowMs}>
+    <ServerTime serverMs={nowMs}>
       <RoomCounts rows={matching(room.rows, { ...filter, find: '' })} waiting={room.waiters.length} />
       <WaitingList waiters={room.waiters} clock={clock} onTell={tell} />
       <RoomTools room={room} notice={notice?.text ?? ''} filter={filter} onFilter={setFilter} onAsk={ask} />
@@ -83,7 +83,7 @@ export function RoomView({ room, address, notice }: { room: Room; address: strin
           onClose={() => setAsked(null)}
         />
       )}
-    </RoomClock>
+    </ServerTime>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
+import { ServerTime, TimeLeft } from '#app/(teach)/cohorts/_activity/time-left.tsx';
 import { kataTitle } from '#content/catalogue.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -8,7 +9,7 @@ import { grantedText, modeNames, ordinalWord } from '#ui/attempt/mode-words.ts';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
-import { AttemptClock, KeepChecking } from './attempt-clock.tsx';
+import { KeepChecking } from './keep-checking.tsx';
 
 /** If the learner does not share their work, instructors see the attempt and its time left, but not its number. */
 export function AtWorkNow({ place, sheet, now }: { place: LearnerPlace; sheet: LearnerSheet; now: Date }) {
@@ -43,11 +44,9 @@ export function AtWorkNow({ place, sheet, now }: { place: LearnerPlace; sheet: L
             <span className="text-13 text-ink-3">untimed</span>
           ) : (
             <>
-              <AttemptClock
-                startedMs={startedAt.getTime()}
-                deadlineMs={deadlineAt.getTime()}
-                serverMs={now.getTime()}
-              />
+              <ServerTime serverMs={now.getTime()}>
+                <TimeLeft deadlineMs={deadlineAt.getTime()} saysLeft />
+              </ServerTime>
               {!place.own && <GrantMinutes attempt={id} name={place.name} />}
             </>
           )}

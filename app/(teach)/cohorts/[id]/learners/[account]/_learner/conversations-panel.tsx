@@ -1,5 +1,6 @@
 /** The learner's questions and the instructors' comments in this cohort. Nothing if there are none. */
 import { Hourglass, MessageSquareText } from 'lucide-react';
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { placePath } from '#contract/teaching/conversation.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { requireActor } from '#server/requests/session/session.ts';
@@ -8,7 +9,7 @@ import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { placeInKata } from '#ui/conversation/words.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { DatedLine, FoldedLines, Panel, type Sign } from './panel.tsx';
+import { DatedLine, FoldedLines, type Sign } from './dated-lines.tsx';
 
 const waits: Sign = { tone: 'caution', glyph: Hourglass, word: 'Waiting for an answer' };
 const rests: Sign = { tone: 'none', glyph: MessageSquareText, word: 'Not waiting' };
@@ -19,7 +20,7 @@ export async function ConversationsPanel({ learner }: { learner: LearnerPlace })
   return (
     <Panel id="conversations" title="Questions and comments" className="print:hidden">
       <KeepFresh />
-      <FoldedLines shownMax={4} rest="more">
+      <FoldedLines shownMax={4}>
         {conversations.map(({ id, submission, kata, place, waiting, opening, at }) => (
           <DatedLine key={id} sign={waiting ? waits : rests} at={at}>
             <Link href={placePath(submission, place)}>On {placeInKata(place, kata)}</Link>

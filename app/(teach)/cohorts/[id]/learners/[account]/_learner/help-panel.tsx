@@ -1,10 +1,11 @@
 /** The help that a learner had: opened hints and granted minutes. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { findKata, kataTitle } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { DatedLine, Panel } from './panel.tsx';
+import { DatedLine } from './dated-lines.tsx';
 
 /** Shows only the newest. Each attempt's timeline has them all. */
 const shownMax = 8;
@@ -21,9 +22,9 @@ export async function HelpPanel({ attempts }: { attempts: readonly SheetAttempt[
       ...attempt.hints.map(({ hint, at }) => ({ attempt, at, what: hintName(attempt.kata, hint) })),
     ])
     .toSorted((one, other) => other.at.getTime() - one.at.getTime());
-  const aside = helps.length > shownMax && `last ${shownMax} of ${helps.length}`;
+  const note = helps.length > shownMax && `last ${shownMax} of ${helps.length}`;
   return (
-    <Panel id="help" title="Hints and extra time" aside={aside}>
+    <Panel id="help" title="Hints and extra time" note={note}>
       {helps.length === 0 && <p className="py-2 text-13 text-ink-3">No hints used or extra time granted.</p>}
       <ul className="lines">
         {helps.slice(0, shownMax).map(({ attempt: { id, kata, number }, at, what }) => (

@@ -1,4 +1,5 @@
 /** A former learner's submissions. Their attempts may have gone on since, so this shows no timelines. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { kataTitle } from '#content/catalogue.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
@@ -8,7 +9,6 @@ import { Link } from '#ui/controls/link.tsx';
 import { spanText } from '#ui/history/time-words.ts';
 import { OutcomeStatus } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
-import { Panel } from './panel.tsx';
 
 export function KeptSubmissions({ submissions, own }: { submissions: readonly SubmissionItem[]; own: boolean }) {
   const they = own ? 'you' : 'they';

@@ -22,7 +22,7 @@ import { Sittings } from './sittings.tsx';
 import { StagesPanel } from './stages-panel.tsx';
 import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
-import { TroubleView } from './trouble/trouble-view.tsx';
+import { TroubleView } from './trouble-view.tsx';
 import { WinsPanel } from './wins-panel.tsx';
 import './learner-view.css';
 
@@ -38,17 +38,16 @@ interface LearnerViewProps {
 }
 
 export function LearnerView({ place, sheet, query, base, cohortHref, pager }: LearnerViewProps) {
-  const { attempts, writings, work, kept, exams, limits, hidings, titles } = sheet;
+  const { attempts, writings, work, kept, course, limits, hidings, titles } = sheet;
   const time = now();
   const submitted = attempts.flatMap(({ submissions }) => submissions);
-  const course = work?.course ?? kept?.course ?? exams;
   const coursePanel = course && (
     <CoursePanel
       place={place}
       grades={inDateOrder(course.grades, sheet)}
       zone={course.zone}
       hidden={hidings.map(({ kata }) => kata)}
-      submissions={kept?.submissions ?? submitted}
+      submissions={kept ?? submitted}
       nowMs={time.getTime()}
     />
   );
@@ -59,7 +58,7 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
         <LearnerHead place={place} sheet={sheet} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
         <div className="flex flex-none flex-wrap items-center gap-2 max-wide:items-end print:hidden">
           {pager}
-          {!place.own && (work ?? kept ?? exams) && (
+          {!place.own && course && (
             <AdjustButton key={place.id} cohort={place.cohort.id} learner={{ id: place.id, name: place.name }} />
           )}
           {limits && <ExtraTime place={place} limits={inDateOrder(limits, sheet)} />}
@@ -74,21 +73,16 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
         {work ? (
           <AttemptsSection lines={attempts.map((one) => lineOf(one, time, titles))} query={query} base={base} />
         ) : kept ? (
-          <KeptSubmissions submissions={kept.submissions} own={place.own} />
+          <KeptSubmissions submissions={kept} own={place.own} />
         ) : (
           <NotShared hasSat={sheet.sittings.length > 0} place={place} />
         )}
         {!work && !kept && place.reads && texts}
       </div>
-      {exams && (
-        <aside className="learner-side" aria-label="Exams">
+      {!work && (course ?? kept) && (
+        <aside className="learner-side" aria-label={kept ? 'Grades and written work' : 'Exams'}>
           {coursePanel}
-        </aside>
-      )}
-      {kept && (
-        <aside className="learner-side" aria-label="Grades and written work">
-          {coursePanel}
-          {texts}
+          {kept && texts}
         </aside>
       )}
       {work && (
@@ -97,7 +91,7 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
           <ConversationsPanel learner={place} />
           <StagesPanel stages={work.stages} />
           <StandingPanel standing={work.standing} titles={titles} />
-          <OptionalPanel submitted={submitted} grades={work.course?.grades ?? []} />
+          <OptionalPanel submitted={submitted} grades={course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} />
           <WinsPanel scores={work.scores} />

@@ -1,11 +1,11 @@
 /** How far a learner is with the optional katas that they have tried, other than those in their course. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { optionalKatas } from '#content/catalogue.ts';
 import { passesThatCount } from '#content/standing/evidence.ts';
 import type { SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
-import { Panel } from './panel.tsx';
 
 interface OptionalPanelProps {
   submitted: readonly SheetSubmission[];

@@ -1,9 +1,10 @@
 /** A learner's sittings of this cohort's exams. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { LearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
-import { DatedLine, Panel } from './panel.tsx';
+import { DatedLine } from './dated-lines.tsx';
 
 export function Sittings({ sittings, own }: Pick<LearnerSheet, 'sittings'> & { own: boolean }) {
   if (sittings.length === 0) return null;

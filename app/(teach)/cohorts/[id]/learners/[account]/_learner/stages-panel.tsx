@@ -1,7 +1,7 @@
 /** The stage that a learner has reached in each kata that they are still building. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { findKata } from '#content/catalogue.ts';
 import type { KataStage } from '#server/summaries/learner/sheet.ts';
-import { Panel } from './panel.tsx';
 
 export function StagesPanel({ stages }: { stages: readonly KataStage[] }) {
   if (stages.length === 0) return null;

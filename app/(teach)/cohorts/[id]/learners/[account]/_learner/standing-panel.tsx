@@ -1,10 +1,12 @@
-/** The five requirements, each of which opens its evidence. The course matters more here, so they are folded away. */
+/** The five requirements, each of which opens its evidence. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { kataTitle } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding, Standing } from '#content/standing/standing.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
+import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { reasonWords } from '#ui/standing/counting-words.ts';
@@ -17,48 +19,32 @@ const shownMax = 6;
 export function StandingPanel({ standing, titles }: { standing: Standing; titles: IncidentTitles }) {
   const { met, requirements } = standing;
   return (
-    <section aria-labelledby="standing">
-      <details className="sheet-details">
-        <summary className="border-b border-line-strong">
-          <h2 id="standing" className="grow">
-            Completion standard
-          </h2>
-          <span className="num text-13 text-ink-3">
-            {met} of {requirements.length} met
-          </span>
-        </summary>
-        <ul>
-          {requirements.map((one) => (
-            <Requirement key={one.requirement.number} standing={one} titles={titles} />
-          ))}
-        </ul>
-      </details>
-    </section>
+    <Panel id="standing" title="Completion standard" note={`${met} of ${requirements.length} met`}>
+      {requirements.map((one) => (
+        <Requirement key={one.requirement.number} standing={one} titles={titles} />
+      ))}
+    </Panel>
   );
 }
 
 function Requirement({ standing, titles }: { standing: RequirementStanding; titles: IncidentTitles }) {
   const { requirement, state, evidence, missing } = standing;
+  const aside = (
+    <>
+      {requirementWord(standing)} <RequirementGlyph state={state} />
+    </>
+  );
   return (
-    <li className="border-t border-line text-13 first:border-0">
-      <details className="sheet-details">
-        <summary>
-          <RequirementGlyph state={state} />
-          <span className="min-w-0 grow">{requirement.title}</span>
-          <span className={`whitespace-nowrap ${state === 'met' ? 'text-ai' : 'text-ink-3'}`}>
-            {requirementWord(standing)}
-          </span>
-        </summary>
-        <ul className="pb-2 pl-[1.4rem]">
-          {evidence.slice(0, shownMax).map((one) => (
-            <li key={keyOf(one)} className="py-0.5 wrap-anywhere">
-              <EvidenceLine evidence={one} titles={titles} />
-            </li>
-          ))}
-          {missing && <li className="py-0.5 text-ink-3">Missing: {missing}</li>}
-        </ul>
-      </details>
-    </li>
+    <Fold title={<span className="font-normal">{requirement.title}</span>} aside={aside}>
+      <ul className="pl-[1.4rem] text-13">
+        {evidence.slice(0, shownMax).map((one) => (
+          <li key={keyOf(one)} className="py-0.5 wrap-anywhere">
+            <EvidenceLine evidence={one} titles={titles} />
+          </li>
+        ))}
+        {missing && <li className="py-0.5 text-ink-3">Missing: {missing}</li>}
+      </ul>
+    </Fold>
   );
 }
 

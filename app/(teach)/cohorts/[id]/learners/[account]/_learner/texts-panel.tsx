@@ -1,17 +1,18 @@
 /** What the learner wrote, and who reviewed it. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { reviewSigns } from './attempts/row-outcome.tsx';
-import { DatedLine, FoldedLines, Panel } from './panel.tsx';
+import { DatedLine, FoldedLines } from './dated-lines.tsx';
 
 /** `writings` are newest first. */
 export const TextsPanel = ({ writings, titles }: { writings: readonly WritingItem[]; titles: IncidentTitles }) => (
   <Panel id="texts" title="Written work and reviews">
     {writings.length === 0 && <p className="py-2 text-13 text-ink-3">No written work to show.</p>}
-    <FoldedLines shownMax={6} rest="older">
+    <FoldedLines shownMax={6}>
       {writings.map((writing) => (
         <DatedLine key={writing.id} sign={reviewSigns[writing.review.kind]} at={writing.at}>
           <Link href={`/writings/${writing.id}`}>{writingName(writing, titles)}</Link>

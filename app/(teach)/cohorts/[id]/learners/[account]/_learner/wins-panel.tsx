@@ -1,14 +1,14 @@
 /** The levels of Break it that a learner has won, with their moves against par. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { countWon, type KataScores } from '#content/standing/level-scores.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { BestMoves } from '#ui/standing/best-moves.tsx';
-import { Panel } from './panel.tsx';
 
 export function WinsPanel({ scores }: { scores: readonly KataScores[] }) {
   const begun = scores.filter(({ levels }) => countWon(levels) > 0);
   if (begun.length === 0) return null;
   return (
-    <Panel id="wins" title="Break it" aside="optional">
+    <Panel id="wins" title="Break it" note="optional">
       {begun.map(({ kata, name, levels }) => (
         <table key={kata} className="ledger ledger-dense" aria-label={name}>
           <LedgerHead

@@ -1,8 +1,8 @@
 /** A learner's attempts at one kata or all, a page at a time. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { catalogue } from '#content/catalogue.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { Panel } from '../panel.tsx';
 import { AttemptsTable } from './attempts-table.tsx';
 import { scaleOf } from './line-layout.ts';
 import { hrefIn, type SheetQuery } from './sheet-address.ts';
@@ -45,7 +45,7 @@ export function AttemptsSection({ lines, query, base }: AttemptsSectionProps) {
     </nav>
   );
   return (
-    <Panel id="attempts" title="Attempts" aside={filter}>
+    <Panel id="attempts" title="Attempts" note={filter}>
       {chosen.length === 0 ? (
         <p className="py-3 text-13 text-ink-3">No attempts yet.</p>
       ) : (

@@ -4,7 +4,7 @@ import { counted } from '#contract/text/counted.ts';
 import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { outcomes, Status } from '#ui/signs/status.tsx';
-import type { Sign } from '../panel.tsx';
+import type { Sign } from '../dated-lines.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
 
 type Review = Extract<LineOutcome, { kind: 'prose' }>['review'];
@@ -17,31 +17,19 @@ export const reviewSigns: Record<Review, Sign> = {
 };
 
 export function RowOutcome({ outcome, open }: { outcome: LineOutcome; open: boolean }) {
-  switch (outcome.kind) {
-    case 'attempt':
-      return <AttemptOutcomeStatus outcome={outcome.outcome} small />;
-    case 'rules':
-      return (
-        <Status tone="broken" glyph={DiamondX} small>
-          {counted(outcome.count, 'rule')}
-          <span className="sr-only"> broken{open && ' so far'}</span>
-        </Status>
-      );
-    case 'stage': {
-      const { tone, glyph } = outcomes[outcome.broken ? 'failed' : 'right-so-far'];
-      return (
-        <Status tone={tone} glyph={glyph} small>
-          {outcome.broken ? 'At' : 'Next:'} “{outcome.title}”
-        </Status>
-      );
-    }
-    case 'prose': {
-      const { tone, glyph, word } = reviewSigns[outcome.review];
-      return (
-        <Status tone={tone} glyph={glyph} small>
-          {word}
-        </Status>
-      );
-    }
-  }
+  if (outcome.kind === 'attempt') return <AttemptOutcomeStatus outcome={outcome.outcome} small />;
+  const { tone, glyph, word } = signOf(outcome);
+  return (
+    <Status tone={tone} glyph={glyph} small>
+      {word}
+      {outcome.kind === 'rules' && <span className="sr-only"> broken{open && ' so far'}</span>}
+    </Status>
+  );
+}
+
+function signOf(outcome: Exclude<LineOutcome, { kind: 'attempt' }>): Sign {
+  if (outcome.kind === 'prose') return reviewSigns[outcome.review];
+  if (outcome.kind === 'rules') return { tone: 'broken', glyph: DiamondX, word: counted(outcome.count, 'rule') };
+  const { broken, title } = outcome;
+  return { ...outcomes[broken ? 'failed' : 'right-so-far'], word: `${broken ? 'At' : 'Next:'} “${title}”` };
 }

@@ -1,4 +1,5 @@
 /** A learner's points in each assignment, and what they rest on. */
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
 import { examWords } from '#content/course/exam-words.ts';
 import type { Grade } from '#content/course/grade.ts';
@@ -15,7 +16,6 @@ import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
-import { Panel } from '../panel.tsx';
 import { Adjustments } from './adjustments.tsx';
 import { DateLines, EffortLine, SharesLine } from './grade-facts.tsx';
 
@@ -54,7 +54,7 @@ export function CoursePanel({ grades, zone, nowMs, ...setting }: CoursePanelProp
     </span>
   );
   return (
-    <Panel id="course" title="Course" aside={total} tabIndex={-1} className="outline-none">
+    <Panel id="course" title="Course" note={total} tabIndex={-1} className="outline-none">
       <ul className="lines">
         {/* Keys reach the browser, and an id such as `raft-election--2` would betray an exam on that kata. */}
         {grades.map((grade) => (

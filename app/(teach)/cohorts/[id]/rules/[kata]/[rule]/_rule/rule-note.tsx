@@ -1,5 +1,5 @@
 /** The cohort's note on this rule, and the way to its notes on the kata's other rules. */
-import { Panel } from '#app/(teach)/cohorts/_activity/panel.tsx';
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import type { CohortRule } from '#server/summaries/board/rule.ts';
 import { listRuleNotes } from '#server/work/announcement/queries.ts';
 import { readRuleTitles } from '#server/work/submission/rule-titles.ts';
@@ -15,7 +15,7 @@ export async function RuleNote({ cohort, kata, rule }: CohortRule) {
   const saved = notes.find((note) => note.rule === rule.id)?.text ?? '';
   const others = notes.filter((note) => note.rule !== rule.id);
   return (
-    <Panel title="Note to learners" note={saved ? 'they see it now' : 'none yet'} headingId={heading}>
+    <Panel title="Note to learners" note={saved ? 'they see it now' : 'none yet'} id={heading}>
       <NoteForm key={rule.id} cohort={cohort.id} kata={kata.slug} rule={rule.id} saved={saved} labelledBy={heading} />
       {others.length > 0 && (
         <>

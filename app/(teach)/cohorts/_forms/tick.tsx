@@ -1,6 +1,6 @@
 'use client';
 import { useId, type ReactNode } from 'react';
-import { Checkbox } from '#app/(teach)/cohorts/_forms/checkbox.tsx';
+import { Checkbox } from './checkbox.tsx';
 
 interface TickProps {
   checked: boolean;

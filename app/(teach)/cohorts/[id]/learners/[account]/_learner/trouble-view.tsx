@@ -1,16 +1,16 @@
 /** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of code at fault. */
+import { Example } from '#app/(teach)/cohorts/_panel/example.tsx';
+import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { kataTitle } from '#content/catalogue.ts';
-import { ofKata } from '#content/find-words.ts';
 import { stuckThresholds } from '#content/trouble/stuck.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placePath } from '#contract/teaching/conversation.ts';
 import type { Trouble } from '#server/summaries/learner/trouble.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { shownSource } from '#ui/history/shown-source.ts';
+import { Listing } from '#ui/listing/listing.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { Panel } from '../panel.tsx';
-import { excerptOf } from './excerpt.ts';
-import { TroubleFigure } from './trouble-figure.tsx';
 
 interface TroubleViewProps {
   trouble: Trouble;
@@ -19,20 +19,20 @@ interface TroubleViewProps {
 }
 
 export function TroubleView({ trouble, cohort }: TroubleViewProps) {
-  const { kata, submission, rule, ruleTitle, alike, judged, source, line, shown } = trouble;
+  const { kata, submission, rule, ruleTitle, alike, judged, line, shown } = trouble;
   const title = kataTitle(kata);
   const counterexample = shown.kind === 'violation' ? shown.violation.counterexample : shown.counterexample;
   const violation = shown.kind === 'violation' ? shown.violation : undefined;
   const within = (violation?.cause ?? violation)?.within;
   const code = (
-    <>
+    <div className="min-w-0">
       {shown.kind === 'ending' && <p className="explain whitespace-pre-wrap">{visibleText(shown.text)}</p>}
       {violation?.cause && (
         <p className="mt-3 text-13 wrap-anywhere">
           <b>Cause:</b> <WithCode>{visibleText(violation.cause.message)}</WithCode>
         </p>
       )}
-      {line !== null && <Excerpt source={source} line={line} broke={rule !== null} />}
+      {line !== null && <Excerpt {...trouble} line={line} />}
       {line === null && within && (
         <p className="mt-3 text-13 wrap-anywhere text-ink-2">
           The code broke the rule in <code translate="no">{visibleText(within)}</code>.
@@ -48,7 +48,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
           </Link>
         )}
       </p>
-    </>
+    </div>
   );
   const heading = (
     <>
@@ -66,22 +66,16 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
       )}
     </>
   );
-  const aside = `${rule ? 'broken in' : 'same result in'} ${shareWords(alike, judged)} for ${title}`;
+  const note = `${rule ? 'broken in' : 'same result in'} ${shareWords(alike, judged)} for ${title}`;
   return (
-    <Panel id="trouble" title={heading} aside={aside}>
+    <Panel id="trouble" title={heading} note={note}>
       <div className="trouble">
-        {counterexample ? (
-          <TroubleFigure
-            message={violation?.message ?? null}
-            counterexample={ofKata(kata, counterexample)}
-            name={ruleTitle ? `Counterexample for “${ruleTitle.replaceAll('`', '')}”` : 'Execution up to the failure'}
-            rule={rule ?? undefined}
-          >
-            {code}
-          </TroubleFigure>
-        ) : (
-          <div className="min-w-0">{code}</div>
+        {counterexample && (
+          <div className="min-w-0">
+            <Example kata={kata} title={ruleTitle} {...violation} counterexample={counterexample} />
+          </div>
         )}
+        {code}
       </div>
     </Panel>
   );
@@ -94,24 +88,24 @@ const shareWords = (alike: number, judged: number): string =>
       ? 'the only submission'
       : `all ${judged} submissions`;
 
-/** `broke`: the line broke a rule rather than threw. */
-function Excerpt({ source, line, broke }: { source: string; line: number; broke: boolean }) {
-  const lines = excerptOf(source, line);
-  if (lines.length === 0) return null;
+const linesAround = 2;
+/** A minified source is one line of any length. */
+const charactersMax = 200;
+
+function Excerpt({ source, language, line, rule }: Trouble & { line: number }) {
+  const lines = shownSource(source)
+    .text.split(/\r\n|\r|\n/, line + linesAround)
+    .map((text) => (text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text));
+  if (lines[line - 1] === undefined) return null;
+  const excerpt = { first: Math.max(1, line - linesAround), last: lines.length };
   return (
-    <figure className="mt-3">
-      <figcaption className="text-12 text-ink-3">
-        {broke ? `The code broke the rule at line ${line}` : `The code stopped at line ${line}`}
+    <figure className="not-first:mt-3">
+      <figcaption className="mb-1 text-12 text-ink-3">
+        The code {rule === null ? 'stopped' : 'broke the rule'} at line {line}
       </figcaption>
-      <pre className="excerpt" tabIndex={0} role="region" aria-label={`Code around line ${line}`} translate="no">
-        {lines.map(({ number, text, marked }) => (
-          <code key={number} data-marked={marked || undefined} translate="no">
-            <span aria-hidden="true">{number}</span>
-            {visibleText(text)}
-            {'\n'}
-          </code>
-        ))}
-      </pre>
+      <div className="border border-line bg-panel py-2">
+        <Listing lines={lines} language={language} marked={[line]} excerpt={excerpt} />
+      </div>
     </figure>
   );
 }
