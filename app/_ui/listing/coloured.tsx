@@ -1,6 +1,7 @@
 'use client';
 /** Source lines whose text comes with the page, and whose colours follow. */
 import { useEffect, useState, type CSSProperties } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Token } from './colour-lines.ts';
 
@@ -30,9 +31,10 @@ export function useColours(lines: readonly string[] | null, language: Language):
 export const hangingIndent = (line: string): CSSProperties =>
   ({ '--indent': Math.min(/^\s*/.exec(line)![0].replaceAll('\t', '  ').length, 12) }) as CSSProperties;
 
+/** A learner's code may hold characters that would reorder or hide its neighbours. */
 export const Coloured = ({ text, tokens }: { text: string; tokens: readonly Token[] | undefined }) =>
   tokens?.map(({ text: part, className }, index) => (
     <span key={index} className={className}>
-      {part}
+      {visibleText(part)}
     </span>
-  )) ?? text;
+  )) ?? visibleText(text);
