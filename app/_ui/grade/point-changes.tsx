@@ -28,7 +28,7 @@ function ChangeGroups({ groups, verb, className = '' }: ChangeGroupsProps) {
   const ids = groups.flatMap(({ learners }) => learners.map(({ id }) => id));
   if (ids.length === 0) return null;
   return (
-    <section className="mt-4 text-ink [&_summary]:py-1">
+    <section className="mt-4 text-ink">
       <h3 className={`side-head text-14 ${className}`}>
         {counted(new Set(ids).size, `learner ${verb}s points`, `learners ${verb} points`)}
       </h3>
