@@ -9,7 +9,8 @@ import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { placeInKata } from '#ui/conversation/words.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { DatedLine, FoldedLines, type Sign } from './dated-lines.tsx';
+import type { Sign } from './attempts/row-outcome.tsx';
+import { DatedLine, FoldedLines } from './dated-lines.tsx';
 
 const waits: Sign = { tone: 'caution', glyph: Hourglass, word: 'Waiting for an answer' };
 const rests: Sign = { tone: 'none', glyph: MessageSquareText, word: 'Not waiting' };

@@ -1,10 +1,9 @@
 /** The dated lines that several panels of a learner's page list. */
 import type { ReactNode } from 'react';
 import { Fold } from '#ui/controls/fold.tsx';
-import { Status, type StatusProps } from '#ui/signs/status.tsx';
+import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
-
-export type Sign = Pick<StatusProps, 'tone' | 'glyph'> & { word: string };
+import type { Sign } from './attempts/row-outcome.tsx';
 
 export const DatedLine = ({ sign, at, children }: { sign?: Sign; at: Date; children: ReactNode }) => (
   <li>

@@ -70,6 +70,7 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
         <HiddenNotes hidings={hidings} />
         {!work && <Sittings sittings={sheet.sittings} own={place.own} />}
         {work?.trouble && <TroubleView trouble={work.trouble} cohort={place.own ? null : place.cohort.id} />}
+        {work && <ConversationsPanel learner={place} />}
         {work ? (
           <AttemptsSection lines={attempts.map((one) => lineOf(one, time, titles))} query={query} base={base} />
         ) : kept ? (
@@ -88,7 +89,6 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
       {work && (
         <aside className="learner-side" aria-label="Grades, written work and help">
           {coursePanel}
-          <ConversationsPanel learner={place} />
           <StagesPanel stages={work.stages} />
           <StandingPanel standing={work.standing} titles={titles} />
           <OptionalPanel submitted={submitted} grades={course?.grades ?? []} />

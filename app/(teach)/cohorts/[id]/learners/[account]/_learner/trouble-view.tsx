@@ -28,7 +28,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
     <div className="min-w-0">
       {shown.kind === 'ending' && <p className="explain whitespace-pre-wrap">{visibleText(shown.text)}</p>}
       {violation?.cause && (
-        <p className="mt-3 text-13 wrap-anywhere">
+        <p className="text-13 wrap-anywhere not-first:mt-3">
           <b>Cause:</b> <WithCode>{visibleText(violation.cause.message)}</WithCode>
         </p>
       )}

@@ -3,9 +3,10 @@ import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
 import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
-import { outcomes, Status } from '#ui/signs/status.tsx';
-import type { Sign } from '../dated-lines.tsx';
+import { outcomes, Status, type StatusProps } from '#ui/signs/status.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
+
+export type Sign = Pick<StatusProps, 'tone' | 'glyph'> & { word: string };
 
 type Review = Extract<LineOutcome, { kind: 'prose' }>['review'];
 
