@@ -4,9 +4,7 @@ import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { useUnsaved } from '#ui/browser/use-unsaved.ts';
-import { useSending } from '../_forms/use-sending.tsx';
-
-const lost = 'Couldn’t reach the server. Your text is still here. Try again.';
+import { stillHere, useSending } from '../_forms/use-sending.tsx';
 
 /**
  * `key` names the text. `saved` is the server's, or ''. `save` stores another, and `onDone` hears whether that removed
@@ -22,7 +20,7 @@ export function useAnnouncing(
   const [removed, setRemoved] = useState('');
   /** Null until the instructor types, so that the field follows a colleague's change but never loses their own. */
   const { typed, setTyped, unsaved } = useUnsaved<string>(key, (one) => one !== saved && one !== removed);
-  const { send, pending, refusal, setRefusal } = useSending({ lost });
+  const { send, pending, refusal, setRefusal } = useSending({ lost: stillHere });
   const text = typed ?? saved;
   const finish = (next: string) =>
     startTransition(() => {

@@ -18,6 +18,8 @@ interface SendingOptions {
   onRefused?: () => void;
 }
 
+export const stillHere = 'Couldn’t reach the server. Your changes are still here. Try again.';
+
 const isRefused = (answer: { kind: string }): answer is Refused & { preview?: Preview } => answer.kind === 'refused';
 
 /** The form renders `previewDialog`. `pending` also covers a transition in `onDone`. */

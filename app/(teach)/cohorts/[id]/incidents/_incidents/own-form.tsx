@@ -2,7 +2,7 @@
 /** Adds or edits an own incident. The typed values stay after any refusal, and after a visit to another page. */
 import { useRouter } from 'next/navigation';
 import { startTransition, useState, type SubmitEvent } from 'react';
-import { useSending } from '#app/(teach)/cohorts/_forms/use-sending.tsx';
+import { stillHere, useSending } from '#app/(teach)/cohorts/_forms/use-sending.tsx';
 import { ownIncidentFieldsSchema, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
 import { saveOwnIncident } from '#server/cohorts/incident/actions.ts';
 import type { OwnSaved } from '#server/cohorts/incident/save-own.ts';
@@ -16,8 +16,6 @@ import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OwnField } from '#ui/incident/own-field.tsx';
 
 const empty: OwnIncidentFields = { title: '', url: '', text: '', key: '' };
-
-const lost = 'Couldn’t reach the server. Your changes are still here. Try again.';
 
 const changedElsewhere =
   'Someone else has changed this incident since you opened it. Your changes weren’t saved. Save again to overwrite theirs.';
@@ -73,7 +71,7 @@ interface Typed {
 
 function useOwnForm({ cohort, incident }: OwnFormProps, list: string) {
   const router = useRouter();
-  const { send, pending, refusal, setRefusal } = useSending({ lost });
+  const { send, pending, refusal, setRefusal } = useSending({ lost: stillHere });
   const saved: Typed = {
     fields: incident?.fields ?? empty,
     edited: incident && { id: incident.id, version: incident.version },

@@ -2,18 +2,16 @@
 /** The ticks as an instructor has changed them, and their save. */
 import { useRouter } from 'next/navigation';
 import { startTransition, useState, type SubmitEvent } from 'react';
-import { useSending } from '#app/(teach)/cohorts/_forms/use-sending.tsx';
+import { stillHere, useSending } from '#app/(teach)/cohorts/_forms/use-sending.tsx';
 import { chooseIncidents } from '#server/cohorts/incident/actions.ts';
 import type { ChoiceRow } from './choice-table.tsx';
-
-const lost = 'Couldn’t reach the server. Your changes are still here. Try again.';
 
 /** Stands among the slugs for all outages of learners' own choice. */
 const anyPersonal = 'personal';
 
 export function useTicks(cohort: string, rows: readonly ChoiceRow[], savedPersonal: boolean) {
   const router = useRouter();
-  const { send, setRefusal, ...sending } = useSending({ lost });
+  const { send, setRefusal, ...sending } = useSending({ lost: stillHere });
   const [edits, setEdits] = useState<Readonly<Record<string, boolean>>>({});
   const [wasSaved, setWasSaved] = useState(false);
   const shown = rows.map((row) => ({ ...row, ticked: edits[row.slug] ?? row.ticked }));
