@@ -22,7 +22,7 @@ export function ChangeList({ changes, next, path, withCohort }: ChangeListProps)
         <tbody>
           {changes.map(({ id, at, by, about, cohort, ...change }) => (
             <tr key={id}>
-              <th scope="row" className="w-48 py-2 align-top wrap-anywhere max-wide:w-28">
+              <th scope="row" className="w-48 py-2 align-top wrap-anywhere max-wide:w-22">
                 {by === null ? 'Command line' : <bdi>{visibleText(by)}</bdi>}
               </th>
               <td className="py-2 align-top wrap-anywhere">
