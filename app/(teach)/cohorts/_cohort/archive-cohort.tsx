@@ -20,7 +20,7 @@ export function ArchiveCohort({ cohort, archived }: { cohort: string; archived: 
   return (
     <>
       <Button aria-disabled={pending} onClick={() => send(() => checkArchiving(fields), setPreview)}>
-        {verb} cohort
+        {archived ? 'Restore cohort' : 'Archive cohort'}
       </Button>
       <RefusalNote message={refusal} className="w-full" />
       {preview && (
