@@ -84,7 +84,7 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
   });
 }
 
-/** An exam's is null. */
+/** One credit per assignment, or null for an exam. */
 const homeworkCredits = remembered((work: readonly WorkItem[], course: Course, scopes: string) =>
   scopesIn(scopes).map((scope, index) => scope && homeworkCreditOf(work, course.assignments[index]!, course, scope)),
 );

@@ -52,6 +52,7 @@ export async function listStudents(
         studentId: invited?.studentId ?? null,
         username: invited?.username ?? null,
         section: invited?.section ?? null,
+        // Guessing is slow, and most learners keep the roster's name.
         name: invited && invited.name !== name && !isGuessed(invited) ? invited.name : name,
         email: invited?.email ?? email,
         offRoster: hasRoster && invited?.unlistedAt !== null,
