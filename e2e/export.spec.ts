@@ -53,7 +53,7 @@ test('an instructor exports the gradebook and adjusts a grade, which reaches Can
   await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Export' }).click();
   await expect(page.getByText(`${other.name}: Raft leader election`)).toBeVisible();
-  await expect(page.getByText(`${other.name} shares 0012345 with Never Came.`)).toBeVisible();
+  await expect(page.getByText(`${other.name}: shares 0012345 with Never Came`)).toBeVisible();
   await takeScreenshots(page, 'export-menu', expectAccessible);
   async function save(name: string, as: string): Promise<Buffer> {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name }).click()]);

@@ -23,7 +23,7 @@ test('an instructor opens the submission that a learner is stuck on, then the ne
   await page.goto(`/cohorts/${cohort}/learners/${other.id}`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Ada Learner');
   await expect(page.getByText('5 tries, same rule')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Working now' }).getByRole('timer')).toContainText('left of 60:00');
+  await expect(page.getByRole('region', { name: 'Working now' }).getByRole('timer')).toHaveText(/^3\d:\d\d left$/);
   await takeScreenshots(page, 'learner', expectAccessible, { thorough: true });
 
   const marks = page.getByRole('link', { name: /^Submission \d, after/ });
