@@ -9,7 +9,7 @@ import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { examOf, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
 import { remembered } from './remembered.ts';
-import { homeworkOf, scopesIn } from './scope.ts';
+import { homeworkOf, type Scopes } from './scope.ts';
 import { isPast, latenessOf, type Lateness, type OwnWindow } from './window.ts';
 
 /** What a grade is for. */
@@ -85,8 +85,8 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
 }
 
 /** One credit per assignment, or null for an exam. */
-const homeworkCredits = remembered((work: readonly WorkItem[], course: Course, scopes: string) =>
-  scopesIn(scopes).map((scope, index) => scope && homeworkCreditOf(work, course.assignments[index]!, course, scope)),
+const homeworkCredits = remembered((work: readonly WorkItem[], course: Course, scopes: Scopes) =>
+  scopes.map((scope, index) => scope && homeworkCreditOf(work, course.assignments[index]!, course, scope)),
 );
 
 /** An exam is due when the learner's own window closes. */

@@ -22,14 +22,14 @@ export const scopeOf = (
   sittings: otherSittings(assignment, learner).map(({ attempt }) => attempt),
 });
 
+export type Scopes = readonly (Scope | null)[];
+
 /** A learner's window and scope in each assignment. An exam's are null. */
 interface Homework {
   windows: readonly (OwnWindow | null)[];
-  /** As JSON, because `remembered` compares its arguments by identity. */
-  scopes: string;
+  /** Equal scopes are the same array, because `remembered` compares its arguments by identity. */
+  scopes: Scopes;
 }
-
-export const scopesIn = (json: Homework['scopes']): (Scope | null)[] => JSON.parse(json) as (Scope | null)[];
 
 /** Most of a class has the usual dates, and shares one answer. */
 export const homeworkOf = (course: Course, learner: Enrolment): Homework =>
@@ -38,10 +38,15 @@ export const homeworkOf = (course: Course, learner: Enrolment): Homework =>
 const isUsual = ({ windows, granted, excused, sittings, extra }: Enrolment): boolean =>
   windows.length + granted.length + excused.length + sittings.length + extra.percent + extra.minutes === 0;
 
-const ownHomework = remembered((learner: Enrolment, { assignments }: Course): Homework => {
-  const windows = assignments.map((one) => (one.supervised ? null : windowOf(one, learner)));
-  const scopes = windows.map((window, index) => window && scopeOf(assignments[index]!, learner, window));
-  return { windows, scopes: JSON.stringify(scopes) };
+const knownScopes = remembered((_: Course) => new Map<string, Scopes>());
+
+const ownHomework = remembered((learner: Enrolment, course: Course): Homework => {
+  const windows = course.assignments.map((one) => (one.supervised ? null : windowOf(one, learner)));
+  const scopes = windows.map((window, index) => window && scopeOf(course.assignments[index]!, learner, window));
+  const known = knownScopes(course);
+  const key = JSON.stringify(scopes);
+  if (!known.has(key)) known.set(key, scopes);
+  return { windows, scopes: known.get(key)! };
 });
 
 const usual = new WeakMap<Course, Homework>();

@@ -3,7 +3,7 @@ import { findKata } from '#content/catalogue.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { homeworkOf, outsideOf, scopesIn } from '#content/course/scope.ts';
+import { homeworkOf, outsideOf, type Scopes } from '#content/course/scope.ts';
 import { heldStages } from '#content/course/shares.ts';
 import type { AttemptItem, InstructorReview, ReviewState, SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
@@ -65,20 +65,20 @@ function passedOutside(id: string, passes: Rows, { course, enrolments }: Enrolle
   return isAnyOutside(passes, course, homeworkOf(course, learner).scopes);
 }
 
-const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: string) =>
-  scopesIn(scopes).some((scope, index) => {
-    const assignment = assignments[index]!;
-    const own = givesShares(assignment) ? passes.filter(({ kata }) => kata === assignment.kata) : [];
-    return own.some((pass) => outsideOf(passItem(pass), [], scope!));
-  }),
+const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: Scopes) =>
+  itemsOf(passes).some((pass) =>
+    assignments.some((one, index) => givesShares(one) && one.kata === pass.kata && outsideOf(pass, [], scopes[index]!)),
+  ),
 );
 
 type Rows = readonly SubmissionRow[];
 
+const itemsOf = remembered((passes: Rows) => passes.map(submissionItem));
+
 const workOf = remembered((passes: Rows, writings: readonly WritingRow[], failures: Rows = [], examined: Rows = []) => {
-  const submissions = new Map([...passes, ...failures, ...examined].map((row) => [row.id, row]));
+  const submissions = [...itemsOf(passes), ...[...failures, ...examined].map(submissionItem)];
   const texts = Map.groupBy(writings, ({ id }) => id);
-  return [...submissions.values().map(submissionItem), ...texts.values().map(writingItem)];
+  return [...new Map(submissions.map((one) => [one.id, one])).values(), ...texts.values().map(writingItem)];
 });
 
 function attemptItem(row: AttemptColumns): AttemptItem {
