@@ -46,7 +46,6 @@ const columns = ['clocks', 'election-on-etcd'].map((id): BoardColumn => ({
   id,
   title: id,
   hint: id,
-  kata: id,
   results: '',
   counts: id === 'clocks',
   due: null,

@@ -9,7 +9,6 @@ export interface BoardColumn {
   title: string;
   /** The assignment's whole title. */
   hint: string;
-  kata: string;
   /** False for a variant that nobody needs in order to be complete (content/course/requirements.ts). */
   counts: boolean;
   /** The address of its results, and below it that of its room if it is an exam. */

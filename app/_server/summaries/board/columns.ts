@@ -16,7 +16,6 @@ export const columnsOf = (cohortId: string, course: Course): BoardColumn[] =>
       id: isFirstOfKata(assignment) ? usual.id : id,
       title: title === kataTitle ? usual.title : title,
       hint: title,
-      kata,
       counts: isNeeded(assignment, course),
       results: resultsAddress(cohortId, id),
       ...(supervised && { room: roomAddress(cohortId, id) }),

@@ -96,7 +96,7 @@ it('the default course marks a learner who is stuck on a variant, although it ha
   const learner = await someActor();
   await tried(learner, etcd, 1, Array<object>(4).fill(broke('one-leader')));
   const { columns, work } = await cohortOf([learner], usualCourse);
-  expect(columns.map(({ kata }) => kata)).toEqual(required);
+  expect(columns.map(({ results }) => results.split('/').at(-1))).toEqual(required);
   expect(work[0]!.stuck).toMatchObject([{ mark: '4 tries, same rule' }]);
 });
 

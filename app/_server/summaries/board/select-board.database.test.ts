@@ -63,7 +63,9 @@ beforeAll(async () => {
   ({ id: cohortId } = await database().cohort.create({ data }));
   board = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
   const resultsOf = async (kata: string) => (await selectOptionalResults(instructor, cohortId, kata))!;
-  results = await withClock(now, () => Promise.all(board.columns.map(({ kata }) => resultsOf(kata))));
+  results = await withClock(now, () =>
+    Promise.all(board.columns.map((one) => resultsOf(one.results.split('/').at(-1)!))),
+  );
   exported = await matrix.read((await selectOptionalCohort(instructor, cohortId))!.members, cohortId);
 });
 
