@@ -12,12 +12,11 @@ export type Checked = { kind: 'found'; caveats: Caveats } | Refused;
 
 /** Says what a gradebook would lack if it were exported now. Changes nothing. */
 export async function checkGradebook(given: { cohort: string }): Promise<Checked> {
-  return answerJson({ schema: z.object({ cohort: z.uuid(missing.cohort) }), act: check }, await currentCaller(), given);
-}
-
-async function check(actor: Actor, { cohort }: { cohort: string }): Promise<Checked> {
-  const found = await selectGradebook(actor, cohort);
-  return found.kind === 'found' ? { kind: 'found', caveats: caveatsOf(found.gradebook) } : found;
+  const act = async (actor: Actor, { cohort }: typeof given): Promise<Checked> => {
+    const found = await selectGradebook(actor, cohort);
+    return found.kind === 'found' ? { kind: 'found', caveats: caveatsOf(found.gradebook) } : found;
+  };
+  return answerJson({ schema: z.object({ cohort: z.uuid(missing.cohort) }), act }, await currentCaller(), given);
 }
 
 /** Says what `archiveCohortByForm` would do to the grades, given the same fields. Changes nothing. */
