@@ -111,10 +111,10 @@ test('a learner’s page shows their row, and nothing from another cohort', asyn
     { kata: raft, points: 0, outOf: 20, lateness: 'overdue' },
     { kata: etcd, points: 5, outOf: 5, submittedMs: Date.parse('2020-10-01T10:00Z') },
   ];
-  expect(await sheetIn(term)).toMatchObject({ entry: { studentId: '001' }, work: { course: { grades } } });
+  expect(await sheetIn(term)).toMatchObject({ entry: { studentId: '001' }, course: { grades } });
   expect(await sheetIn(other)).toMatchObject({
     entry: null,
-    work: { course: { grades: Array(4).fill({ points: 0, outOf: 1 }) } },
+    course: { grades: Array(4).fill({ points: 0, outOf: 1 }) },
   });
   expect(await exported(other, 'student_id', 'total', 'points_possible')).toEqual(['|0|4']);
 });
