@@ -13,8 +13,8 @@ export interface Watcher {
   suspect(): Promise<Suspect | undefined>;
 }
 
-/** How many profiler samples to inspect. There is about one per millisecond. */
-const samples = 300;
+/** On a busy machine, about one profiler sample in 2,000 lacks its innermost frame. The search forgives this many. */
+const straysMax = 3;
 /** Wall-clock milliseconds for a hosted program's last sample, which needs almost none. */
 const lastSampleMsMax = 2_000;
 
@@ -78,8 +78,8 @@ function watchHosted(transport: ivm.Reference): Watcher {
   };
 }
 
-/** The program's innermost function that is on the stack in all of the last samples. */
-function innermostOf({ nodes, samples: taken }: ivm.CpuProfile, suspectOf: SuspectOf): Suspect | undefined {
+/** The program's innermost function that is on the stack throughout the second half of the step. */
+export function innermostOf({ nodes, samples }: ivm.CpuProfile, suspectOf: SuspectOf): Suspect | undefined {
   const suspects = new Map(nodes.map(({ id, callFrame }) => [id, suspectOf(callFrame as CallFrame)]));
   const parents = new Map(nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id] as const)));
   const pathTo = (id: number): number[] => {
@@ -88,9 +88,12 @@ function innermostOf({ nodes, samples: taken }: ivm.CpuProfile, suspectOf: Suspe
     return path;
   };
   const isOurs = (id: number) => suspects.get(id) !== undefined;
+  // The first samples show the step before it has reached its loop.
+  const late = samples.slice(Math.floor(samples.length / 2));
   // The engine's own work, such as garbage collection, has none of the program's frames.
-  const lastPaths = taken.slice(-samples).map(pathTo);
-  const paths = lastPaths.filter((path) => path.some(isOurs));
-  const common = paths.reduce((one, other) => one.filter((id, index) => other[index] === id), paths[0] ?? []);
-  return suspects.get(common.findLast(isOurs) ?? -1);
+  const paths = late.map((id) => pathTo(id).filter(isOurs)).filter((path) => path.length > 0);
+  const needed = Math.max(paths.length - straysMax, paths.length / 2);
+  const stayed = [...Map.groupBy(paths.flat(), (id) => id)].filter(([, seen]) => seen.length >= needed);
+  // A path names callers first, and so does the map.
+  return suspects.get(stayed.at(-1)?.[0] ?? -1);
 }
