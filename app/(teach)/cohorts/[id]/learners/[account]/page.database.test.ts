@@ -95,7 +95,7 @@ it('an instructor sees a learner’s own dates, and why their pass does not coun
   );
 });
 
-it('the course and the Extra time dialog follow the board’s order, whatever the learner’s own dates', async () => {
+it('a learner’s own dates do not reorder the course or the Extra time dialog', async () => {
   const cohortId = term.cohortId;
   const second = { cohortId, number: 2, opens: '2020-09-01T09:00' };
   await database().assignment.createMany({
