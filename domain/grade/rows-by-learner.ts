@@ -50,8 +50,9 @@ export function rowsByLearner<Row>(query: (ids: Prisma.Sql) => Prisma.Sql) {
   const held = new Map<string, Held<Row>>();
   return async (reading: Reading, versions: Versions): Promise<Map<string, readonly Row[]>> => {
     // Another request may replace an entry while this one waits.
-    const own = new Map([...versions.keys()].map((id) => [id, held.get(id)]));
-    const changed = [...versions].filter(([id, version]) => own.get(id)?.version !== version);
+    const own = new Map([...versions.keys()].map((id) => [id, held.get(id)?.rows ?? []]));
+    const changed = [...versions].filter(([id, version]) => held.get(id)?.version !== version);
+    if (changed.length === 0) return own;
     const found = await reading.$queryRaw<{ id: string; rows: string }[]>`
       select "accountId" as id, json_agg(found)::text as rows
       from (${query(uuids(changed.map(([id]) => id)))}) as found group by 1`;
@@ -60,9 +61,9 @@ export function rowsByLearner<Row>(query: (ids: Prisma.Sql) => Prisma.Sql) {
     // These rows may be newer than their version. Then the next request just reads them again.
     for (const [id, version] of changed) {
       const entry = { version, rows: JSON.parse(texts.get(id) ?? '[]') as Row[] };
-      own.set(id, entry);
+      own.set(id, entry.rows);
       held.set(id, entry);
     }
-    return new Map([...own].map(([id, entry]) => [id, entry!.rows]));
+    return own;
   };
 }

@@ -134,5 +134,6 @@ it('more learners cost the room no more statements', async () => {
   const small = await someHall();
   await small.seat('Ada');
   const few = await statementsOf(() => selectOptionalRoom(small.instructor, small.cohort, kata));
-  expect(await statementsOf(() => selectOptionalRoom(hall.instructor, hall.cohort, kata))).toHaveLength(few.length);
+  const many = await statementsOf(() => selectOptionalRoom(hall.instructor, hall.cohort, kata));
+  expect(many.length).toBeLessThanOrEqual(few.length);
 });
