@@ -34,6 +34,9 @@ const folderSuite = '^(content/katas|ops/commands/kata)/[^/]+/suite[.]ts$';
 const levels = `(^content/(levels/(?!counts)|level-sets)|${kata}levels/)`;
 const samples = `${kata}samples/`;
 const domain = '^domain/';
+/** Where cohorts' own katas are stored, and where the site looks all katas up. */
+const ownKatas = '^(domain|app/_server/cohorts)/kata/';
+const shippedKatas = '^content/(catalogue|kata-files/read-(kata|rules|stages))[.]ts$';
 const worker = '^worker/';
 const server = '^app/_server/';
 /** From the top. */
@@ -75,7 +78,12 @@ export default {
     never(
       'judge-secrets-stay-out-of-the-site',
       { path: [server, ui, pages, domain], pathNot: test },
-      { path: ['^grader/', `${kata}(suite|solutions|mutants)[/.]`, folderFiles] },
+      { path: ['^grader/', `${kata}(suite|solutions|mutants)[/.]`] },
+    ),
+    never(
+      'the-site-looks-katas-up-for-a-reader',
+      { path: [server, ui, pages, domain], pathNot: [test, '^domain/kata/'] },
+      { path: shippedKatas },
     ),
     never('folder-suites-are-imported-by-nobody', {}, { path: folderSuite }),
     never('folder-suites-import-only-the-kit', { path: folderSuite }, { pathNot: '/kit[.]d[.]ts$' }),
@@ -140,12 +148,14 @@ export default {
     { from: { path: templates }, to: {} },
 
     may(domain, contract, prisma, publicContent, keys),
+    // An uploaded folder is data to the site, which parses and stores it.
+    { from: { path: ownKatas }, to: { path: folderFiles } },
     packages(domain, 'zod', '@node-rs/argon2'),
     packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
     packages('^contract/teaching/', 'temporal-polyfill'),
     core(domain),
 
-    may(worker, contract, prisma, judge, publicContent, domain),
+    may(worker, contract, prisma, judge, publicContent, folderFiles, domain),
     packages(worker, 'pg', 'pg-boss', 'p-retry', 'zod'),
     packages('^worker/mail/', 'nodemailer'),
     core(worker),

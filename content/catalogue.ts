@@ -1,6 +1,6 @@
 /**
- * Every kata, in learning order, and the ways to look one up. This is a list rather than a directory scan, because
- * adding a kata is a decision.
+ * Every kata that we ship, in learning order. This is a list rather than a directory scan, because adding a kata is a
+ * decision. The site also has cohorts' own katas, so it looks all of them up in app/_server/cohorts/kata instead.
  */
 import type { ConceptId } from './concepts/concept.ts';
 import { folderKata } from './kata-definition/folder-kata.ts';

@@ -1,6 +1,6 @@
 // @slow
 import { decode } from 'next-auth/jwt';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { addresses, type Answer } from '#contract/access/addresses.ts';
 import { examRoles, roles, type ExamRole, type Role } from '#contract/access/roles.ts';
 import { isFull } from '#contract/testing/depth.ts';
@@ -15,7 +15,7 @@ import { expect, test } from './harness/test.ts';
 
 const ownerName = 'Olive Owner';
 const clocks = 'Lamport and vector clocks';
-const ruleTitle = (await findRule('logical-clocks', 'merge-takes-maximum'))!.title.replaceAll('`', '');
+const ruleTitle = (await findShippedRule('logical-clocks', 'merge-takes-maximum'))!.title.replaceAll('`', '');
 
 /** What a parameterised page's title must name, by the start of its address. If two match, the first wins. */
 const subjects: [string, string][] = [

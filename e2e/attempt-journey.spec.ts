@@ -1,4 +1,4 @@
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { newestOf } from './harness/data/attempts.ts';
@@ -46,7 +46,7 @@ test('a learner fails and then passes a timed kata, and their instructor sees bo
 
   await test.step('the learner breaks the same rule again, and the instructor sees that and grants time', async () => {
     await instructor.goto(`/cohorts/${cohort}`);
-    const title = (await findRule('logical-clocks', wrong.killedBy))!.title.replaceAll('`', '');
+    const title = (await findShippedRule('logical-clocks', wrong.killedBy))!.title.replaceAll('`', '');
     await expect(await workbench.judge(wrong.source, 'failed')).toContainText(title);
     await expect(stuck).toBeVisible();
     await instructor.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();

@@ -1,5 +1,5 @@
 // @slow
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
@@ -96,7 +96,7 @@ test('an instructor sees a learner join and get stuck, adjusts their points, app
   const reason = row.getByRole('button', { name: '4 tries, same rule' });
   await expect(reason).toBeVisible();
   await reason.focus();
-  const title = (await findRule('logical-clocks', brokenRule))!.title.replaceAll('`', '');
+  const title = (await findShippedRule('logical-clocks', brokenRule))!.title.replaceAll('`', '');
   await expect(page.getByRole('tooltip', { name: `broke “${title}”` })).toBeVisible();
   await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${brokenRule}$`));
   await takeScreenshots(page, 'cohort', expectAccessible, { bothLooks: true });

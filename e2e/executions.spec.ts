@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { lateWin } from '#content/families/election/words/testing/pollers.ts';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { paidTwice, paidTwiceCited } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -28,7 +28,7 @@ const execution = test.extend<{ store: (verdict: Verdict, rule: string) => Promi
   address: async ({ store }, provide) => provide(await store(failedVerdict, brokenRule)),
 });
 
-const headline = (await findRule('logical-clocks', brokenRule))!.headline!;
+const headline = (await findShippedRule('logical-clocks', brokenRule))!.headline!;
 
 const current = (page: Page) => page.getByRole('listitem').and(page.locator('[aria-current=step]'));
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
@@ -44,7 +44,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     const timeline = page.getByRole('list', { name: 'Timeline' });
     await expect(timeline.getByRole('listitem').first()).toContainText('Started');
     await expect(timeline.getByRole('link', { name: 'Submission 1' })).toBeVisible();
-    const { headline } = (await findRule('logical-clocks', 'own-entry-counts-events'))!;
+    const { headline } = (await findShippedRule('logical-clocks', 'own-entry-counts-events'))!;
     await expect(timeline).toContainText(`Failed: ${headline}`);
     await expect(timeline).toContainText('Passed');
     await expect(timeline).not.toContainText('pasted');

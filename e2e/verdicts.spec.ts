@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { isFull, sample } from '#contract/testing/depth.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -125,7 +125,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
   workbench,
 }) => {
   const { source, killedBy } = mutant('receive-does-not-tick.ts');
-  const { headline, explanation } = (await findRule('logical-clocks', killedBy))!;
+  const { headline, explanation } = (await findShippedRule('logical-clocks', killedBy))!;
   const seedOfVerdict = async () => {
     const verdict = await workbench.judge(source, 'failed');
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(headline!);

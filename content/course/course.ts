@@ -1,7 +1,10 @@
 /** What a cohort's instructors have set. It decides points and lateness, but never a learner's standing. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { catalogue } from '../catalogue.ts';
+import { catalogue, findKata } from '../catalogue.ts';
+import type { Kata } from '../kata-definition/kata.ts';
+import { ownKata, type OwnKataRow } from '../kata-definition/own-kata.ts';
 import { earlierRulesOf, withImplied, type EarlierCohort, type EarlierRules } from './earlier.ts';
 import type { StoredAssignment } from './stored-assignment.ts';
 import { termsOf } from './stored-terms.ts';
@@ -19,11 +22,13 @@ export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
   /** Within its cohort. It contains the kata's slug, so a learner must not see an unnamed exam's. */
   id: string;
   kata: string;
+  /** The kata's. It is as secret as the id. */
+  definition: Kata;
   earlier: EarlierRules | null;
 }
 
 export interface Course {
-  /** The katas' first assignments in catalogue order, then their second ones, and so on. */
+  /** The katas' first assignments in catalogue order and then those of its own, then their second ones, and so on. */
   assignments: readonly Assignment[];
   /** The IANA name of the zone that its dates are in. */
   zone: string;
@@ -38,15 +43,24 @@ export interface StoredCourse extends EarlierCohort {
   incidents: readonly string[];
   personalIncidents?: boolean;
   assignments: readonly StoredAssignment[];
+  /** At least those that its assignments name, in the order of their names. */
+  ownKatas?: readonly OwnKataRow[] | null;
 }
 
 export type WallDates = Pick<Terms, DateName>;
 
 /** A cohort's rows in a course's order, with the removed ones. */
-export const rowsOf = ({ assignments }: Pick<StoredCourse, 'assignments'>): StoredAssignment[] =>
-  catalogue
-    .flatMap(({ slug }) => withImplied(assignments).filter(({ kata }) => kata === slug))
+export function rowsOf({ assignments, ownKatas }: Pick<StoredCourse, 'assignments' | 'ownKatas'>): StoredAssignment[] {
+  const rows = withImplied(assignments);
+  const own = ownKatas?.map(({ slug }) => slug) ?? new Set(assignments.map(({ kata }) => kata).filter(isOwnKata));
+  return [...catalogue.map(({ slug }) => slug), ...own]
+    .flatMap((slug) => rows.filter(({ kata }) => kata === slug))
     .toSorted((one, other) => one.number - other.number);
+}
+
+/** The kata of one of `rowsOf`. */
+export const definitionOf = ({ kata }: StoredAssignment, { ownKatas }: Pick<StoredCourse, 'ownKatas'>): Kata =>
+  findKata(kata) ?? ownKata(ownKatas!.find(({ slug }) => slug === kata)!);
 
 /** `datesOf` turns wall-clock times in `zone` into instants. */
 export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: WallDates) => Dates): Course {
@@ -54,7 +68,15 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
     .filter(({ isSet }) => isSet)
     .map((row): Assignment => {
       const { roomCode: _, ...terms } = termsOf(row, stored);
-      return { id: row.id, kata: row.kata, ...terms, ...datesOf(terms), earlier: earlierRulesOf(row, stored) };
+      const definition = definitionOf(row, stored);
+      return {
+        id: row.id,
+        kata: row.kata,
+        definition,
+        ...terms,
+        ...datesOf(terms),
+        earlier: earlierRulesOf(row, stored),
+      };
     });
   return {
     assignments,

@@ -1,5 +1,4 @@
 /** What a learner's work earns in homework: the part of a grade that needs neither an instructor nor a clock. Pure. */
-import { findKata } from '../catalogue.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import type { Assignment, Course } from './course.ts';
 import type { Missing } from './missing-words.ts';
@@ -58,16 +57,20 @@ export function homeworkCreditOf(
   const outside = (['after-close', 'early'] as const).find((side) =>
     gainsFrom(own.filter((item) => outsideOf(item, own, scope) === side)),
   );
-  return { ...credit, pending: gainsFrom(awaited.map(asPass)) ? pendingAmong(awaited) : undefined, outside };
+  return {
+    ...credit,
+    pending: gainsFrom(awaited.map((one) => asPass(one, assignment))) ? pendingAmong(awaited) : undefined,
+    outside,
+  };
 }
 
-function asPass(submission: SubmissionItem): SubmissionItem {
-  const asked = submission.attempt.mode === 'from-memory' ? findKata(submission.kata)!.fromMemory : undefined;
+function asPass(submission: SubmissionItem, { definition }: Assignment): SubmissionItem {
+  const asked = submission.attempt.mode === 'from-memory' ? definition.fromMemory : undefined;
   return { ...submission, outcome: 'passed', part: asked?.part ?? null };
 }
 
-function creditOf(counted: readonly WorkItem[], { kata: slug, points, partial, earlier }: Assignment): Credit {
-  const kata = findKata(slug)!;
+function creditOf(counted: readonly WorkItem[], { definition: kata, points, partial, earlier }: Assignment): Credit {
+  const { slug } = kata;
   const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
   const parts = { work, sentence: earlier && kata.explanation ? sentenceOf(counted, slug) : null };
   const state = stateOf(parts);

@@ -1,6 +1,6 @@
 /** What an exam earns: the best timely verdict of one sitting in this cohort, and nothing else. Pure. */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
-import { findKata } from '../catalogue.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import { adjustmentsOf, isResitSince } from './adjustments.ts';
 import { fractionEarned, type Credit } from './credit.ts';
@@ -38,12 +38,12 @@ export function examCreditOf(
   learner: Enrolment,
   nowMs: number,
 ): Credit & { exam: ExamBasis } {
-  const { id, points, partial } = assignment;
-  const results = learner.sittings.filter((one) => one.assignment === id).map((one) => resultOf(one, work));
+  const { id, definition: kata, points, partial } = assignment;
+  const results = learner.sittings.filter((one) => one.assignment === id).map((one) => resultOf(one, work, kata));
   const counted = results.findLast(isJudged) ?? results[0];
   const best = counted?.best;
   const state = best?.outcome === 'passed' ? 'met' : 'open';
-  const shares = partial && best ? sharesIn(best) : null;
+  const shares = partial && best ? sharesIn(best, kata) : null;
   const exam = {
     state: kind,
     sitting: counted?.sitting.number ?? null,
@@ -82,28 +82,28 @@ export function examCreditOf(
 const isJudged = ({ sitting, best, awaited }: Result): boolean =>
   sitting.endedMs !== null && !sitting.onlyStarter && best !== undefined && awaited === undefined;
 
-function resultOf(sitting: Sitting, work: readonly WorkItem[]): Result {
+function resultOf(sitting: Sitting, work: readonly WorkItem[], kata: Kata): Result {
   const deadlineAt = new Date(sitting.deadlineMs);
   const timely = work
     .filter((item) => item.kind === 'submission')
     .filter(({ attempt, at }) => attempt.id === sitting.attempt && arrivedInTime(deadlineAt, at));
   const [best] = timely
     .filter((one) => !isUnjudged(one))
-    .toSorted((one, other) => heldIn(other) - heldIn(one) || one.at.getTime() - other.at.getTime());
+    .toSorted((one, other) => heldIn(other, kata) - heldIn(one, kata) || one.at.getTime() - other.at.getTime());
   return { sitting, best, awaited: best?.outcome === 'passed' ? undefined : pendingAmong(timely) };
 }
 
 /** A kata's part is a single stage. */
-function stagesIn({ kata: slug, attempt }: SubmissionItem): number {
-  const { fromMemory, stages } = findKata(slug)!;
-  return fromMemory && attempt.mode === 'from-memory' ? 1 : (stages?.length ?? 1);
-}
+const stagesIn = ({ attempt }: SubmissionItem, { fromMemory, stages }: Kata): number =>
+  fromMemory && attempt.mode === 'from-memory' ? 1 : (stages?.length ?? 1);
 
 /** Only a pass holds every stage. */
-const heldIn = (submission: SubmissionItem): number =>
-  submission.outcome === 'passed' ? stagesIn(submission) : Math.min(submission.held ?? 0, stagesIn(submission) - 1);
+function heldIn(submission: SubmissionItem, kata: Kata): number {
+  const stages = stagesIn(submission, kata);
+  return submission.outcome === 'passed' ? stages : Math.min(submission.held ?? 0, stages - 1);
+}
 
-function sharesIn(best: SubmissionItem): Shares {
-  const held = heldIn(best);
-  return { held, stages: stagesIn(best), rest: null, submission: held > 0 ? best.id : null };
+function sharesIn(best: SubmissionItem, kata: Kata): Shares {
+  const held = heldIn(best, kata);
+  return { held, stages: stagesIn(best, kata), rest: null, submission: held > 0 ? best.id : null };
 }

@@ -1,9 +1,9 @@
 /** Where one learner stands with a supervised assignment. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { findKata } from '../catalogue.ts';
 import type { Assignment } from './course.ts';
 import type { Enrolment, OtherWindow, Sitting } from './enrolment.ts';
+import { windowOf } from './window.ts';
 
 export type ExamState =
   /** `number` is that of the sitting to come. While it is `due`, the learner may start it. */
@@ -51,10 +51,16 @@ export function examOf(assignment: Assignment, learner: Enrolment, nowMs: number
 export const examDeadlineMs = (exam: Pick<OwnExam, 'minutes' | 'extraMinutes' | 'closesMs'>, startMs: number): number =>
   Math.min(startMs + (exam.minutes + exam.extraMinutes) * minuteMs, exam.closesMs);
 
-/** Whether the learner may know an assignment's kata, and so its id. An exam keeps both until they start it. */
-export const knowsKata = ({ id, supervised, examNamed }: Assignment, learner: Pick<Enrolment, 'sittings'>): boolean =>
-  !supervised || examNamed || learner.sittings.some((one) => one.assignment === id);
+/**
+ * Whether the learner may know an assignment's kata, and so its id. An exam keeps both until they start it, and homework
+ * on a cohort's own kata until it opens for them.
+ */
+export function knowsKata(assignment: Assignment, learner: Enrolment, nowMs: number): boolean {
+  const { id, definition, supervised, examNamed } = assignment;
+  if (supervised) return examNamed || learner.sittings.some((one) => one.assignment === id);
+  return !definition.own || (windowOf(assignment, learner).opensMs ?? 0) <= nowMs;
+}
 
 /** From memory, a kata may ask for only one stage. */
-export const earnsByStages = ({ kata, partial, examFromMemory }: Assignment): boolean =>
-  partial && !(examFromMemory && findKata(kata)?.fromMemory);
+export const earnsByStages = ({ definition, partial, examFromMemory }: Assignment): boolean =>
+  partial && !(examFromMemory && definition.fromMemory);

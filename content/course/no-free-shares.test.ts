@@ -35,5 +35,5 @@ test.each<Pretence>([
   expect(source).not.toBe(starter);
   const stages = stagesOf(await judge.grade({ kata, language: 'javascript', source, seed: 1 }));
   expect(stages[0]?.outcome).toBe('broken');
-  expect(heldStages(findKata(kata), stages)).toBe(0);
+  expect(heldStages(kata, stages)).toBe(0);
 });

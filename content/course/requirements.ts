@@ -1,5 +1,4 @@
 /** What a course's assignments ask for, in the completion standard's terms. Pure. */
-import { findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import { isVariant } from '../kata-definition/variants.ts';
@@ -9,8 +8,8 @@ import type { Assignment, Course } from './course.ts';
 import { defaultTerms } from './terms.ts';
 
 /** What its points need, besides the sentence under the earlier rules. */
-export const requirementOf = ({ kata, supervised }: Assignment): Requirement =>
-  supervised ? onePass(findKata(kata)!) : ownRequirement(findKata(kata)!);
+export const requirementOf = ({ definition, supervised }: Assignment): Requirement =>
+  supervised ? onePass(definition) : ownRequirement(definition);
 
 /** Whether the course requires just the completion standard's katas. Learners may then try any other kata too. */
 export const followsStandard = ({ assignments }: Pick<Course, 'assignments'>): boolean =>
@@ -18,10 +17,10 @@ export const followsStandard = ({ assignments }: Pick<Course, 'assignments'>): b
   assignments.every((one) => requiredKatas.includes(one.kata) || isOnlyDated(one));
 
 /** Cohorts could give a variant a date before they could choose a course's katas, and that never made it a requirement. */
-const isOnlyDated = ({ kata, opens, due, points, supervised, earlier }: Assignment): boolean =>
+const isOnlyDated = ({ definition, opens, due, points, supervised, earlier }: Assignment): boolean =>
   earlier?.datesOnly === true &&
   !earlier.locked &&
-  isVariant(findKata(kata)!) &&
+  isVariant(definition) &&
   points === defaultTerms.points &&
   (opens ?? due) !== null &&
   !supervised;

@@ -27,7 +27,7 @@ test('stages count up to the first that did not hold', () => {
   const clocks = findKata('logical-clocks')!;
   const held = (...outcomes: string[]) =>
     heldStages(
-      clocks,
+      clocks.slug,
       outcomes.map((outcome, index) => ({ id: clocks.stages![index]!, outcome })),
     );
   expect(held('held', 'held', 'broken', 'held')).toBe(2);
@@ -36,13 +36,13 @@ test('stages count up to the first that did not hold', () => {
 });
 
 test('an older verdict holds nothing until it has today’s stages', () => {
-  expect(heldStages(findKata(raft), [])).toBe(0);
-  expect(heldStages(findKata('idempotent-payments'), [{ id: 'handler', outcome: 'held' }])).toBe(0);
+  expect(heldStages(raft, [])).toBe(0);
+  expect(heldStages('idempotent-payments', [{ id: 'handler', outcome: 'held' }])).toBe(0);
 });
 
 test.for(judgedKatas)('only a pass earns every stage of $slug', (kata) => {
   const allHeld = kata.stages!.map((id) => ({ id, outcome: 'held' }));
-  expect(heldStages(kata, allHeld)).toBe(kata.stages!.length - 1);
+  expect(heldStages(kata.slug, allHeld)).toBe(kata.stages!.length - 1);
 });
 
 test('a variant’s best submission earns a fifth for each stage, but only with the tick', () => {

@@ -1,4 +1,6 @@
 /** Partial credit: an equal share for each stage, and one more for all else that a kata asks for. Pure. */
+import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countsInTime } from '../standing/evidence.ts';
 import type { AttemptItem, SubmissionItem, WorkItem } from '../standing/work.ts';
@@ -21,10 +23,12 @@ export const fractionOf = ({ held, stages, rest }: Shares): number =>
 
 /**
  * For a verdict that did not pass, and so cannot have every stage's share. Stages count by id: an older verdict that
- * lacks today's first stage holds none until `regrade` supplies them.
+ * lacks today's first stage holds none until `regrade` supplies them. An own kata keeps its stages once learners have
+ * begun, so its verdicts list today's.
  */
-export function heldStages(kata: Kata | undefined, results: readonly { id: string; outcome: string }[]): number {
-  const earning = kata?.stages?.slice(0, -1) ?? [];
+export function heldStages(kata: string, results: readonly { id: string; outcome: string }[]): number {
+  const stages = isOwnKata(kata) ? results.map(({ id }) => id) : (findKata(kata)?.stages ?? []);
+  const earning = stages.slice(0, -1);
   const first = earning.findIndex((id) => !results.some((result) => result.id === id && result.outcome === 'held'));
   return first === -1 ? earning.length : first;
 }

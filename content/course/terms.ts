@@ -8,7 +8,7 @@ import { wallSchema } from '#contract/teaching/wall-schema.ts';
 import { plainTextOrEmpty } from '#contract/text/plain-text.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 
-export type TermsKata = Pick<Kata, 'languages' | 'stages'>;
+export type TermsKata = Pick<Kata, 'languages' | 'stages' | 'own'>;
 
 /** The ticks that other terms depend on. */
 interface Ticks {
@@ -111,7 +111,7 @@ export const termsSchema = z.object({
     label: 'Name the kata',
     input: 'tick',
     hint: 'Otherwise learners see it only when they start.',
-    applies: inExam,
+    applies: ({ supervised }, { own }) => supervised && !own,
   }),
 });
 

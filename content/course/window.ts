@@ -1,7 +1,6 @@
 /** When homework opens, is due and closes for one learner, and whether they were late. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { findKata } from '../catalogue.ts';
 import type { Assignment, Dates } from './course.ts';
 import type { Enrolment, Granted, Sitting } from './enrolment.ts';
 
@@ -46,8 +45,8 @@ export const otherSittings = ({ id }: Assignment, learner: Enrolment): Sitting[]
 
 /** The most that one attempt gets. A sum would let a learner with extra time move the date by starting again. */
 function minutesFor(assignment: Assignment, opensMs: number | null, setMs: number, learner: Enrolment): number {
-  const { kata } = assignment;
-  const extra = extraMinutesOf(learner.extra, findKata(kata)!.limitMinutes);
+  const { kata, definition } = assignment;
+  const extra = extraMinutesOf(learner.extra, definition.limitMinutes);
   const granted = learner.granted.filter((one) => one.kata === kata && isOfCohort(one, learner));
   if (granted.length === 0) return extra;
 

@@ -6,7 +6,10 @@ import type { ConceptId } from '../concepts/concept.ts';
 import type { Kata } from './kata.ts';
 
 /** What the catalogue reads of a description, whether or not the schema has filled in its defaults. */
-type Described = Pick<Description, 'slug' | 'sequelOf' | 'title' | 'shortTitle' | 'summary' | 'minutes' | 'source'> & {
+export type Described = Pick<
+  Description,
+  'slug' | 'sequelOf' | 'title' | 'shortTitle' | 'summary' | 'minutes' | 'source'
+> & {
   faults: readonly string[];
   concepts?: readonly string[];
 };

@@ -7,13 +7,15 @@ import type { ConceptId } from '../concepts/concept.ts';
 import type { BonusDistinction, KataRequirement } from './requirement.ts';
 
 export interface Kata {
-  /** Also names its folder under content/katas and its page's path. */
+  /** Also names its page's path, and the folder under content/katas of one that we ship. */
   slug: string;
   /**
    * Set if a kata.json describes it. Its contracts are then generated, it has no public world, and its suite.ts runs
    * only in the sandbox.
    */
   inFolder?: true;
+  /** Set if a cohort's instructors uploaded it. */
+  own?: Ownership;
   /**
    * The slug of the kata whose problem this one repeats on a real service. The two are then one family. A variant
    * follows its kata in the catalogue and shares its number, and it is never `required`.
@@ -74,6 +76,22 @@ export interface Kata {
    * Before you change a released one, add what `sha256sum` prints for it.
    */
   formerStarters?: readonly string[];
+}
+
+export interface Ownership {
+  /** The cohort's id. */
+  cohort: string;
+  /** The slug in its kata.json. */
+  name: string;
+  /** The newest, unless its reader has an attempt with an older contract. */
+  version: number;
+  withdrawn: boolean;
+  showsSolutions: boolean;
+  /**
+   * Set if it was looked up for a reader. `sat`: they have finished its exam, but others have not. `past`: no course of
+   * theirs sets it any more, so they keep only their work.
+   */
+  access?: 'staff' | 'open' | 'sat' | 'past';
 }
 
 /** A limit on one function's length. The contract states it, the judge enforces it and the editor shows it. */

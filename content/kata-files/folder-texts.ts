@@ -2,6 +2,7 @@
 import type { Description } from '#contract/folder/description.ts';
 import { type Language, languages } from '#contract/language/languages.ts';
 import { contractOf, finePrintOf, signaturesOf, starterOf } from '../families/folder/contracts/index.ts';
+import type { RuleWords } from './read-rules.ts';
 
 /** `written` is the author's prompt.md. It gets a title if it lacks one, and the fine print follows its own. */
 export function folderPrompt(description: Description, written: string): string {
@@ -9,6 +10,12 @@ export function folderPrompt(description: Description, written: string): string 
   const title = text.startsWith('# ') ? [] : [`# ${description.title}`];
   return [...title, text, finePrintOf(description)].join('\n\n');
 }
+
+export const withoutTitle = (markdown: string): string => markdown.trim().replace(/^# .*\s*/, '');
+
+/** They come from its kata.json, because its suite runs only in the sandbox. */
+export const folderRules = ({ rules }: Description): RuleWords[] =>
+  Object.entries(rules).map(([id, rule]) => ({ id, ...rule, source: '', bonus: false }));
 
 type InEveryLanguage = Partial<Record<Language, string>>;
 

@@ -2,12 +2,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Language, fileNameIn, languageTraits } from '#contract/language/languages.ts';
-import { translate } from '#contract/language/vocabulary.ts';
 import { findKata } from '../catalogue.ts';
 import { type Opening, openingSchema } from '../opening/opening.ts';
 import { findDescription } from './find-description.ts';
-import { folderCode, folderPrompt } from './folder-texts.ts';
-import { readVocabulary } from './read-vocabulary.ts';
+import { folderCode, folderPrompt, withoutTitle } from './folder-texts.ts';
 
 export interface KataTexts {
   /** Markdown. Empty if the kata isn't written yet. */
@@ -22,7 +20,7 @@ export interface KataTexts {
 }
 
 /** Most pages and many saves need these files, so we read each once. In development an author sees every edit. */
-function oncePerKata<Read>(read: (slug: string) => Promise<Read>): (slug: string) => Promise<Read> {
+export function oncePerKata<Read>(read: (slug: string) => Promise<Read>): (slug: string) => Promise<Read> {
   const known = new Map<string, Read>();
   return async (slug) => {
     if (known.has(slug)) return known.get(slug)!;
@@ -62,24 +60,11 @@ export const readOpening = oncePerKata(async (slug): Promise<Opening | null> => 
 /** A folder's opening.md, without a title. Empty if it has none, or is not in the catalogue. */
 export const readOpeningText = oncePerKata(async (slug): Promise<string> => {
   const text = findKata(slug) ? await readOrEmpty(join(folderOf(slug), 'opening.md')) : '';
-  return text.trim().replace(/^# .*\s*/, '');
+  return withoutTitle(text);
 });
 
-/** A kata's prompt and hints in one language's words. `slug` must be in the catalogue. */
-export function textsIn(language: Language, slug: string, { prompt, hints }: Worded): Worded {
-  // An exam may come without its hints.
-  const key = `${slug} ${language} ${hints.length}`;
-  if (worded.has(key)) return worded.get(key)!;
-  const vocabulary = readVocabulary(folderOf(slug), language, 'texts');
-  const texts = { prompt: translate(prompt, vocabulary), hints: hints.map((hint) => translate(hint, vocabulary)) };
-  if (process.env.NODE_ENV === 'production') worded.set(key, texts);
-  return texts;
-}
-
-type Worded = Pick<KataTexts, 'prompt' | 'hints'>;
-const worded = new Map<string, Worded>();
-
-const folderOf = (slug: string): string => join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
+export const folderOf = (slug: string): string =>
+  join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
 
 /** One hint per `## ` heading. */
 const hintsOf = (markdown: string): string[] =>

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { bespokeKatas, folderKatas, judgedKatas } from '../catalogue.ts';
+import { findShippedRule } from '../testing/shipped-rule.ts';
 import { findDescription } from './find-description.ts';
-import { findRule, readRules } from './read-rules.ts';
+import { readRules } from './read-rules.ts';
 import { readStages } from './read-stages.ts';
 
 test('every open coding kata has rules, and a bespoke one’s each have a title, a headline, an explanation and a source', async () => {
@@ -22,12 +23,12 @@ test('a folder’s rules and stages are those of its description', async () => {
 });
 
 test('a rule is found only by its own kata and id', async () => {
-  expect(await findRule('raft-election', 'single-leader-per-term')).toMatchObject({ bonus: false });
-  expect(await findRule('raft-election', 'partition-majority-elects')).toMatchObject({ bonus: true });
+  expect(await findShippedRule('raft-election', 'single-leader-per-term')).toMatchObject({ bonus: false });
+  expect(await findShippedRule('raft-election', 'partition-majority-elects')).toMatchObject({ bonus: true });
   for (const [kata, rule] of [
     ['raft-election', 'nothing'],
     ['logical-clocks', 'single-leader-per-term'],
-    ['constructor', 'name'],
+    ['raft-election', 'constructor'],
   ])
-    expect(await findRule(kata!, rule!)).toBeUndefined();
+    expect(await findShippedRule(kata!, rule!)).toBeUndefined();
 });

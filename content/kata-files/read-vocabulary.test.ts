@@ -5,10 +5,8 @@ import { bespokeKatas, folderKatas } from '../catalogue.ts';
 import { promptFaults } from '../testing/prompt-faults.ts';
 import { furtherLanguagesOf } from '../testing/solutions.ts';
 import { findDescription } from './find-description.ts';
-import { folderPrompt } from './folder-texts.ts';
 import { rulesIn } from './markers.ts';
-import { readKataTexts, textsIn } from './read-kata.ts';
-import { readRules, ruleIn } from './read-rules.ts';
+import { findRule, folderMaterial, readShippedMaterial, textsIn } from './material.ts';
 import { readTable } from './read-vocabulary.ts';
 
 /** Names in camelCase, error codes, and JavaScript's own words. */
@@ -23,9 +21,9 @@ describe.each(
   bespokeKatas.flatMap((kata) => furtherLanguagesOf(kata).map((language) => ({ slug: kata.slug, language }))),
 )('$slug in $language', async ({ slug, language }) => {
   const folder = join(import.meta.dirname, '../katas', slug);
-  const texts = await readKataTexts(slug);
-  const worded = textsIn(language, slug, texts);
-  const rules = (await readRules())[slug]!;
+  const material = await readShippedMaterial(slug);
+  const { texts, rules } = material;
+  const worded = textsIn(language, material);
   const javaScriptIn = (text: string) =>
     (text.replaceAll(attribute, '').match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
 
@@ -35,7 +33,7 @@ describe.each(
 
   test('the rules use no JavaScript terms', () => {
     const words = rules
-      .map((rule) => ruleIn(language, slug, rule))
+      .map(({ id }) => findRule(material, id, language)!)
       .flatMap(({ title, explanation, source }) => [title, explanation, source])
       .join('\n');
     expect(javaScriptIn(words)).toEqual([]);
@@ -64,7 +62,7 @@ describe.each(
   });
 
   test('TypeScript’s texts stay as they are written', () => {
-    expect(textsIn('typescript', slug, texts)).toEqual({ prompt: texts.prompt, hints: texts.hints });
+    expect(textsIn('typescript', material)).toEqual({ prompt: texts.prompt, hints: texts.hints });
   });
 });
 
@@ -73,7 +71,8 @@ test.each(folderKatas)('the fine print of $slug loses its JavaScript terms, and 
   // The rules' titles are the author's.
   const ours = prompt.slice(prompt.lastIndexOf('<!-- rules:'));
   for (const language of furtherLanguagesOf(kata)) {
-    expect(rulesIn(textsIn(language, kata.slug, { prompt, hints: [] }).prompt)).toEqual(rulesIn(prompt));
-    expect(textsIn(language, kata.slug, { prompt: ours, hints: [] }).prompt.match(javaScript), language).toBeNull();
+    const worded = textsIn(language, material).prompt;
+    expect(rulesIn(worded)).toEqual(rulesIn(material.texts.prompt));
+    expect(worded.slice(worded.lastIndexOf('<!-- rules:')).match(javaScript), language).toBeNull();
   }
 });

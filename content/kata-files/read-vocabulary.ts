@@ -39,7 +39,7 @@ export function readTable(folder: string, language: Dialect): Table {
 export function readVocabulary(folder: string, language: Dialect, use: Use): Vocabulary {
   const content = join(folder, '..', '..');
   const description = findDescription(basename(folder));
-  if (description) return readFolderVocabulary(content, description, language, use);
+  if (description) return readFolderVocabulary(description, language, use, content);
   const own = readTable(folder, language);
   const family = own.extends === undefined ? [] : [readTable(join(content, 'families', own.extends), language)];
   const tables = [readTable(content, language), ...family, own];
@@ -47,7 +47,12 @@ export function readVocabulary(folder: string, language: Dialect, use: Use): Voc
 }
 
 /** A folder's prose is its author's, so this leaves out the shared table, which rewords plain words such as "array". */
-function readFolderVocabulary(content: string, description: Description, language: Dialect, use: Use): Vocabulary {
+export function readFolderVocabulary(
+  description: Description,
+  language: Dialect,
+  use: Use,
+  content = join(/* turbopackIgnore: true */ process.cwd(), 'content'),
+): Vocabulary {
   const table = readTable(join(content, 'families', 'folder'), language);
   const spell = use === 'viewer' ? methodNamesIn : namesIn;
   const names = language === 'protocol' ? {} : spell(description, languageTraits[language].engine.kind);
@@ -65,4 +70,4 @@ export const readWording = (folder: string, language: Dialect): Wording | undefi
 
 /** The same for any kata in a folder, which need not be in the catalogue. */
 export const readFolderWording = (description: Description, language: Dialect): Wording | undefined =>
-  wordingOf((use) => readFolderVocabulary(dirname(import.meta.dirname), description, language, use));
+  wordingOf((use) => readFolderVocabulary(description, language, use, dirname(import.meta.dirname)));

@@ -13,7 +13,7 @@ import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
-import { findRule } from '../kata-files/read-rules.ts';
+import { findShippedRule } from './shipped-rule.ts';
 import { countSentences } from '../prose/prose.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
 import { expectationsFor, type ExpectTypical, slowIf, timeout } from './expectations.ts';
@@ -86,7 +86,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
 
   test('the kata awards distinctions only for bonus rules that its suite has', async () => {
     for (const { rule } of kata.distinctions ?? [])
-      expect(await findRule(slug, rule), rule).toMatchObject({ bonus: true });
+      expect(await findShippedRule(slug, rule), rule).toMatchObject({ bonus: true });
   });
 
   test('kata.ts lists the stages of its suite, in order', timeout, () => expected.namesItsStages());

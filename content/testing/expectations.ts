@@ -152,7 +152,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     const request = { kata: slug, part: kata.fromMemory?.part, language, source, seed: 1 };
     const verdict = await judge.grade({ ...request, schedules: byDepth(schedulesForSignatures, kata.schedules) });
     expect(['failed', 'crashed'], outcomeOf(verdict)).toContain(verdict.kind);
-    expect(heldStages(kata, stagesOf(verdict))).toBe(0);
+    expect(heldStages(kata.slug, stagesOf(verdict))).toBe(0);
     // Otherwise further schedules could still make the first stage hold.
     if (!isUnfinished(verdict)) expect(stagesOf(verdict)[0]?.outcome).not.toBe('not-reached');
   }

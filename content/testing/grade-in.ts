@@ -23,6 +23,7 @@ export const someAssignment = (kata: string, over: Partial<Assignment> = {}): As
   ...defaultTerms,
   id: kata,
   kata,
+  definition: findKata(over.kata ?? kata)!,
   title: findKata(kata)!.title,
   points: 20,
   opensMs: null,

@@ -121,6 +121,8 @@ const provenance = {
   kata: z.string(),
   /** Set if only this part of the kata was judged, such as `process`. */
   part: z.string().optional(),
+  /** Set if the kata is a cohort's own: the number of the version that judged. */
+  version: z.number().int().positive().optional(),
   /** Content hash of the hidden suite, as 12 hex digits. */
   suite: z.string(),
   seed: z.number().int().nonnegative(),

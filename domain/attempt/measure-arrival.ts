@@ -1,9 +1,9 @@
 /** Measures how much of a source arrived at once, from its attempt's drafts. */
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt, Prisma, Submission } from '#prisma/generated/client.ts';
+import { readAttemptTexts } from '../kata/read-material.ts';
 import { pastedPercentOf, type ArrivedText } from './pasted-percent.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -12,12 +12,12 @@ type Transaction = Prisma.TransactionClient;
 const textsMax = 300;
 
 type Measured = Pick<Submission, 'id' | 'by' | 'createdAt' | 'source' | 'unsavedMs'> &
-  Pick<Attempt, 'accountId' | 'kata' | 'number'> & { attemptId: string; isPractice: boolean };
+  Pick<Attempt, 'accountId' | 'kata' | 'contract' | 'number'> & { attemptId: string; isPractice: boolean };
 
 /** Writes a submission's `pastedPercent`, unless it was measured already or is from before we recorded this. */
 export async function recordArrival(transaction: Transaction, id: string): Promise<void> {
   const [submission] = await transaction.$queryRaw<Measured[]>`
-    select own.id, "by"::text, "createdAt", source, "unsavedMs", own."accountId", own.kata, "attemptId", number,
+    select own.id, "by"::text, "createdAt", source, "unsavedMs", own."accountId", own.kata, contract, "attemptId", number,
       mode = 'practice' as "isPractice"
     from "Submission" as own join "Attempt" on "Attempt".id = "attemptId"
     where own.id = ${id}::uuid and "unsavedMs" is not null`;
@@ -29,7 +29,7 @@ export async function recordArrival(transaction: Transaction, id: string): Promi
 }
 
 async function measureArrival(transaction: Transaction, submission: Measured): Promise<number> {
-  const { prompt, contracts, hints, starters, signatures } = await readKataTexts(submission.kata);
+  const { prompt, contracts, hints, starters, signatures } = await readAttemptTexts(transaction, submission);
   const given = [prompt, ...hints, ...[contracts, starters, signatures].flatMap((texts) => Object.values(texts))];
   const last = textOf(submission);
   const earlier = submission.isPractice ? await readEarlierWork(transaction, submission) : [];

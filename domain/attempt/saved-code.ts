@@ -55,7 +55,7 @@ export async function readSavedCode(
       from submitted where source = versions.source order by "createdAt" desc limit 1
     ) as same on true
     order by revision desc nulls first`;
-  const isStarter = await starterTest(attempt, language);
+  const isStarter = await starterTest(reading, attempt, language);
   const versions = rows.filter(({ isRun }) => !isRun).map(versionOf);
   // Work before a reset can only add to a grade, except in a resit, where it would replace one. An empty editor or an
   // open comment is no reset.

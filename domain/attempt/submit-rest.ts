@@ -3,11 +3,11 @@
  * worker if time runs out. A timely save that comes after the worker calls it once more.
  */
 import { proseLeft, type ProseLeft } from '#content/attempt/prose-left.ts';
-import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Obstacle } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
+import { readKata } from '../kata/own-rows.ts';
 import { withinLimits, submitWriting } from '../writing/submit.ts';
 import { readLanguages } from './exam-languages.ts';
 import { decodeProse } from './stored-prose.ts';
@@ -35,7 +35,7 @@ const oversizedWords = `Your code is over the ${sourceLimitBytes / 1024} KiB lim
 
 /** Call it with the attempt's row locked in `transaction`. Submits nothing if the kata has left the catalogue. */
 export async function submitRest(transaction: Transaction, attempt: Attempt, ending: Ending): Promise<SubmittedRest> {
-  const kata = findKata(attempt.kata);
+  const kata = await readKata(transaction, attempt);
   if (kata === undefined) return { kind: 'handed-in', submission: null, writing: null, refused: null };
   const { upTo } = ending;
   const languages = await readLanguages(transaction, attempt, kata);

@@ -1,17 +1,19 @@
 import { createHash } from 'node:crypto';
 import { addsNoCode, addsNothing } from '#content/attempt/beyond-starter.ts';
-import { catalogue } from '#content/catalogue.ts';
-import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
+import type { KataTexts } from '#content/kata-files/material.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
+import type { Reading } from '../bulk-sql.ts';
+import { publicKatas } from '../kata/known-katas.ts';
+import { readAttemptTexts } from '../kata/read-material.ts';
 import { modeOf } from './mode.ts';
 
 /** An editor's text before anyone has typed: only the signatures from memory, and the starter otherwise. */
 export const untouched = (mode: Mode, texts: KataTexts): Partial<Record<Language, string>> =>
   mode === 'from-memory' ? texts.signatures : texts.starters;
 
-const formerStarters = new Set(catalogue.flatMap((kata) => kata.formerStarters ?? []));
+const formerStarters = new Set(publicKatas.all.flatMap((kata) => kata.formerStarters ?? []));
 
 /**
  * Whether an earlier version shipped exactly this starter or from-memory signature. An attempt that began before an
@@ -27,10 +29,11 @@ export const isResit = ({ sitting }: Pick<Attempt, 'sitting'>): boolean => sitti
  * because its verdict would replace a grade.
  */
 export async function starterTest(
-  attempt: Pick<Attempt, 'kata' | 'mode' | 'sitting'>,
+  reading: Reading,
+  attempt: Pick<Attempt, 'kata' | 'contract' | 'mode' | 'sitting'>,
   language: Language,
 ): Promise<(source: string) => boolean> {
-  const starter = untouched(modeOf(attempt.mode), await readKataTexts(attempt.kata))[language] ?? '';
+  const starter = untouched(modeOf(attempt.mode), await readAttemptTexts(reading, attempt))[language] ?? '';
   const isSame = isResit(attempt) ? addsNoCode : addsNothing;
   return (source) => isSame(source, starter, language) || isFormerStarter(source);
 }

@@ -4,7 +4,7 @@
  * are in ms since 1970.
  */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
+import { publicKatas } from '../kata/known-katas.ts';
 
 const sharesSchema = z.object({
   held: z.int(),
@@ -66,7 +66,7 @@ const storedGradeSchema = z.object({
 const gradeSchema = storedGradeSchema.transform(({ assignment, title, ...grade }) => ({
   ...grade,
   assignment: assignment ?? grade.kata,
-  title: title ?? findKata(grade.kata)?.title ?? grade.kata,
+  title: title ?? publicKatas.titleOf(grade.kata),
 }));
 
 export const finalGradesSchema = z.object({

@@ -3,6 +3,7 @@ import { courseOf, type Course, type StoredCourse } from '#content/course/course
 import { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { storedZone } from '../cohort/time-zone.ts';
+import { ownKataColumns } from '../kata/own-rows.ts';
 import { datesOf } from './other-windows.ts';
 
 export type CourseRow = StoredCourse & { timeZone: string };
@@ -10,7 +11,9 @@ export type CourseRow = StoredCourse & { timeZone: string };
 /** Of the cohort `c`. Learners' pages read them too, so they leave out the room codes. */
 export const courseColumns = Prisma.sql`c."timeZone", c.languages, c.incidents, c."personalIncidents", c."datesOnly",
   (select coalesce(json_agg(to_jsonb(a) - 'roomCode' order by id), '[]')
-    from "Assignment" a where a."cohortId" = c.id) as assignments`;
+    from "Assignment" a where a."cohortId" = c.id) as assignments,
+  (select json_agg(own order by name) from (select ${ownKataColumns()} from "OwnKata" k
+    where k.slug in (select kata from "Assignment" where "cohortId" = c.id)) as own) as "ownKatas"`;
 
 /** Throws if the cohort does not exist. */
 export async function readCourse(reading: Reading, cohortId: string): Promise<Course> {
@@ -32,6 +35,7 @@ export function courseOfRow(row: CourseRow): Course {
     row.personalIncidents,
     row.datesOnly,
     row.assignments,
+    row.ownKatas,
   ]);
   const known = courses.get(key);
   if (known) return known;

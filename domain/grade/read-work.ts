@@ -1,5 +1,4 @@
 /** Reads the work behind many learners' grades, in a fixed number of queries. Checks no policy. */
-import { findKata } from '#content/catalogue.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
@@ -126,7 +125,7 @@ export function passItem(row: PassRow): SubmissionItem {
 function submissionItem(row: SubmissionRow): SubmissionItem {
   if (row.outcome === 'passed') return passItem(row);
   const results = (row.outcomes ?? []).map((outcome, index) => ({ id: row.stages![index]!, outcome }));
-  return { ...passItem(row), outcome: row.outcome, held: heldStages(findKata(row.kata), results) };
+  return { ...passItem(row), outcome: row.outcome, held: heldStages(row.kata, results) };
 }
 
 function writingItem(rows: readonly WritingRow[]): WorkItem {

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { judgedKatas } from '#content/catalogue.ts';
 import { findDescription } from '#content/kata-files/find-description.ts';
+import { folderRules } from '#content/kata-files/folder-texts.ts';
 import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
 import { stageNamesSchema } from '#content/kata-files/read-stages.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
@@ -45,12 +46,10 @@ await runCommand(async () => {
 
 /**
  * Lists the suite's rules in order, then its static checks, then the bonuses. Throws if a listed rule isn't exported.
- * A folder's rules come from its kata.json, because its suite must never run here.
  */
 async function rulesOf(kata: string): Promise<RuleWords[]> {
   const description = findDescription(kata);
-  if (description)
-    return Object.entries(description.rules).map(([id, rule]) => ({ id, ...rule, source: '', bonus: false }));
+  if (description) return folderRules(description);
   const modules = modulesIn(suiteFile(kata));
   const [own, shared] = await Promise.all([wordsIn(modules), wordsIn(sharedSuitesOf(modules).flatMap(modulesIn))]);
 

@@ -54,7 +54,8 @@ export function folderCircles(modules: readonly Module[]): string[] {
   return found;
 }
 
-const serverOnly = /^(app\/_server|domain|prisma)\//;
+/** A page passes on the katas that it needs, because the catalogue knows neither its reader nor any cohort's own. */
+const serverOnly = /^((app\/_server|domain|prisma)\/|content\/catalogue\.ts$)/;
 
 /** Client components may use the server's types and call its actions, because neither ships its code. */
 export function serverCodeInBrowsers(modules: readonly Module[]): string[] {

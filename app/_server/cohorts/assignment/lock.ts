@@ -5,6 +5,7 @@ import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { mayBeginKata } from '../kata/policy.ts';
 import { earliest } from './next-date.ts';
 import { assignmentsOn, dateIn, type DateAt, type OwnCourse } from './own-course.ts';
 import { examClosing, ownExamsOf } from './own-exams.ts';
@@ -27,7 +28,7 @@ export const zonedWords = (atMs: number, zone: string, nowMs: number): string =>
   `${wallWords(wallAt(atMs, zone), wallAt(nowMs, zone))} ${placeOf(zone)}`;
 
 /** Unlike a lock, an exam that is due also stops the work in an open attempt. */
-export function mayPractise(courses: readonly OwnCourse[], { slug }: Kata, nowMs: number): Decision {
+export function mayPractise(courses: readonly OwnCourse[], slug: string, nowMs: number): Decision {
   const exam = examClosing(ownExamsOf(courses, nowMs), slug);
   if (exam === null) return allowed;
   return denied(
@@ -37,7 +38,9 @@ export function mayPractise(courses: readonly OwnCourse[], { slug }: Kata, nowMs
 
 /** Covers every attempt but an exam's. */
 export function mayOpenAttempt(courses: readonly OwnCourse[], kata: Kata, nowMs: number): Decision {
-  const decision = mayPractise(courses, kata, nowMs);
+  const begins = mayBeginKata(kata);
+  if (begins.kind === 'denied') return begins;
+  const decision = mayPractise(courses, kata.slug, nowMs);
   const until = lockedUntil(courses, kata.slug, nowMs);
   if (decision.kind === 'denied' || until === null) return decision;
   return denied(`Your cohort has locked “${kata.title}” until ${zonedWords(until.atMs, until.zone, nowMs)}.`);

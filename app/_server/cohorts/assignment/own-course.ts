@@ -1,10 +1,10 @@
 /** The courses of a learner's cohorts. */
-import { findKata } from '#content/catalogue.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { knowsKata } from '#content/course/exam.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
+import { now } from '#domain/clock.ts';
 import { courseOfRow } from '#domain/grade/read-course.ts';
 import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
 import { learnsIn, listOwnMemberships, type OwnMembership } from '../cohort/own-memberships.ts';
@@ -52,17 +52,21 @@ export interface OwnAssignment {
   assignment: Assignment;
 }
 
+/** Whether the learner may know the assignment's kata by now. */
+export const isKnown = ({ course, assignment }: OwnAssignment): boolean =>
+  knowsKata(assignment, course.enrolment, now().getTime());
+
 /** The kata's assignments that the learner knows of. Every lookup by kata must use this, or it could reveal an exam. */
 export const assignmentsOn = (courses: readonly OwnCourse[], kata: string): OwnAssignment[] =>
   courses.flatMap((course) =>
     course.assignments
-      .filter((assignment) => assignment.kata === kata && knowsKata(assignment, course.enrolment))
+      .filter((assignment) => assignment.kata === kata && isKnown({ course, assignment }))
       .map((assignment) => ({ course, assignment })),
   );
 
 /** An assignment's title. Null if its kata's title says as much, because it is the same and the kata is set once. */
 export function labelOf({ course, assignment }: OwnAssignment): string | null {
-  const { kata, title } = assignment;
+  const { kata, definition, title } = assignment;
   const known = assignmentsOn([course], kata);
-  return known.length === 1 && known[0]!.assignment === assignment && title === findKata(kata)!.title ? null : title;
+  return known.length === 1 && known[0]!.assignment === assignment && title === definition.title ? null : title;
 }

@@ -1,6 +1,6 @@
 /** A learner's exams in all of their cohorts. Pure. */
-import { findKata } from '#content/catalogue.ts';
 import { examOf, type OwnExam } from '#content/course/exam.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { OwnCourse } from './own-course.ts';
 
 export interface CourseExam extends OwnExam {
@@ -19,12 +19,14 @@ export const ownExamsOf = (courses: readonly OwnCourse[], nowMs: number): Course
       (one, other) => one.closesMs - other.closesMs || one.assignment.title.localeCompare(other.assignment.title),
     );
 
-const familyOf = (kata: string): string => findKata(kata)?.variantOf ?? kata;
+const familyOf = (kata: string): string => publicKatas.find(kata)?.variantOf ?? kata;
+
+const isWritten = (kata: string): boolean => publicKatas.find(kata)?.languages.length === 0;
 
 /** The exams that close a kata while they are due. Closing every code kata alike gives none of them away. */
 export const examsOver = (exams: readonly CourseExam[], kata: string): CourseExam[] =>
   exams.filter(({ assignment }) =>
-    assignment.earlier ? familyOf(assignment.kata) === familyOf(kata) : Boolean(findKata(kata)?.languages.length),
+    assignment.earlier ? familyOf(assignment.kata) === familyOf(kata) : !isWritten(kata),
   );
 
 /**

@@ -8,6 +8,8 @@ import { rowsOf } from '#content/course/course.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { showsOthersWork } from '../kata/policy.ts';
+import { selectKata } from '../kata/select-katas.ts';
 import { isOfCohort, managedBy, selectWorkOwner, type WorkOwner } from './sharing.ts';
 
 export interface Kept {
@@ -63,6 +65,10 @@ export const satFor = (actor: Actor): Prisma.AttemptWhereInput => ({
 
 type OwnedAttempt = { id: string; accountId: string };
 
+/** Work on a cohort's own kata tells what it asks, so the learner's other cohorts learn only that it exists. */
+export const readsWorkOn = async (actor: Actor, kata: string): Promise<boolean> =>
+  showsOthersWork(kata, await selectKata(actor, kata));
+
 async function selectSitter(actor: Actor, { id, accountId }: OwnedAttempt): Promise<WorkOwner | null> {
   if (actor.id === accountId) return null;
   const row = await database().attempt.findFirst({
@@ -73,8 +79,13 @@ async function selectSitter(actor: Actor, { id, accountId }: OwnedAttempt): Prom
 }
 
 /** Returns null unless the attempt's owner shares their work with the actor, or it is a sitting of the actor's exam. */
-export const selectAttemptOwner = async (actor: Actor, attempt: OwnedAttempt): Promise<WorkOwner | null> =>
-  (await selectWorkOwner(actor, attempt.accountId)) ?? selectSitter(actor, attempt);
+export async function selectAttemptOwner(
+  actor: Actor,
+  attempt: OwnedAttempt & { kata: string },
+): Promise<WorkOwner | null> {
+  if (actor.id === attempt.accountId || !(await readsWorkOn(actor, attempt.kata))) return null;
+  return (await selectWorkOwner(actor, attempt.accountId)) ?? selectSitter(actor, attempt);
+}
 
 /** Matches the learner's submissions that stay with the actor's cohorts. Null if those keep nothing. */
 export async function whereStaying(actor: Actor, accountId: string): Promise<Prisma.Sql | null> {
@@ -88,6 +99,7 @@ export async function whereStaying(actor: Actor, accountId: string): Promise<Pri
 
 /** Returns null unless the work's author shares it with the actor, or it has stayed with one of the actor's cohorts. */
 export async function selectSubmitter(actor: Actor, work: Submitted): Promise<WorkOwner | null> {
+  if (actor.id === work.accountId || !(await readsWorkOn(actor, work.kata))) return null;
   const member = await selectWorkOwner(actor, work.accountId);
   if (member !== null) return member;
   const sitter = work.attemptId ? await selectSitter(actor, { id: work.attemptId, accountId: work.accountId }) : null;

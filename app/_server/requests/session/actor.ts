@@ -14,6 +14,8 @@ export type Actor = {
   operator: boolean;
   /** The optional languages on offer (`isOffered`). They come with the actor, to spare each page a query. */
   addedLanguages?: readonly string[];
+  /** False if no cohort has a kata of its own, which spares each page a query too. */
+  siteHasOwnKatas?: boolean;
   /** The session that made the request. A token has none. */
   sessionId?: string;
   /** Their running exam. Only code that asks for such an actor gets one (`DuringExam`). */
@@ -44,7 +46,7 @@ export async function actorOf(session: Session | null, during: DuringExam = 'clo
   if (session === null) return null;
   const [actor] = await database().$select<Actor[]>`
     select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages",
-      ${session.id}::text as "sessionId", (
+      exists (select from "OwnKata") as "siteHasOwnKatas", ${session.id}::text as "sessionId", (
         select json_build_object('attempt', exam.id, 'kata', exam.kata,
           'isHere', exam."sessionId" = ${session.id}::uuid) ${runningExam}) as seat
     from "Account" where ${ownsSession(session)}`;

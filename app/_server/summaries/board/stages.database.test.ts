@@ -1,7 +1,7 @@
 /** What instructors and History make of unfinished verdicts, and of a pass of a part. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
@@ -123,7 +123,7 @@ it('a pass of a part sets no time, and meets only half of the requirement', asyn
 });
 
 it('pages name a rule by its title, and exports by its id', async () => {
-  const { title, headline } = (await findRule(kata, early))!;
+  const { title, headline } = (await findShippedRule(kata, early))!;
   const { rules, work, sheet, exported } = await after(Array.from({ length: 4 }, () => failedWith([], [early, late])));
   const broke = 'Lamport and vector clocks: each of the last 4 tries broke';
   expect(work.stuck[0]!.why).toBe(`${broke} “${title.replaceAll('`', '')}”.`);

@@ -1,5 +1,4 @@
 /** How exams restrict work: a sitting belongs to one session, and an exam that is due closes katas. */
-import { findKata } from '#content/catalogue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { mayPractise } from '#server/cohorts/assignment/lock.ts';
 import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
@@ -24,9 +23,8 @@ export async function dueRefusal(
   attempt: Pick<Attempt, 'accountId' | 'kata'>,
   at: Date,
 ): Promise<Refused | null> {
-  const kata = findKata(attempt.kata);
-  if (kata === undefined) return null;
-  const decision = mayPractise(ownCoursesOf(await readMemberships(reading, attempt.accountId)), kata, at.getTime());
+  const courses = ownCoursesOf(await readMemberships(reading, attempt.accountId));
+  const decision = mayPractise(courses, attempt.kata, at.getTime());
   return decision.kind === 'denied' ? refused(decision.message) : null;
 }
 

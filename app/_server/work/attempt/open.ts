@@ -1,10 +1,11 @@
 /** Locks the attempt that receives new work, or opens one: on request, or when work arrives outside any. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
+import { holdContract } from '#domain/kata/own-rows.ts';
+import { readAttemptTexts } from '#domain/kata/read-material.ts';
 import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { mayOpenAttempt } from '#server/cohorts/assignment/lock.ts';
@@ -61,13 +62,15 @@ export async function openAttempt(
 /** Checks no policy. The row's deadline already includes `extra`, which is recorded as a grant. */
 export async function createAttempt(
   transaction: Prisma.TransactionClient,
-  row: Omit<Prisma.AttemptCreateManyInput, 'contentHash'>,
+  row: Omit<Prisma.AttemptCreateManyInput, 'contentHash' | 'contract'>,
   extra: { minutes: number; by: string | null } | null,
 ): Promise<Attempt> {
+  const contract = await holdContract(transaction, row.kata);
   const attempt = await transaction.attempt.create({
     data: {
       ...row,
-      contentHash: contentHash(await readKataTexts(row.kata)),
+      contract,
+      contentHash: contentHash(await readAttemptTexts(transaction, { kata: row.kata, contract })),
       ...(extra && { grants: { create: { minutes: extra.minutes, grantedById: extra.by, grantedAt: row.startedAt } } }),
     },
   });

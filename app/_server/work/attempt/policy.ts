@@ -4,6 +4,7 @@ import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
 import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 
@@ -11,12 +12,12 @@ import type { Actor } from '#server/requests/session/actor.ts';
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
   attempt.accountId === actor.id ? allowed : denied(missing.attempt);
 
-/** Denies a kata that is not released yet, and a written kata from memory. */
+/** Denies a kata that is closed or not released yet, and a written kata from memory. */
 export function mayStart(kata: Kata, mode: Mode): Decision {
   if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   if (mode === 'from-memory' && kata.languages.length === 0)
     return denied(`“${kata.title}” is a written kata, so you can’t do it from memory.`);
-  return allowed;
+  return mayUseKata(kata);
 }
 
 /** `accepted` are an exam's languages. */

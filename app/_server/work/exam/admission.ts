@@ -1,5 +1,4 @@
 /** Decides whether someone may start a cohort's exam now: as a learner's sitting, or as a manager's trial. */
-import { findKata } from '#content/catalogue.ts';
 import type { Assignment } from '#content/course/course.ts';
 import { examDeadlineMs } from '#content/course/exam.ts';
 import { minuteMs } from '#contract/time-units.ts';
@@ -48,7 +47,7 @@ export async function readAdmission(
   const assignment = assignments.find((one) => one.supervised && one.title === title);
   if (assignment === undefined) return noExam;
   // They may be a learner elsewhere, and a trial is practice.
-  const decision = mayPractise(ownCoursesOf(memberships), findKata(assignment.kata)!, at.getTime());
+  const decision = mayPractise(ownCoursesOf(memberships), assignment.kata, at.getTime());
   if (decision.kind === 'denied') return refused(decision.message);
   const deadlineMs = at.getTime() + assignment.examMinutes! * minuteMs;
   return { kind: 'admitted', assignment, sitting: null, deadlineMs, closesMs: Infinity };

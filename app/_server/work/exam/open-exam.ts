@@ -1,5 +1,4 @@
 /** Writes an exam's attempt, in place of any attempt that was open at its kata. */
-import { findKata } from '#content/catalogue.ts';
 import { examModeOf } from '#content/course/course.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
@@ -20,7 +19,7 @@ export async function openExam(
   { assignment, sitting, deadlineMs, closesMs }: Admission,
   newest: Attempt | null,
 ): Promise<Attempt> {
-  const kata = findKata(assignment.kata)!;
+  const kata = assignment.definition;
   const minutes = assignment.examMinutes!;
   if (newest?.endedAt === null) await makeWay(transaction, newest, at);
   const usualExtra = await findExtraMinutes(transaction, memberships, kata.limitMinutes);

@@ -8,6 +8,7 @@ import { readCourse } from '#domain/grade/read-course.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { mayBeginKata } from '#server/cohorts/kata/policy.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -69,6 +70,8 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
   if (admission.kind === 'refused') return admission;
 
   const { assignment } = admission;
+  const begins = mayBeginKata(assignment.definition);
+  if (begins.kind === 'denied') return refused(begins.message);
   const languages = startLanguages(assignment, assignment.examNamed || (admission.sitting ?? 1) > 1);
   const decision = input.language && mayUseLanguage(languages, input.language);
   if (decision?.kind === 'denied') return refused(decision.message);

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import { allOpen } from '#content/testing/work-items.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
@@ -16,7 +16,7 @@ import { selectLearnerWork, selectStanding } from './work.ts';
 withServerDatabase();
 
 /** The tests' verdicts store no titles, so they get today's. */
-const ruleHeadline = (await findRule('logical-clocks', 'stamps-never-change'))!.headline;
+const ruleHeadline = (await findShippedRule('logical-clocks', 'stamps-never-change'))!.headline;
 
 const monday = new Date(Date.UTC(2026, 10, 23, 9));
 const later = (minutes: number, ms = 0) => new Date(monday.getTime() + minutes * minuteMs + ms);

@@ -6,6 +6,7 @@ import { inTime } from '#domain/attempt/state.ts';
 import { isResit, starterTest } from '#domain/attempt/untouched.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { patienceMs } from '#prisma/give-way.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
 import { database } from '#server/database.ts';
 import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
@@ -30,6 +31,8 @@ export async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?:
   if (actor.seat && actor.seat.attempt !== meant?.id) return closedByExam;
   // An exam's page never falls back on practice, however late it is.
   const exam = meant?.examCohortId && (believed !== undefined || arrivedDuring(meant, createdAt)) ? meant : null;
+  const usable = mayUseKata(kata);
+  if (!exam?.sitting && usable.kind === 'denied') return stillInEditor(usable.message);
   const isAnyDue = !exam?.sitting && (await listDueHidings(actor.id, near)).length > 0;
   const closed = isAnyDue ? await dueRefusal(database(), job, createdAt) : null;
   if (closed !== null) return closed;
@@ -53,7 +56,7 @@ export async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?:
       : await lockOrdinary(transaction, kata, job, believed);
     if (opened.kind === 'refused') return opened;
     const { attempt } = opened;
-    const isStarter = isResit(attempt) && (await starterTest(attempt, language))(job.source);
+    const isStarter = isResit(attempt) && (await starterTest(transaction, attempt, language))(job.source);
     const placed = job.kind === 'submission' ? { ...job, isStarter } : job;
     return (await writeJob(transaction, placed, Prisma.sql`select ${attempt.id}::uuid as id`))!;
   };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { quoted, readRuleTitles } from './rule-titles.ts';
 
 const kata = 'idempotent-payments';
@@ -9,5 +9,7 @@ test('a rule’s title uses the names of the learner’s language', async () => 
   const nameRule = quoted(await readRuleTitles());
   expect(nameRule(kata, rule)).toBe('“handlePayment is under 30 lines long”');
   expect(nameRule(kata, rule, 'python')).toBe('“handle_payment is under 30 lines long”');
-  expect(await findRule(kata, rule, 'python')).toMatchObject({ title: '`handle_payment` is under 30 lines long' });
+  expect(await findShippedRule(kata, rule, 'python')).toMatchObject({
+    title: '`handle_payment` is under 30 lines long',
+  });
 });

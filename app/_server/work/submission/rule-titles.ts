@@ -1,20 +1,25 @@
 /** Names rules for people. Addresses and exports use their ids instead. */
-import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
+import { findRule } from '#content/kata-files/material.ts';
 import { titleFromId } from '#content/words/verdict-titles.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Language } from '#contract/language/languages.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
+import { database } from '#server/database.ts';
 
 /** Code is in backticks. Without a `language`, the title keeps the suite's own names. */
 export type TitleOfRule = (kata: string, rule: string, language?: Language) => string;
 
-/** A rule that today's suite lacks gets a title from its id. */
-export async function readRuleTitles(): Promise<TitleOfRule> {
-  const rules = new Map(Object.entries(await readRules()));
+/** A rule that today's suite lacks gets a title from its id, unless its kata is none of `katas`. */
+export async function readRuleTitles(katas: Pick<KnownKatas, 'all'>): Promise<TitleOfRule> {
+  const materials = new Map(
+    await Promise.all(katas.all.map(async (kata) => [kata.slug, await readMaterial(database(), kata)] as const)),
+  );
   const titleOf: TitleOfRule = (kata, rule, language) => {
-    const found = rules.get(kata)?.find(({ id }) => id === rule);
-    if (found === undefined) return titleFromId(rule);
-    return (language ? ruleIn(language, kata, found) : found).title;
+    if (isOwnKata(kata) && !materials.has(kata)) return 'A rule of another course’s kata';
+    return findRule(materials.get(kata), rule, language)?.title ?? titleFromId(rule);
   };
-  // Rewording reads two tables from disk, and a cohort's page names one rule for many learners.
+  // A cohort's page names one rule for many learners.
   const known = new Map<string, string>();
   return (...asked) => {
     const key = asked.join(' ');

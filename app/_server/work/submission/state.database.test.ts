@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
@@ -83,7 +83,7 @@ it('a verdict explains only the rules that it shows broken, and none from memory
   expect(await stateOf(actor, id)).not.toHaveProperty('explained');
 
   await database().attempt.update({ where: { id: memory.id }, data: { endedAt: new Date(), end: 'handed_in' } });
-  const { title, headline, explanation } = (await findRule(memory.kata, shown))!;
+  const { title, headline, explanation } = (await findShippedRule(memory.kata, shown))!;
   expect(await stateOf(actor, id)).toHaveProperty('explained', { [shown]: { title, headline, why: explanation } });
 });
 
@@ -104,7 +104,7 @@ it('lists and titles describe a submission in the words that its verdict opens w
   expect((await listSubmissions(actor, { limit: 9 })).toReversed()).toMatchObject([
     { shown: 'failed', headway: '2 of 3 stages passed', summary: 'Headline of lead' },
     { shown: 'failed', headway: null, summary: 'Broke “Title of harm”', headline: 'cause' },
-    { shown: 'failed', summary: (await findRule(attempt.kata, 'clocks-start-at-zero'))!.headline },
+    { shown: 'failed', summary: (await findShippedRule(attempt.kata, 'clocks-start-at-zero'))!.headline },
     { shown: 'failed', summary: 'Broke “Since removed”' },
     { shown: 'passed', summary: 'Covers the clock rules only' },
     { shown: 'right-so-far', summary: '`verify` is not started.', outcome: 'failed' },

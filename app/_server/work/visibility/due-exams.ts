@@ -1,20 +1,24 @@
-/** Finds the katas that a learner's exam closes until they start it. */
-import { catalogue } from '#content/catalogue.ts';
+/** Finds the katas that a learner's exam closes until they start it, or until the others have finished it. */
 import { now } from '#domain/clock.ts';
 import { momentOf } from '#contract/teaching/moment-of.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { assignmentsOn, ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
 import { examClosing, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
 import { listOwnMemberships, type OwnMembership } from '#server/cohorts/cohort/own-memberships.ts';
+import { satExams, stillOn, type SatExams } from '#server/cohorts/kata/sat-exams.ts';
 import type { Hiding } from './policy.ts';
 
 export type ExamDue = Extract<Hiding, { kind: 'exam-due' }>;
 
 /** One for each kata that is closed now. */
 function dueHidingsOf(memberships: readonly OwnMembership[]): ExamDue[] {
-  const exams = ownExamsOf(ownCoursesOf(memberships), now().getTime());
-  return catalogue.flatMap(({ slug: kata }) => {
+  const courses = ownCoursesOf(memberships);
+  const exams = ownExamsOf(courses, now().getTime());
+  const set = courses.flatMap(({ assignments }) => assignments.map(({ kata }) => kata));
+  const known = set.filter((kata) => assignmentsOn(courses, kata).length > 0);
+  return [...new Set([...publicKatas.all.map(({ slug }) => slug), ...known])].flatMap((kata) => {
     const exam = examClosing(exams, kata);
     return exam ? { kind: 'exam-due', kata, exam: exam.assignment.title } : [];
   });
@@ -49,3 +53,24 @@ export const hasOpened = (near: NearWindows): boolean =>
 /** Reads nothing unless one of the windows has opened. */
 export const listDueHidings = async (accountId: string, near: NearWindows): Promise<ExamDue[]> =>
   hasOpened(near) ? dueHidingsOf(await listOwnMemberships(accountId)) : [];
+
+export interface NearExams {
+  windows: NearWindows;
+  sat: SatExams;
+}
+
+/** `nearWindows`, and the exams that the learner has finished before others. */
+export const nearExams = (accountId: string): Prisma.Sql =>
+  Prisma.sql`json_build_object('windows', ${nearWindows(accountId)}, 'sat', ${satExams(accountId)})`;
+
+/** At most one per kata. */
+export async function listExamHidings(accountId: string, { windows, sat }: NearExams): Promise<ExamDue[]> {
+  const due = await listDueHidings(accountId, windows);
+  const forOthers = stillOn(sat, now().getTime()).map(({ kata, exam }): ExamDue => ({
+    kind: 'exam-due',
+    kata,
+    exam,
+    forOthers: true,
+  }));
+  return [...new Map([...forOthers, ...due].map((hiding) => [hiding.kata, hiding])).values()];
+}

@@ -2,7 +2,7 @@
 import { cache } from 'react';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { listDueHidings, nearWindows, type ExamDue, type NearWindows } from './due-exams.ts';
+import { listExamHidings, nearExams, type ExamDue, type NearExams } from './due-exams.ts';
 import { closingOf, type Hiding } from './policy.ts';
 
 /**
@@ -16,7 +16,7 @@ const readHidings = cache(async (accountId: string): Promise<Hiding[]> => {
   return hidingsFrom(accountId, row);
 });
 
-/** The exam that closes this kata until the reader has sat it. */
+/** The exam that closes this kata until the reader, or everyone, has sat it. */
 export const selectDueExam = async (reader: { id: string }, kata: string): Promise<ExamDue | undefined> =>
   (await listHidings(reader)).filter((hiding) => hiding.kind === 'exam-due').find((hiding) => hiding.kata === kata);
 
@@ -29,12 +29,12 @@ interface StoredAttempt {
 }
 
 export interface HidingRow {
-  hiding: { attempts: StoredAttempt[] | null; windows: NearWindows };
+  hiding: { attempts: StoredAttempt[] | null; exams: NearExams };
 }
 
 /** With `hidingsFrom`, this is `listHidings` within a statement that a hot route makes anyway. */
 export const hidingColumn = (accountId: string): Prisma.Sql => Prisma.sql`json_build_object(
-  'windows', ${nearWindows(accountId)},
+  'exams', ${nearExams(accountId)},
   'attempts', (
     select json_agg(json_build_object('kata', kata, 'attempt', id, 'since', "startedAt", 'fromMemory', mode = 'from-memory',
       'kind', case when sitting is not null then 'sitting' when "examCohortId" is not null then 'trial' else 'from-memory' end))
@@ -46,7 +46,7 @@ export async function hidingsFrom(accountId: string, { hiding }: HidingRow): Pro
   const open: Hiding[] = (hiding.attempts ?? []).map((one) => ({ ...one, since: new Date(one.since) }));
   const sitting = open.find(({ kind }) => kind === 'sitting');
   if (sitting) return [sitting];
-  const due = await listDueHidings(accountId, hiding.windows);
+  const due = await listExamHidings(accountId, hiding.exams);
   return [...due, ...open.filter((one) => !due.some(({ kata }) => kata === one.kata))];
 }
 
@@ -64,16 +64,17 @@ export const seenAttempts = (hidings: readonly Hiding[]): Prisma.AttemptWhereInp
  */
 export async function readSeenSubmissions<Row>(
   accountId: string,
-  read: (seen: Prisma.Sql, column: Prisma.Sql) => Promise<(Row & { near?: NearWindows })[]>,
+  read: (seen: Prisma.Sql, column: Prisma.Sql) => Promise<(Row & { near?: NearExams })[]>,
 ): Promise<Row[]> {
   const seen = Prisma.sql`not exists (
     select from "Attempt" as hiding
     where hiding."accountId" = ${accountId}::uuid and hiding."endedAt" is null and hiding.id <> "Submission"."attemptId"
       and (hiding.sitting is not null
         or hiding.mode = 'from-memory' and hiding."examCohortId" is null and hiding.kata = "Submission".kata))`;
-  const column = Prisma.sql`${nearWindows(accountId)} as near`;
+  const column = Prisma.sql`${nearExams(accountId)} as near`;
   const all = await read(seen, column);
-  const closed = (await listDueHidings(accountId, all[0]?.near ?? null)).map(({ kata }) => kata);
+  const near = all[0]?.near;
+  const closed = near ? (await listExamHidings(accountId, near)).map(({ kata }) => kata) : [];
   const rows =
     closed.length === 0 ? all : await read(Prisma.sql`${seen} and "Submission".kata <> all(${closed}::text[])`, column);
   for (const row of rows) delete row.near;

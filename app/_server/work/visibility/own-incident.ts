@@ -3,7 +3,7 @@
  * learner's other cohorts learn only that it exists, and its state. So does an operator, if the incident is personal.
  */
 import { isOwnIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import { seesSubmitted, selectAttemptOwner, type Submitted } from '#server/cohorts/cohort/kept-work.ts';
+import { readsWorkOn, seesSubmitted, selectAttemptOwner, type Submitted } from '#server/cohorts/cohort/kept-work.ts';
 import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
 import { managesIncident } from '#server/cohorts/incident/select-own.ts';
 import { database } from '#server/database.ts';
@@ -13,7 +13,7 @@ import { isUuid } from '#server/uuid.ts';
 /** Whether sharing lets the actor read the text of someone else's attempt. */
 export const readsWork = async (
   actor: Actor,
-  work: { id: string; accountId: string; incident: string | null },
+  work: { id: string; accountId: string; kata: string; incident: string | null },
 ): Promise<boolean> => (await selectAttemptOwner(actor, work)) !== null && (await knowsIncident(actor, work));
 
 /** The same for a submitted text, which may have stayed with a cohort that its writer has left. */
@@ -37,7 +37,9 @@ export async function isWithheld(actor: Actor, work: { attempt: string } | { wri
   if (!isUuid(id)) return false;
   if ('attempt' in work) {
     const attempt = await database().attempt.findUnique({ where: { id } });
-    return attempt !== null && !(await knowsIncident(actor, attempt)) && seesWorkOf(actor, attempt.accountId);
+    if (attempt === null) return false;
+    const isKnown = (await knowsIncident(actor, attempt)) && (await readsWorkOn(actor, attempt.kata));
+    return !isKnown && seesWorkOf(actor, attempt.accountId);
   }
   const writing = await database().writing.findUnique({ where: { id }, omit: { text: true } });
   return writing !== null && !(await knowsIncident(actor, writing)) && seesSubmitted(actor, writing);

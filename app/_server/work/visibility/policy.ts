@@ -18,8 +18,11 @@ interface OpenAttempt {
 export type Hiding =
   /** Hides everything about its kata that the learner should be recalling. */
   | ({ kind: 'from-memory' } & OpenAttempt)
-  /** The learner has yet to start the exam with the title `exam`. Each kata that it closes has such a hiding. */
-  | { kind: 'exam-due'; kata: string; exam: string }
+  /**
+   * The learner has yet to start the exam with the title `exam`, and each kata that it closes has such a hiding. With
+   * `forOthers`, they have finished it, and it closes only the cohort's own kata that it is on.
+   */
+  | { kind: 'exam-due'; kata: string; exam: string; forOthers?: true }
   /** Hides all other work, in every kata. */
   | ({ kind: 'sitting'; fromMemory: boolean } & OpenAttempt)
   /** An instructor tries an exam. It changes only its own workbench and verdicts. */
@@ -41,7 +44,8 @@ export const examBehind = ({ kind }: Hiding): boolean => kind === 'exam-due' || 
 
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
-  if (hiding.kind === 'exam-due') return `until you have sat your exam “${visibleText(hiding.exam)}”`;
+  if (hiding.kind === 'exam-due')
+    return `until ${hiding.forOthers ? 'everyone has sat the' : 'you have sat your'} exam “${visibleText(hiding.exam)}”`;
   return hiding.kind === 'sitting' ? 'until your exam ends' : 'while your from-memory attempt is open';
 }
 

@@ -1,7 +1,7 @@
 // @slow
 import { describe, expect, test } from 'vitest';
+import { readShippedMaterial, textsIn } from '#content/kata-files/material.ts';
 import { outlineOf } from '#content/kata-files/prompt-outline.ts';
-import { readKataTexts, textsIn } from '#content/kata-files/read-kata.ts';
 import table from '#content/katas/idempotent-payments/suite/index.ts';
 import dynamodb from '#content/katas/payments-on-dynamodb/suite/index.ts';
 import redis from '#content/katas/payments-on-redis/suite/index.ts';
@@ -81,9 +81,9 @@ describe.each([
   });
 
   test('the short prompt names the downstream key, without which its handler would charge twice', async () => {
-    const texts = await readKataTexts(slug);
-    for (const language of Object.keys(texts.contracts) as Language[]) {
-      const [task] = outlineOf(textsIn(language, slug, texts).prompt).short;
+    const material = await readShippedMaterial(slug);
+    for (const language of Object.keys(material.texts.contracts) as Language[]) {
+      const [task] = outlineOf(textsIn(language, material).prompt).short;
       expect(task!.text, language).toMatch(/the request’s key as its downstream (key|`idempotency(K|_k)ey`)/);
     }
     const { violations } = await judge(applied([[', idempotencyKey: key', '']], steps[4]!));

@@ -1,0 +1,36 @@
+/** Turns the row of a kata that instructors uploaded into a definition like ours. Pure. */
+import type { Description } from '#contract/folder/description.ts';
+import { isConceptId } from '../concepts/concept.ts';
+import { visibleText } from '../words/visible-text.ts';
+import { folderKata, type Described } from './folder-kata.ts';
+import type { Kata } from './kata.ts';
+
+/** An own kata continues none of ours, so that it changes no number and no next step. */
+export type Listing = Omit<Described, 'slug' | 'sequelOf'>;
+
+/** Its texts are safe to read, but are still their author's. */
+export const listingOf = ({ title, shortTitle, summary, minutes, source, faults, concepts }: Description): Listing => ({
+  title: visibleText(title),
+  ...(shortTitle !== undefined && { shortTitle: visibleText(shortTitle) }),
+  summary: visibleText(summary),
+  minutes,
+  ...(source !== undefined && { source: visibleText(source) }),
+  faults,
+  concepts: concepts.filter(isConceptId),
+});
+
+/** An `OwnKata` that has a version. */
+export interface OwnKataRow {
+  slug: string;
+  cohort: string;
+  name: string;
+  version: number;
+  listing: Listing;
+  withdrawn: boolean;
+  showsSolutions: boolean;
+}
+
+export const ownKata = ({ slug, listing, cohort, name, version, withdrawn, showsSolutions }: OwnKataRow): Kata => ({
+  ...folderKata({ ...listing, slug }),
+  own: { cohort, name, version, withdrawn, showsSolutions },
+});

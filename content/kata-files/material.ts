@@ -1,0 +1,107 @@
+/** All that the site reads of a kata besides its definition, but never a suite, solution or mutant. Server only. */
+import type { Description } from '#contract/folder/description.ts';
+import { stagesFor } from '#contract/folder/stages.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { translate, type Vocabulary } from '#contract/language/vocabulary.ts';
+import type { Opening } from '../opening/opening.ts';
+import { visibleText } from '../words/visible-text.ts';
+import { folderCode, folderPrompt, folderRules, withoutTitle } from './folder-texts.ts';
+import { folderOf, oncePerKata, readKataTexts, readOpening, readOpeningText, type KataTexts } from './read-kata.ts';
+import { readRules, type RuleWords } from './read-rules.ts';
+import { readStages, type StageNames } from './read-stages.ts';
+import { readFolderVocabulary, readVocabulary } from './read-vocabulary.ts';
+
+export type { KataTexts, RuleWords, StageNames };
+
+type Use = 'texts' | 'verdicts';
+
+export interface Material {
+  texts: KataTexts;
+  /** Null if it has no opening with pictures. */
+  opening: Opening | null;
+  /** A folder's opening.md, without its title. Empty if it has none. */
+  openingText: string;
+  /** Worst first, in the suite's own words. */
+  rules: readonly RuleWords[];
+  /** In the order in which a learner builds them. `stagesIn` makes their titles plain text. */
+  stages: StageNames;
+  vocabulary(language: Language, use: Use): Vocabulary;
+}
+
+/** Throws for a slug outside the catalogue. */
+export const readShippedMaterial = oncePerKata(async (slug): Promise<Material> => {
+  const [texts, opening, openingText, rules, stages] = await Promise.all([
+    readKataTexts(slug),
+    readOpening(slug),
+    readOpeningText(slug),
+    readRules(),
+    readStages(),
+  ]);
+  const vocabulary = onceEach((language, use) => readVocabulary(folderOf(slug), language, use));
+  return { texts, opening, openingText, rules: rules[slug] ?? [], stages: stages.get(slug) ?? [], vocabulary };
+});
+
+interface Written {
+  description: Description;
+  prompt: string;
+  hints: string[];
+  opening?: string;
+}
+
+/** For a folder that is not in the catalogue. Its texts lose the characters that could hide or reorder words. */
+export const folderMaterial = ({ description, prompt, hints, opening = '' }: Written): Material => ({
+  texts: {
+    prompt: visibleText(folderPrompt(description, prompt)),
+    hints: hints.map(visibleText),
+    ...folderCode(description),
+  },
+  opening: null,
+  openingText: visibleText(withoutTitle(opening)),
+  rules: folderRules(description).map((rule) => reworded(rule, visibleText)),
+  stages: stagesFor(description.faults).map(({ id, title }) => ({ id, title })),
+  vocabulary: onceEach((language, use) => readFolderVocabulary(description, language, use)),
+});
+
+/** A vocabulary comes from up to three tables on disk. */
+function onceEach(read: Material['vocabulary']): Material['vocabulary'] {
+  const known = new Map<string, Vocabulary>();
+  return (language, use) => {
+    const key = `${language} ${use}`;
+    if (!known.has(key)) known.set(key, read(language, use));
+    return known.get(key)!;
+  };
+}
+
+type Worded = Pick<KataTexts, 'prompt' | 'hints'>;
+const worded = new WeakMap<Vocabulary, Worded>();
+
+/** The prompt and the hints in one language's words. */
+export function textsIn(language: Language, material: Material): Worded {
+  const vocabulary = material.vocabulary(language, 'texts');
+  const { prompt, hints } = material.texts;
+  const say = (text: string): string => translate(text, vocabulary);
+  if (!worded.has(vocabulary)) worded.set(vocabulary, { prompt: say(prompt), hints: hints.map(say) });
+  return worded.get(vocabulary)!;
+}
+
+const reworded = (rule: RuleWords, say: (text: string) => string): RuleWords => ({
+  ...rule,
+  title: say(rule.title),
+  headline: rule.headline && say(rule.headline),
+  explanation: say(rule.explanation),
+  source: say(rule.source),
+});
+
+/** Undefined if the kata has no such rule. Without a `language`, the rule keeps the suite's own words. */
+export function findRule(material: Material | undefined, id: string, language?: Language): RuleWords | undefined {
+  const rule = material?.rules.find((one) => one.id === id);
+  if (!material || !rule || !language) return rule;
+  return reworded(rule, (text) => translate(text, material.vocabulary(language, 'verdicts')));
+}
+
+/** With titles in plain text. Without a `language`, they keep the suite's own names. */
+export const stagesIn = (material: Material, language?: Language): StageNames =>
+  material.stages.map(({ id, title }) => ({
+    id,
+    title: (language ? translate(title, material.vocabulary(language, 'verdicts')) : title).replaceAll('`', ''),
+  }));

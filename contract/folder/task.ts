@@ -1,0 +1,19 @@
+/** What the site and the workers share about an own kata's check or regrade, which is a row of `KataTask`. */
+import { z } from 'zod';
+
+/** The payload on `jobChannel` that tells workers of a waiting task. */
+export const kataTaskWaits = 'kata-task';
+
+/** One finding. Its texts are plain, and may quote the kata's author. */
+export const reportLineSchema = z.object({
+  mark: z.enum(['good', 'bad', 'note']),
+  text: z.string(),
+  details: z.array(z.string()).default([]),
+  /** How `grade` shows a problem again: a file within the kata's folder, and a seed. */
+  repeat: z.object({ file: z.string(), seed: z.number() }).optional(),
+});
+export type ReportLine = z.infer<typeof reportLineSchema>;
+
+/** A check ends as `fit` or `unfit`, and a regrade as `judged`. `judge-failed` is our own failure. */
+export const taskOutcomeSchema = z.enum(['fit', 'unfit', 'judged', 'judge-failed']);
+export type TaskOutcome = z.infer<typeof taskOutcomeSchema>;
