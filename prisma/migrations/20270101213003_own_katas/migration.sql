@@ -62,3 +62,6 @@ ALTER TABLE "KataVersion" ADD CONSTRAINT "KataVersion_kata_fkey" FOREIGN KEY ("k
 
 -- AddForeignKey
 ALTER TABLE "KataTask" ADD CONSTRAINT "KataTask_kata_fkey" FOREIGN KEY ("kata") REFERENCES "OwnKata"("slug") ON DELETE CASCADE ON UPDATE CASCADE;
+
+-- AlterEnum
+ALTER TYPE "TokenScope" ADD VALUE 'push';
