@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
 import { expect, test } from 'vitest';
-import { fileBytesMax, solutionsMax } from './layout.ts';
+import { fileBytesMax, solutionsMax } from '#contract/folder/files.ts';
 import { parseFolder } from './parse-folder.ts';
 import { readFolder } from './read-folder.ts';
 

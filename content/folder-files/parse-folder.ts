@@ -3,16 +3,14 @@ import { type Description, descriptionSchema } from '#contract/folder/descriptio
 import { languageOfFile } from '#contract/language/languages.ts';
 import {
   fileBytesMax,
-  FolderError,
-  type FolderFiles,
-  hintsMax,
   isSolution,
   optionalFiles,
   requiredFiles,
   solutionsMax,
   tooLarge,
   tooManySolutions,
-} from './layout.ts';
+} from '#contract/folder/files.ts';
+import { FolderError, type FolderFiles, hintsMax } from './layout.ts';
 import { parseJson } from './parse-json.ts';
 import { type Mutant, parseMutants, type Program } from './parse-mutants.ts';
 

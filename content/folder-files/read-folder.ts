@@ -4,15 +4,14 @@ import { join, sep } from 'node:path';
 import { decodeSource } from './decode-source.ts';
 import {
   fileBytesMax,
-  FolderError,
-  type FolderFiles,
   isSolution,
   optionalFiles,
   requiredFiles,
   solutionsMax,
   tooLarge,
   tooManySolutions,
-} from './layout.ts';
+} from '#contract/folder/files.ts';
+import { FolderError, type FolderFiles } from './layout.ts';
 
 /** Leaves out missing files. Throws a `FolderError` for one that is too large, unreadable or outside the folder. */
 export function readFolder(folder: string): FolderFiles {

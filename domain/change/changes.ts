@@ -11,6 +11,9 @@ const nothing = z.object({});
 const about = z.object({ kata: z.string(), title: z.string().optional() });
 const value = z.union([z.string(), z.number(), z.boolean(), z.array(z.string()).readonly()]).nullable();
 
+/** A cohort's own kata, by its title at the time. Only the cohort's managers read these rows. */
+const ownKata = z.object({ kata: z.string(), title: z.string() });
+
 /** `points` and `due` are null if the adjustment did not set them. Erasing the learner removes the reason. */
 const adjustment = about.extend({
   points: z.object({ from: z.number(), to: z.number() }).nullable(),
@@ -70,6 +73,14 @@ export const changeDetails = {
   'notice-removed': nothing,
   'rule-note-saved': z.object({ kata: z.string(), rule: z.string(), text: z.string() }),
   'rule-note-removed': z.object({ kata: z.string(), rule: z.string() }),
+
+  // A cohort's own katas.
+  'kata-uploaded': ownKata,
+  'kata-solutions-set': ownKata.extend({ shown: z.boolean() }),
+  'kata-regraded': ownKata,
+  'kata-withdrawn': ownKata,
+  'kata-restored': ownKata,
+  'kata-deleted': ownKata,
 
   // Work and time.
   'zone-set': z.object({ from: z.string(), to: z.string() }),

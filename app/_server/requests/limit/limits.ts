@@ -54,6 +54,8 @@ export const limits = {
   announcements: createLimiter('announcement', 30, minuteSeconds),
   /** Requests to email invitations, or a test. domain/mail/outbox.ts limits links by their recipient. */
   mailings: createLimiter('mailing', 60, 10 * minuteSeconds),
+  /** Uploads of katas, each of which may keep a worker busy with its check. */
+  kataUploads: createLimiter('kata-upload', 60, 10 * minuteSeconds),
   /** Lists read for a preview, each in a process of its own. */
   rosters: createLocalLimiter('roster', 60, minuteSeconds),
   /** Enough for one learner typing non-stop in twenty tabs. */

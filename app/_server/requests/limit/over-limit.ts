@@ -16,6 +16,7 @@ const reasons = {
   grants: requests,
   invitationsByAddress: 'Too many links were tried from your network.',
   joining: tries,
+  kataUploads: 'Too many uploads.',
   mailings: 'Too many emails.',
   ownData: 'Too many downloads.',
   ownEmail: 'Too many changes.',

@@ -1,0 +1,97 @@
+/** Takes a kata's folder from an instructor, and queues its check. It parses the files, and runs none of them. */
+import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
+import { parseFolder } from '#content/folder-files/parse-folder.ts';
+import { listingOf } from '#content/kata-definition/own-kata.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Description } from '#contract/folder/description.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { ownKatasMax, versionsMax, type Uploaded } from '#contract/folder/upload.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { newOwnSlug, whyPointsWouldMove } from '#domain/kata/add-version.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { encodeFiles } from '#domain/kata/stored-files.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { refused } from '#server/refusal.ts';
+import { overLimit } from '#server/requests/limit/over-limit.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
+import { refusalToLead } from '../cohort/managed.ts';
+import { isArchived, queueTask } from './manage.ts';
+import { tidyFiles } from './packing/tidy-files.ts';
+
+/** A name that the cohort already has makes a new version of that kata. The problems may quote the author. */
+export const uploadKata = (actor: Actor, cohortId: string, files: FolderFiles): Promise<Uploaded> =>
+  uploadFrom(actor, cohortId, async () => files);
+
+/** Calls `read` only once the actor may upload. `read` may throw a `FolderError`. */
+export async function uploadFrom(actor: Actor, cohortId: string, read: () => Promise<FolderFiles>): Promise<Uploaded> {
+  const refusal = (await refusalToLead(actor, cohortId)) ?? (await overLimit('kataUploads', actor.id));
+  if (refusal) return refusal;
+  try {
+    const files = tidyFiles(await read());
+    const { description } = parseFolder(files);
+    if (publicKatas.find(description.slug) || isOwnKata(description.slug))
+      throw new FolderError(
+        `kata.json: this site already uses the slug ${description.slug}. Choose another, such as "our-${description.slug}".`,
+      );
+    const upload = { cohortId, by: actor.id, description, files: encodeFiles(files) };
+    // The lock takes a cohort's uploads in turn, so two with one name make one kata.
+    return await holdCohort(cohortId, 'grades', async (transaction, isOpen) =>
+      isOpen ? store(transaction, upload) : isArchived,
+    );
+  } catch (error) {
+    if (error instanceof FolderError) return { kind: 'problems', problems: error.problems.map(visibleText) };
+    throw error;
+  }
+}
+
+interface Upload {
+  cohortId: string;
+  by: string;
+  description: Description;
+  files: Uint8Array<ArrayBuffer>;
+}
+
+async function store(transaction: Prisma.TransactionClient, upload: Upload): Promise<Uploaded> {
+  const { cohortId, by, description, files } = upload;
+  const name = description.slug;
+  // The lock lets a worker finish adding a version.
+  const [known] = await transaction.$queryRaw<{ slug: string; version: number | null }[]>`
+    select slug, version from "OwnKata" where "cohortId" = ${cohortId}::uuid and name = ${name} for no key update`;
+  const { slug, version } = known ?? { slug: newOwnSlug(), version: null };
+  const check = { kata: slug, kind: 'check' } as const;
+  const listing = listingOf(description);
+
+  if (version !== null) {
+    if (await transaction.kataVersion.count({ where: { kata: slug, number: version, files } })) {
+      // A fit check's report is this version's own. Any other is about files that the author has given up.
+      await transaction.kataTask.deleteMany({
+        where: { ...check, OR: [{ outcome: null }, { NOT: { outcome: 'fit' } }] },
+      });
+      return { kind: 'unchanged', slug, name };
+    }
+    if (version >= versionsMax)
+      return refused(
+        `A kata can have at most ${versionsMax} versions. Choose another slug in kata.json for a new kata.`,
+      );
+    const problem = await whyPointsWouldMove(transaction, slug, description);
+    if (problem !== null) return { kind: 'problems', problems: [problem] };
+  } else {
+    if (!known && (await transaction.ownKata.count({ where: { cohortId } })) >= ownKatasMax)
+      return refused(`A cohort can have at most ${ownKatasMax} katas of its own. Delete one first.`);
+    await transaction.ownKata.upsert({
+      where: { slug },
+      create: { slug, cohortId, name, listing, createdAt: now() },
+      update: { listing },
+    });
+  }
+
+  // A repeated request must not restart the check that it began.
+  if (!(await transaction.kataTask.count({ where: { ...check, files } }))) {
+    await queueTask(transaction, { ...check, files });
+    const detail = { kata: slug, title: listing.title };
+    await keepChange(transaction, { kind: 'kata-uploaded', detail, by, cohort: cohortId });
+  }
+  return { kind: 'queued', slug, name };
+}

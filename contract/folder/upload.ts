@@ -1,0 +1,17 @@
+/** The limits on uploading a kata, and the answer to an upload. */
+
+export const ownKatasMax = 200;
+export const versionsMax = 100;
+
+/** Generous, because an archive may also hold .git and node_modules. */
+export const archiveMebibytesMax = 20;
+export const archiveEntriesMax = 20_000;
+
+export const archiveTooLarge = `This file is larger than ${archiveMebibytesMax} MiB. Leave out .git and node_modules, or upload the folder instead.`;
+
+export type Uploaded =
+  /** `name` is the slug in its kata.json. */
+  | { kind: 'queued' | 'unchanged'; slug: string; name: string }
+  /** Mistakes in the folder or its archive. */
+  | { kind: 'problems'; problems: string[] }
+  | { kind: 'refused'; message: string };
