@@ -10,8 +10,8 @@ export const archiveEntriesMax = 20_000;
 export const archiveTooLarge = `This file is larger than ${archiveMebibytesMax} MiB. Leave out .git and node_modules, or upload the folder instead.`;
 
 export type Uploaded =
-  /** `name` is the slug in its kata.json. */
-  | { kind: 'queued' | 'unchanged'; slug: string; name: string }
+  /** `name` is the slug in its kata.json. `check` is the id of a queued upload's task. */
+  | { kind: 'queued' | 'unchanged'; slug: string; name: string; check?: string }
   /** Mistakes in the folder or its archive. */
   | { kind: 'problems'; problems: string[] }
   | { kind: 'refused'; message: string };

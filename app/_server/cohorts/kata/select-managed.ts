@@ -11,6 +11,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 
 const taskSchema = z.object({
+  id: z.uuid(),
   state: z.enum(['queued', 'running', 'done']),
   stepsDone: z.int(),
   steps: z.int(),
@@ -54,7 +55,8 @@ const entryOf = ({ version, ...row }: Row): Omit<OwnKataEntry, 'check'> => ({
 });
 
 const taskOf = (kind: 'check' | 'regrade') => Prisma.sql`(
-  select json_build_object('state', state, 'stepsDone', "stepsDone", 'steps', steps, 'lines', lines, 'outcome', outcome)
+  select json_build_object('id', id, 'state', state, 'stepsDone', "stepsDone", 'steps', steps,
+    'lines', lines, 'outcome', outcome)
   from "KataTask" where kata = k.slug and kind::text = ${kind})`;
 
 /** Null unless the actor manages the cohort, and the kata is that cohort's. Both ids may be any string. */

@@ -93,5 +93,6 @@ async function store(transaction: Prisma.TransactionClient, upload: Upload): Pro
     const detail = { kata: slug, title: listing.title };
     await keepChange(transaction, { kind: 'kata-uploaded', detail, by, cohort: cohortId });
   }
-  return { kind: 'queued', slug, name };
+  const task = await transaction.kataTask.findFirstOrThrow({ where: check, select: { id: true } });
+  return { kind: 'queued', slug, name, check: task.id };
 }
