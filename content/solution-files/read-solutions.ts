@@ -7,6 +7,7 @@ import { join, parse } from 'node:path';
 import { z } from 'zod';
 import { type Language, findLanguageOfFile, languageOfFile } from '#contract/language/languages.ts';
 import type { Kata } from '../kata-definition/kata.ts';
+import { visibleText } from '../words/visible-text.ts';
 import { headingOf, withoutHeading } from './heading.ts';
 
 /** A kata's solutions.json. Solutions that only test the suite's fairness are left out of it. */
@@ -68,21 +69,20 @@ export async function readSolutions({ slug, inFolder }: Pick<Kata, 'slug' | 'inF
 /** A kata in a folder has no list. It shows every solution, by file name, as its first comment describes it. */
 async function readUnlisted(folder: string): Promise<KataSolution[]> {
   const files = (await readdir(folder)).filter((file) => findLanguageOfFile(file) !== undefined).sort();
-  return Promise.all(
-    files.map(async (file): Promise<KataSolution> => {
-      const language = languageOfFile(file);
-      const text = await readFile(join(folder, file), 'utf8');
-      const { title, differs } = headingOf(text, language);
-      const source = withoutHeading(text, language);
-      return {
-        id: file.replaceAll(/\W/g, '-'),
-        title: title || file,
-        differs,
-        language,
-        source,
-        marked: [],
-        yours: [],
-      };
-    }),
-  );
+  return Promise.all(files.map(async (file) => unlistedSolution(file, await readFile(join(folder, file), 'utf8'))));
+}
+
+/** `text` may be an instructor's. */
+export function unlistedSolution(file: string, text: string): KataSolution {
+  const language = languageOfFile(file);
+  const { title, differs } = headingOf(text, language);
+  return {
+    id: file.replaceAll(/\W/g, '-'),
+    title: visibleText(title || file),
+    differs: visibleText(differs),
+    language,
+    source: withoutHeading(text, language),
+    marked: [],
+    yours: [],
+  };
 }

@@ -74,6 +74,7 @@ export const unreadCommentSchema = z.object({
   id: z.uuid(),
   submission: z.uuid(),
   kata: z.string(),
+  kataTitle: z.string(),
   place: placeSchema,
   by: z.string(),
   /** Whether the learner wrote in the conversation. */

@@ -1,9 +1,9 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
-import { catalogue } from '#content/catalogue.ts';
 import { totalOf } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { bestLanguages } from './earning-languages.ts';
 import type { ExamProgress } from './exam-progress.ts';
 import { lockedUntil } from './lock.ts';
@@ -21,7 +21,7 @@ export interface Score {
 
 export type ExamGrade = OwnGrade & { exam: ExamProgress };
 
-/** The fields that are keyed by kata leave out secret exams. */
+/** The fields that are keyed by kata leave out the assignments whose kata is secret. */
 export interface CourseProgress {
   /** The slugs of the katas that any of the cohorts sets. */
   set: readonly string[];
@@ -39,6 +39,8 @@ export interface CourseProgress {
   grades: Readonly<Record<string, readonly OwnGrade[]>>;
   /** The one that closes first comes first. */
   exams: readonly ExamGrade[];
+  /** Homework on a cohort's own kata, which stays secret until it opens. The one that opens first comes first. */
+  unopened: readonly OwnGrade[];
   /** The slugs of the katas that are closed until the learner has sat an exam. */
   closed: readonly string[];
   turn: Turn | null;
@@ -51,22 +53,26 @@ export function courseProgressOf(
   courses: readonly OwnCourse[],
   read: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
   nowMs: number,
-  katas: readonly Kata[] = catalogue,
+  katas: readonly Kata[] = publicKatas.all,
 ): CourseProgress {
   const all = ownGradesOf(courses, read, nowMs);
-  const slugs = catalogue.map(({ slug }) => slug);
+  const slugs = [...new Set([...katas.map(({ slug }) => slug), ...all.flatMap(({ kata }) => kata ?? [])])];
   const set = slugs.filter((slug) => all.some(({ kata }) => kata === slug));
   const dated = all
     .map((grade) => ({ ...grade, opens: grade.listedOpens }))
     .filter(({ opens, due }) => opens !== null || due !== null);
-  const dates = [...Map.groupBy(dated, ({ kata }) => kata!)].flatMap(([kata, some]) => {
+  const dates = [...Map.groupBy(dated, ({ kata }) => kata)].flatMap(([kata, some]) => {
+    if (kata === null) return [];
     const date = nextDateOf(some, lockedUntil(courses, kata, nowMs), nowMs);
     return date === null ? [] : [[kata, date] as const];
   });
   const exams = ownExamsOf(courses, nowMs);
+  const unopened = all
+    .filter(({ kata, exam }) => kata === null && exam === null)
+    .toSorted((one, other) => opensMs(one) - opensMs(other) || one.title.localeCompare(other.title));
   return {
     set,
-    narrowed: courses.length > 0 && catalogue.some(({ slug, required }) => required && !set.includes(slug)),
+    narrowed: courses.length > 0 && katas.some(({ slug, required }) => required && !set.includes(slug)),
     languages: Object.fromEntries(katas.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
     mixed: new Set(dated.map(({ cohortId }) => cohortId)).size > 1,
@@ -75,11 +81,14 @@ export function courseProgressOf(
     exams: all
       .filter((grade): grade is ExamGrade => grade.exam !== null)
       .toSorted((one, other) => one.exam.closes.atMs - other.exam.closes.atMs || one.title.localeCompare(other.title)),
+    unopened,
     closed: slugs.filter((slug) => examClosing(exams, slug) !== null),
-    turn: nextTurn(exams, nowMs),
+    turn: nextTurn(exams, nowMs, unopened.map(opensMs)),
     dueMark: dueMarkOf(courses, nowMs),
   };
 }
+
+const opensMs = ({ listedOpens }: OwnGrade): number => listedOpens!.atMs;
 
 const scoreOf = ({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score => ({
   cohort,

@@ -22,7 +22,7 @@ export interface ExamProgress {
   sat: { attempt: string; endedMs: number } | null;
 }
 
-export function examProgressOf(grade: Grade, exam: CourseExam): ExamProgress {
+export function examProgressOf(grade: Grade, exam: CourseExam, nowMs: number): ExamProgress {
   const { pending } = grade;
   const { state, course, assignment } = exam;
   const number = 'sitting' in state ? state.sitting.number : 'number' in state ? state.number : 1;
@@ -37,7 +37,7 @@ export function examProgressOf(grade: Grade, exam: CourseExam): ExamProgress {
     byStages:
       'sitting' in state && grade.shares
         ? grade.shares.stages > 1
-        : knowsKata(assignment, course.enrolment) && earnsByStages(assignment),
+        : knowsKata(assignment, course.enrolment, nowMs) && earnsByStages(assignment),
     awaits: pending === 'verdict' || pending === 'our-error' ? pending : null,
     sat: state.kind === 'sat' ? { attempt: state.sitting.attempt, endedMs: state.sitting.endedMs! } : null,
   };

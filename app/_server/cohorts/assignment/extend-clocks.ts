@@ -3,7 +3,6 @@
  * everybody alike, whenever they started. No clock gets shorter. Checks no policy.
  */
 import { randomUUID } from 'node:crypto';
-import { findKata } from '#content/catalogue.ts';
 import { findAssignment, type Assignment } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { examDeadlineMs, examOf } from '#content/course/exam.ts';
@@ -122,7 +121,8 @@ function clockOf(sitting: Sitting, { from, to }: Correction, isReopened: boolean
 
   // If the standard's clock ends before the exam's, the kata's own limit or a reopening has stopped it.
   const standardMs = sitting.standardDeadlineAt!.getTime();
-  const usualMs = standardMs < oldMs ? standardMs : startMs + usualMinutesOf(sitting) * minuteMs + liveMs;
+  const usualMs =
+    standardMs < oldMs ? standardMs : startMs + usualMinutesOf(sitting, to.assignment) * minuteMs + liveMs;
   return {
     id: sitting.id,
     limitSeconds: minutes * 60,
@@ -137,8 +137,8 @@ function clockOf(sitting: Sitting, { from, to }: Correction, isReopened: boolean
 }
 
 /** How long an ordinary attempt would last, with the largest extra time among the learner's cohorts. */
-function usualMinutesOf({ kata, account }: Sitting): number {
-  const { limitMinutes } = findKata(kata)!;
+function usualMinutesOf({ account }: Sitting, { definition }: Assignment): number {
+  const { limitMinutes } = definition;
   const extras = account.memberships.map(({ extraPercent: percent, extraMinutes: minutes }) =>
     extraMinutesOf({ percent, minutes }, limitMinutes),
   );

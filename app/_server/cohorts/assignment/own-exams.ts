@@ -52,10 +52,11 @@ export interface Turn {
   readMs: number;
 }
 
-/** When the next of these windows opens or closes. Null if none will. */
-export function nextTurn(exams: readonly OwnExam[], readMs: number): Turn | null {
+/** When the next of these windows opens or closes, or one of the `others` comes. Null if none will. */
+export function nextTurn(exams: readonly OwnExam[], readMs: number, others: readonly number[] = []): Turn | null {
   const moments = exams.flatMap(({ state, opensMs, closesMs }) =>
     state.kind === 'upcoming' ? opensMs : state.kind === 'due' ? closesMs : [],
   );
+  moments.push(...others);
   return moments.length === 0 ? null : { atMs: Math.min(...moments), readMs };
 }

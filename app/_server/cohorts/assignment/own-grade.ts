@@ -1,5 +1,4 @@
 /** A learner's grades as their own pages get them. None holds its assignment's id, which names the kata. Pure. */
-import { findKata } from '#content/catalogue.ts';
 import { findAssignment } from '#content/course/course.ts';
 import { knowsKata } from '#content/course/exam.ts';
 import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
@@ -22,7 +21,7 @@ export interface OwnGrade extends Pick<
   Grade,
   'title' | 'points' | 'outOf' | 'state' | 'missing' | 'lateness' | 'movedMinutes' | 'outside'
 > {
-  /** Null while an exam keeps it secret. */
+  /** Null while it is secret: an exam's until the start, and a cohort's own until its homework opens. */
   kata: string | null;
   /** The title, unless the kata's own says as much. */
   label: string | null;
@@ -78,9 +77,9 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
   const { title, points, outOf, state, missing, lateness, movedMinutes, outside, shares, adjustments } = grade;
   const { nowMs } = reader;
   const assignment = findAssignment(course, grade.assignment)!;
-  const kata = knowsKata(assignment, course.enrolment) ? grade.kata : null;
+  const kata = knowsKata(assignment, course.enrolment, nowMs) ? grade.kata : null;
   const ownExam = reader.exams.find((one) => one.assignment === assignment && one.course === course);
-  const exam = ownExam ? examProgressOf(grade, ownExam) : null;
+  const exam = ownExam ? examProgressOf(grade, ownExam, nowMs) : null;
   const phase = exam ? 'open' : phaseOf(grade, nowMs);
   const dated = (atMs: number | null) => (exam || atMs === null ? null : dateIn(course, atMs));
   const inForce = (reason?: string) => ({ reason: hidesReasons(kata, reader) ? null : (reason ?? null) });
@@ -99,7 +98,7 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
     cohortId: course.enrolment.cohortId,
     cohort: reader.inSeveral ? course.cohort : null,
     shares: kata !== null && shares ? { held: shares.held, stages: shares.stages } : null,
-    languages: kata && earningWords(assignment, findKata(kata)!),
+    languages: kata && earningWords(assignment, assignment.definition),
     opens: dated(grade.opensMs),
     due: dated(grade.dueMs),
     closes: dated(grade.closesMs),

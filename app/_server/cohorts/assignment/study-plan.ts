@@ -1,6 +1,5 @@
 /** Turns a learner's courses into a study plan, from which content/standing/next-best-step.ts chooses a step. Pure. */
 import type { Assignment } from '#content/course/course.ts';
-import { knowsKata } from '#content/course/exam.ts';
 import { countedIn } from '#content/course/grade.ts';
 import { askedOf, isNeeded } from '#content/course/requirements.ts';
 import { inScope, ofAssignment, scopeOf } from '#content/course/scope.ts';
@@ -11,16 +10,17 @@ import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
 import type { Evidence, RequirementStanding } from '#content/standing/standing.ts';
 import type { WorkItem, WritingItem } from '#content/standing/work.ts';
+import { mayBeginKata, mayUseKata } from '../kata/policy.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
 import { inOrderOfDates } from './next-date.ts';
-import { assignmentsOn, type OwnAssignment, type OwnCourse } from './own-course.ts';
+import { assignmentsOn, isKnown, type OwnAssignment, type OwnCourse } from './own-course.ts';
 import type { OwnGrade } from './own-grade.ts';
 
 export interface StudyPlan {
   /** The standard's requirements and those of a course's unfinished optional katas, in the order of their dates. */
   requirements: readonly RequirementStanding[];
-  /** The catalogue as the courses see it: they require their assignments' katas, and a locked or closed kata is still to come. */
+  /** The katas as the courses see it: they require their assignments' katas, and a locked or closed kata is still to come. */
   katas: readonly Kata[];
 }
 
@@ -40,8 +40,9 @@ export function studyPlanOf(
   // Both lists are in the courses' order.
   const askersOf = (kata: string): Asker[] =>
     assignmentsOn(courses, kata).flatMap(({ course, assignment }, index) => {
-      const grade = grades[kata]![index]!;
-      if (!grade.followsWork) return [];
+      // Homework may have opened since the grades were computed.
+      const grade = grades[kata]![index];
+      if (!grade?.followsWork) return [];
       const own = ofAssignment(countedIn(work, course.enrolment), assignment, course);
       return { course, assignment, grade, counted: inScope(own, scopeOf(assignment, course.enrolment)) };
     });
@@ -71,13 +72,19 @@ export function studyPlanOf(
     katas: katas.map((kata) => ({
       ...kata,
       required: courses.length > 0 ? grades[kata.slug]!.some(({ followsWork }) => followsWork) : kata.required,
-      status: dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) ? 'coming' : kata.status,
+      status:
+        dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) || !takesAttempts(kata)
+          ? 'coming'
+          : kata.status,
     })),
   };
 }
 
-const knownIn = ({ assignments, enrolment }: OwnCourse): Assignment[] =>
-  assignments.filter((one) => knowsKata(one, enrolment));
+const knownIn = (course: OwnCourse): Assignment[] =>
+  course.assignments.filter((assignment) => isKnown({ course, assignment }));
+
+const takesAttempts = (kata: Kata): boolean =>
+  mayUseKata(kata).kind === 'allowed' && mayBeginKata(kata).kind === 'allowed';
 
 const isUnmet = ({ state }: RequirementStanding): boolean => state !== 'met';
 

@@ -1,11 +1,12 @@
 /** Finds a learner's extra time, for their pages and their next attempt. */
-import { catalogue, findKata } from '#content/catalogue.ts';
 import type { Course } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { listOwnMemberships, learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
+import { selectKatas } from '../kata/select-katas.ts';
 
 /** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */
 const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime & { by: string | null })[] =>
@@ -40,10 +41,11 @@ export async function selectExtraMinutes({ id }: { id: string }, { limitMinutes 
   return mostMinutes(extraTimesOf(await listOwnMemberships(id)), limitMinutes);
 }
 
-/** The catalogue, with the learner's extra time added to its limits. */
-export async function selectOwnKatas({ id }: { id: string }): Promise<readonly Kata[]> {
-  const extras = extraTimesOf(await listOwnMemberships(id));
-  return catalogue.map((kata) => ({
+/** The katas that the learner knows of, with their extra time added to the limits. */
+export async function selectOwnKatas(learner: Actor): Promise<readonly Kata[]> {
+  const [memberships, katas] = await Promise.all([listOwnMemberships(learner.id), selectKatas(learner)]);
+  const extras = extraTimesOf(memberships);
+  return katas.all.map((kata) => ({
     ...kata,
     limitMinutes: kata.limitMinutes + mostMinutes(extras, kata.limitMinutes),
   }));
@@ -63,9 +65,9 @@ export interface TimeLimit {
 export async function listTimeLimits({ id: account, cohort }: LearnerPlace, course: Course): Promise<TimeLimit[]> {
   const memberships = await listOwnMemberships(account);
   const others = extraTimesOf(memberships.filter(({ id }) => id !== cohort.id));
-  return course.assignments.map(({ id, title, kata, examMinutes }) => {
+  return course.assignments.map(({ id, title, definition, examMinutes }) => {
     if (examMinutes !== null) return { id, title, minutes: examMinutes, elsewhere: 0 };
-    const minutes = findKata(kata)!.limitMinutes;
+    const minutes = definition.limitMinutes;
     return { id, title, minutes, elsewhere: mostMinutes(others, minutes) };
   });
 }

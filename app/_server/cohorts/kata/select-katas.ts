@@ -28,6 +28,10 @@ export const selectKata = async (reader: Reader, slug: string): Promise<Kata | u
 export const selectKatas = async (reader: Reader): Promise<KnownKatas> =>
   reader.siteHasOwnKatas === false ? publicKatas : readAll(reader.id, reader.operator);
 
+/** As `KnownKatas.titleOf`, for a page about one kata. */
+export const selectKataTitle = async (reader: Reader, slug: string): Promise<string> =>
+  (await selectKata(reader, slug))?.title ?? publicKatas.titleOf(slug);
+
 const readOne = cache((accountId: string, operator: boolean, slug: string) =>
   readKnown(accountId, operator, sql`k.slug = ${slug}`),
 );

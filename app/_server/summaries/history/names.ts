@@ -2,6 +2,7 @@
 import type { Language } from '#contract/language/languages.ts';
 import { headwayOf, shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Gist } from '#server/work/submission/summary.ts';
@@ -18,13 +19,16 @@ export async function selectAttemptSubject(actor: Actor, id: string): Promise<At
   if (visibility.kind !== 'shown') return visibility;
   const [attempt, owner] = await Promise.all([
     database().attempt.findUniqueOrThrow({ where: { id }, select: { kata: true, incident: true, number: true } }),
-    selectAttemptOwner(actor, { id, accountId: visibility.owner }),
+    selectAttemptOwner(actor, { id, accountId: visibility.owner, kata: visibility.kata }),
   ]);
   return { kind: 'shown', ...attempt, learner: owner?.name ?? null };
 }
 
 export interface SubmissionName {
   kata: string;
+  kataTitle: string;
+  /** The version of an own kata that gave the verdict. */
+  version?: number | null;
   language: Language;
   /** The attempt's number, and the submission's within it, from 1. */
   attempt: number;
@@ -42,14 +46,15 @@ export interface SubmissionName {
 export async function selectOptionalSubmissionName(actor: Actor, id: string): Promise<SubmissionName | null> {
   const visibility = await visibilityOfSubmission(actor, id);
   if (visibility.kind !== 'shown') return null;
-  const [[row], learner] = await Promise.all([
-    database().$queryRaw<(Omit<SubmissionName, 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
-      select s.kata, s.language, a.number as attempt, s.outcome, v.part, v.unfinished, v.stages,
+  const [[row], kataTitle, learner] = await Promise.all([
+    database().$queryRaw<(Omit<SubmissionName, 'kataTitle' | 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
+      select s.kata, s.language, a.number as attempt, s.outcome, v.part, v.version, v.unfinished, v.stages,
         (select count(*)::int from "Submission" as other
          where other."attemptId" = a.id and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
       from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
-      left join lateral jsonb_to_record(s.verdict) as v(part text, unfinished boolean, stages jsonb) on true
+      left join lateral jsonb_to_record(s.verdict) as v(part text, version int, unfinished boolean, stages jsonb) on true
       where s.id = ${id}::uuid`,
+    selectKataTitle(actor, visibility.kata),
     visibility.owner === actor.id
       ? null
       : database().account.findUnique({ where: { id: visibility.owner }, select: { name: true } }),
@@ -58,5 +63,5 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
   const { outcome: kind, unfinished, stages, ...place } = row;
   const outcome = kind && shownOutcome({ kind, unfinished: unfinished ?? undefined, stages: stages ?? undefined });
   const headway = headwayOf({ kind, unfinished, stages }) ?? undefined;
-  return { ...place, outcome, headway, learner: learner?.name ?? null };
+  return { ...place, kataTitle, outcome, headway, learner: learner?.name ?? null };
 }

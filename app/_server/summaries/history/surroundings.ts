@@ -1,11 +1,13 @@
 /** The context of one submission in its learner's history. */
+import { findRule } from '#content/kata-files/material.ts';
+import { titleFromId } from '#content/words/verdict-titles.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listSubmissions, type SubmissionDetail, type SubmissionRow } from '#server/work/submission/queries.ts';
-import { quoted, readRuleTitles } from '#server/work/submission/rule-titles.ts';
+import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
 import type { Gist } from '#server/work/submission/summary.ts';
 
 export type Surroundings = {
@@ -36,6 +38,7 @@ type EarlierRow = Pick<Gist, 'unfinished' | 'stages'> & {
   at: Date;
   kind: Verdict['kind'];
   suite: string;
+  version: number | null;
   rules: string[];
   ending: string;
 };
@@ -53,7 +56,8 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
     database().attempt.findUniqueOrThrow({ where: { id: attemptId } }),
     database().$queryRaw<EarlierRow[]>`
       select "addedAt" as at, verdict->>'kind' as kind, verdict->'unfinished' as unfinished, verdict->'stages' as stages,
-        verdict->>'suite' as suite, jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
+        verdict->>'suite' as suite, (verdict->>'version')::int as version,
+        jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
         coalesce(split_part(verdict->>'error', chr(10), 1), verdict->>'message', verdict->>'resource', '') as ending
       from (select "addedAt", "earlierVerdict" as verdict from "Regrade" where "submissionId" = ${id}::uuid and "addedAt" is not null) as earlier`,
   ]);
@@ -74,12 +78,13 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
 
 async function regradedOf(
   { kata, language, state }: SubmissionDetail,
-  { at, kind, suite, unfinished, stages, rules, ending }: EarlierRow,
+  { at, kind, suite, version, unfinished, stages, rules, ending }: EarlierRow,
 ): Promise<Regraded> {
   const verdict = state.kind === 'done' ? state.verdict : null;
   const got = verdict?.kind === 'passed' ? 'pass' : verdict?.suite === suite ? 'stages' : 'verdict';
   if (unfinished)
     return { at, got, outcome: shownOutcome({ kind, unfinished, stages: stages ?? undefined }), said: '' };
-  const nameRule = quoted(await readRuleTitles());
-  return { at, got, outcome: kind, said: rules.map((rule) => nameRule(kata, rule, language)).join(', ') || ending };
+  const material = await readVerdictMaterial(kata, version);
+  const titles = rules.map((rule) => findRule(material, rule, language)?.title ?? titleFromId(rule));
+  return { at, got, outcome: kind, said: titles.map((one) => `“${one.replaceAll('`', '')}”`).join(', ') || ending };
 }

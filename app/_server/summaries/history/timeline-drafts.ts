@@ -3,11 +3,11 @@
  * tens of megabytes of them.
  */
 import { setImmediate } from 'node:timers/promises';
-import { findKata } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { selectWork } from '#server/work/attempt/work.ts';
@@ -18,7 +18,7 @@ export type Measure = (before: string, after: string) => Change;
 
 const batch = 25;
 
-type Of = Pick<Attempt, 'id' | 'accountId' | 'kata' | 'number' | 'mode'>;
+type Of = Pick<Attempt, 'id' | 'accountId' | 'kata' | 'contract' | 'number' | 'mode'>;
 
 /**
  * Returns changes by revision. `revisions` must be this attempt's, ascending. Each is compared with the previous one in
@@ -61,16 +61,11 @@ async function sourceBefore(attemptId: string, revision: number, language: strin
 }
 
 /** The initial text per language. Practice continues from earlier work; the other modes start afresh. */
-async function openingsOf({
-  id,
-  accountId,
-  kata: slug,
-  number,
-  mode,
-}: Of): Promise<Record<string, string | undefined>> {
-  const kata = findKata(slug);
+async function openingsOf(attempt: Of): Promise<Record<string, string | undefined>> {
+  const { id, accountId, number, mode } = attempt;
+  const kata = await readKata(database(), attempt);
   if (kata === undefined) return {};
-  const texts = await readKataTexts(slug);
+  const { texts } = await readMaterial(database(), kata);
   if (mode !== 'practice') return untouched(modeOf(mode), texts);
   const earlier = await selectWork(accountId, kata, texts, { id, number: number - 1, mode: 'practice' });
   return { ...texts.starters, ...earlier.sources };

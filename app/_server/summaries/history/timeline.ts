@@ -1,5 +1,5 @@
 /** The events of one attempt, in order. */
-import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { countWords } from '#content/prose/prose.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
@@ -10,6 +10,7 @@ import { inTime } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
@@ -42,6 +43,8 @@ export type TimelineEvent = { at: Date } & (
 
 export type Timeline = AttemptSummary & {
   examKind?: ExamKind;
+  /** Undefined if the kata has left the catalogue. */
+  definition: Kata | undefined;
   /** The id of the account that owns the attempt. */
   owner: string;
   hintsOpened: number;
@@ -82,7 +85,7 @@ export async function selectOptionalTimeline(
     },
   });
   const limit = await countFittingDrafts(id, before, most);
-  const [found, submissions, writings] = await Promise.all([
+  const [found, submissions, writings, definition] = await Promise.all([
     database().draft.findMany({
       where: { attemptId: id, ...(before && { savedAt: { lt: before } }) },
       orderBy: { revision: 'desc' },
@@ -91,6 +94,7 @@ export async function selectOptionalTimeline(
     }),
     listSubmissions(actor, { owner, attempt: id, limit: submissionsMax }),
     listWritings(actor, { owner, attemptId: id }),
+    selectKata(actor, row.kata),
   ]);
   const drafts = found.slice(0, limit).reverse();
   const changes = await measureDrafts(
@@ -118,7 +122,7 @@ export async function selectOptionalTimeline(
         kind: 'draft',
         at: savedAt,
         revision,
-        language: knownLanguage(row.kata, language),
+        language: definition?.languages.find((known) => known === language) ?? null,
         ...change,
         words: wordsOf(prose),
       };
@@ -140,6 +144,7 @@ export async function selectOptionalTimeline(
   return {
     ...summary,
     examKind: examKindOf(row),
+    definition,
     owner,
     hintsOpened: row.hintUses.length,
     submissions: submissions.length,
@@ -178,9 +183,6 @@ const ranks: Record<TimelineEvent['kind'], number> = {
 /** Sorts a copy by time. Events of the same millisecond are ordered by `ranks`. */
 export const inOrder = (events: readonly TimelineEvent[]): TimelineEvent[] =>
   [...events].sort((one, other) => one.at.getTime() - other.at.getTime() || ranks[one.kind] - ranks[other.kind]);
-
-const knownLanguage = (slug: string, language: string | null): Language | null =>
-  findKata(slug)?.languages.find((known) => known === language) ?? null;
 
 function wordsOf(bytes: Uint8Array | null): number | null {
   const prose = decodeProse(bytes);

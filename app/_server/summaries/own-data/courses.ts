@@ -1,6 +1,7 @@
-/** What cohorts' courses hold about an account. An exam that keeps its kata secret appears by its title alone. */
-import { findKata } from '#content/catalogue.ts';
+/** What cohorts' courses hold about an account. An assignment that keeps its kata secret appears by its title alone. */
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 
 interface Named {
@@ -11,17 +12,19 @@ interface Named {
 
 /** Names the assignments of the account's cohorts. A removed exam stays secret too, because it may be restored. */
 async function selectNaming(accountId: string): Promise<(cohortId: string, id: string) => Named> {
-  const [rows, sittings] = await Promise.all([
+  const [rows, sittings, katas] = await Promise.all([
     database().assignment.findMany({ where: { cohort: { memberships: { some: { accountId } } } } }),
     database().attempt.findMany({
       where: { accountId, sitting: { not: null } },
       select: { examCohortId: true, assignment: true },
     }),
+    selectKatas({ id: accountId, operator: false }),
   ]);
   return (cohortId, id) => {
     const row = rows.find((one) => one.cohortId === cohortId && one.id === id);
     const kata = row?.kata ?? id;
-    if (!row?.title) return { kata, title: findKata(kata)?.title ?? kata };
+    if (isOwnKata(kata) && !katas.find(kata)) return { kata: null, title: row?.title || 'An assignment' };
+    if (!row?.title) return { kata, title: katas.titleOf(kata) };
     const hasSat = sittings.some((one) => one.examCohortId === cohortId && one.assignment === id);
     return { kata: row.examMinutes === null || row.examNamed || hasSat ? kata : null, title: row.title };
   };

@@ -4,7 +4,7 @@ import { database } from '#server/database.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
-import { closingOf, howLong } from '#server/work/visibility/policy.ts';
+import { awaitsOthers, closingOf, howLong, type Hiding } from '#server/work/visibility/policy.ts';
 import { ownLists } from './lists.ts';
 
 export type OwnData =
@@ -13,7 +13,7 @@ export type OwnData =
 
 /** Why the download is unavailable for now, or null. The file would hold work that is hidden. */
 export async function whyNoDownload(actor: Actor): Promise<string | null> {
-  const [hiding] = closingOf(await listHidings(actor));
+  const [hiding] = closingOf(await listHidings(actor)).filter((one) => !awaitsOthers(one));
   if (hiding === undefined) return null;
   return hiding.kind === 'from-memory'
     ? 'You can download your data once your from-memory attempt has ended.'
@@ -26,7 +26,7 @@ export async function exportOwnData(actor: Actor): Promise<OwnData> {
   if (message !== null) return { kind: 'refused', status: 409, message };
   const tooMany = await overLimit('ownData', actor.id);
   if (tooMany !== null) return { ...tooMany, status: 429 };
-  const pieces = piecesOf(actor);
+  const pieces = piecesOf(actor, (await listHidings(actor)).filter(awaitsOthers));
   const body = new ReadableStream<Uint8Array>({
     async pull(controller) {
       const { done, value } = await pieces.next();
@@ -37,17 +37,20 @@ export async function exportOwnData(actor: Actor): Promise<OwnData> {
   return { kind: 'file', body };
 }
 
-/** One row per line. */
-async function* piecesOf({ id }: Actor): AsyncGenerator<string, void> {
+/** One row per line. Another learner's window may be weeks away, so `hidings` withhold only their kata's work. */
+async function* piecesOf({ id }: Actor, hidings: readonly Hiding[]): AsyncGenerator<string, void> {
   const account = await database().account.findUniqueOrThrow({
     where: { id },
     select: { name: true, email: true, emailConfirmedAt: true, mailNotices: true, operator: true, createdAt: true },
   });
   yield `{\n"exportedAt": ${JSON.stringify(now())},\n"account": ${JSON.stringify(account)}`;
+  const notes = hidings.map((one) => `Drafts, submissions and comments on one kata are left out ${howLong(one)}.`);
+  if (notes.length > 0) yield `,\n"withheld": ${JSON.stringify(notes)}`;
+  const closed = hidings.map(({ kata }) => kata);
   for (const [name, read] of Object.entries(ownLists)) {
     yield `,\n"${name}": [`;
     let separator = '\n';
-    for await (const row of await read(id)) {
+    for await (const row of await read(id, closed)) {
       yield separator + JSON.stringify(row);
       separator = ',\n';
     }

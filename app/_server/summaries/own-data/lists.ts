@@ -13,8 +13,8 @@ import { exams } from './exams.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;
 
-/** Each list is read when its function is called. */
-export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
+/** Each list is read when its function is called. `closed` are the slugs of the katas whose work is left out. */
+export const ownLists: Readonly<Record<string, (accountId: string, closed: string[]) => Rows>> = {
   sessions: (accountId) =>
     database().session.findMany({
       where: { accountId },
@@ -131,9 +131,9 @@ async function personalIncidents(accountId: string): Promise<object[]> {
 /** Sources and verdicts are large, so only this many are in memory at a time. */
 const batch = 20;
 
-async function* drafts(accountId: string): AsyncIterable<object> {
+async function* drafts(accountId: string, closed: string[]): AsyncIterable<object> {
   const owned = await database().attempt.findMany({
-    where: { accountId },
+    where: { accountId, kata: { notIn: closed } },
     orderBy: { startedAt: 'asc' },
     select: { id: true },
   });
@@ -150,9 +150,9 @@ async function* drafts(accountId: string): AsyncIterable<object> {
     }
 }
 
-async function* submissions(accountId: string): AsyncIterable<object> {
+async function* submissions(accountId: string, closed: string[]): AsyncIterable<object> {
   const owned = await database().submission.findMany({
-    where: { accountId },
+    where: { accountId, kata: { notIn: closed } },
     orderBy: { createdAt: 'asc' },
     select: { id: true },
   });
@@ -177,9 +177,9 @@ async function* submissions(accountId: string): AsyncIterable<object> {
 }
 
 /** Those on the account's own submissions. What it wrote as an instructor is about other people's work. */
-async function conversations(accountId: string): Promise<object[]> {
+async function conversations(accountId: string, closed: string[]): Promise<object[]> {
   const rows = await database().conversation.findMany({
-    where: { submission: { accountId } },
+    where: { submission: { accountId, kata: { notIn: closed } } },
     orderBy: { id: 'asc' },
     select: {
       submissionId: true,

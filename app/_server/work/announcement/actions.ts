@@ -1,13 +1,12 @@
 'use server';
 /** What instructors write for a whole cohort. An empty `text` removes what was there. */
 import { z } from 'zod';
-import { findRule } from '#content/kata-files/read-rules.ts';
 import { noticeTextSchema, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { missing } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { writeNotice, writeRuleNote } from './announce.ts';
+import { selectNotedRule, writeNotice, writeRuleNote } from './announce.ts';
 
 const noSuchRule = 'Rule not found.';
 const cohort = z.uuid(missing.cohort);
@@ -24,7 +23,7 @@ export async function setRuleNote(input: z.input<typeof ruleNote>): Promise<Coho
   return answerJson(
     {
       schema: ruleNote,
-      find: { subject: (_, { kata, rule }) => findRule(kata, rule), orSay: noSuchRule },
+      find: { subject: selectNotedRule, orSay: noSuchRule },
       limit: 'announcements',
       act: writeRuleNote,
     },

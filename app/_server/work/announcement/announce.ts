@@ -1,13 +1,17 @@
 /**
  * Sets and removes a cohort's notice and its notes on rules. An empty text removes, and an unchanged one does nothing.
  */
+import { findRule, type RuleWords } from '#content/kata-files/material.ts';
 import type { Announcement } from '#contract/teaching/announcements.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { manage, type CohortDone } from '#server/cohorts/cohort/cohorts.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
+import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { notesMark } from './heard-cohorts.ts';
@@ -45,6 +49,17 @@ export const writeNotice = (actor: Actor, { cohort, text }: { cohort: string; te
       : { kind: 'notice-removed', detail: {} };
     return { change, announced: { kind: 'notice', notice } };
   });
+
+/** Undefined if there is no such rule. Only its own cohort may have notes on an own kata. */
+export async function selectNotedRule(
+  actor: Actor,
+  { cohort, kata: slug, rule }: Record<'cohort' | 'kata' | 'rule', string>,
+): Promise<RuleWords | undefined> {
+  const kata = await selectKata(actor, slug);
+  if (!kata || (kata.own && (kata.own.access !== 'staff' || kata.own.cohort !== cohort.toLowerCase())))
+    return undefined;
+  return findRule(await readMaterial(database(), kata), rule);
+}
 
 export const writeRuleNote = (
   actor: Actor,

@@ -1,6 +1,4 @@
 /** An attempt as pages receive it: a summary for lists and timelines, and the detail for its own page. */
-import { findKata } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import type { AttemptItem } from '#content/standing/work.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
@@ -13,6 +11,8 @@ import { attemptState, type AttemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import type { Attempt, Draft } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { selectWork, untouchedWork } from './work.ts';
@@ -71,9 +71,9 @@ export type AttemptDetail = AttemptSummary & {
 
 /** Everything that an attempt's page needs. Checks no policy: the caller must have done so. */
 export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
-  const kata = findKata(row.kata);
+  const kata = await readKata(database(), row);
   // Attempts outlive the catalogue, so a kata may be gone from it.
-  const texts = kata && (await readKataTexts(kata.slug));
+  const texts = kata && (await readMaterial(database(), kata)).texts;
   const mode = modeOf(row.mode);
   const { id, number, limitSeconds, examCohortId: cohort, sitting, hintsOff } = row;
   const languages = kata ? await readLanguages(database(), row, kata) : [];

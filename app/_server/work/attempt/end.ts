@@ -1,12 +1,12 @@
 /** Ends an attempt, either by submitting its remaining work or by giving up. */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
 import { obstacles } from '#contract/attempt/attempt.ts';
 import { attemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -14,6 +14,7 @@ import { refused, missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
+import { selectDueExam } from '../visibility/hiding.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { examRefusal } from './exam-refusals.ts';
 import { lockAttempt } from './open.ts';
@@ -61,7 +62,7 @@ async function endNow(actor: Actor, request: EndRequest): Promise<Ended> {
     const rest = await submitRest(transaction, attempt, { by: 'learner', despite, at, upTo: at });
     if (rest.kind === 'incomplete') return refused(rest.message);
     if (
-      findKata(attempt.kata)?.prose === 'analysis' &&
+      publicKatas.find(attempt.kata)?.prose === 'analysis' &&
       (await transaction.writing.count({ where: { attemptId: id } })) === 0
     )
       return refused('There’s nothing to submit yet. Write something first.');
@@ -71,7 +72,11 @@ async function endNow(actor: Actor, request: EndRequest): Promise<Ended> {
   });
   if (outcome.kind === 'refused') return outcome;
   const row = await database().attempt.findUniqueOrThrow({ where: { id } });
-  return { ...outcome, attempt: await attemptDetail(row) };
+  const attempt = await attemptDetail(row);
+  // The end of an exam on an own kata closes its work, and anyone may repeat this call.
+  const isClosed = row.contract !== null && (await selectDueExam(actor, row.kata)) !== undefined;
+  const work = { ...attempt.work, sources: {} };
+  return { ...outcome, attempt: isClosed ? { ...attempt, draft: null, work } : attempt };
 }
 
 /** Call it under the attempt's lock, which a new submission and a regrade's pass also take. */
@@ -87,7 +92,7 @@ async function mayEnd(
   if (attempt.examCohortId !== null)
     return as === 'handed-in' ? allowed : denied('You can’t give up an exam. Choose Finish to end it.');
   if (as === 'abandoned') return mayGiveUp(await stakeOf(transaction, attempt));
-  const kata = findKata(attempt.kata);
+  const kata = publicKatas.find(attempt.kata);
   if (despite || kata?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at))) return allowed;
   return mayEndWithoutArgument(await stakeOf(transaction, attempt), await leavesCode(transaction, attempt, kata, at));
 }

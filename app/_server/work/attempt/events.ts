@@ -17,7 +17,7 @@ import { isUuid } from '#server/uuid.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
 import { listUnread } from '../conversation/lists.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeWork, maySeeOldWork } from '../visibility/policy.ts';
+import { awaitsOthers, maySeeWork, maySeeOldWork } from '../visibility/policy.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
 
 /** Null if the actor may not see such an attempt now. */
@@ -40,10 +40,11 @@ async function selectSessionNews(session: Session, id: string): Promise<{ row: N
 const isOwnAndOpen = (accountId: string, row: NewsRow): boolean => row.accountId === accountId && row.endedAt === null;
 
 async function newsFor(actor: Actor, id: string, row: NewsRow): Promise<AttemptNews | null> {
-  const owner = await selectAttemptOwner(actor, { id, accountId: row.accountId });
+  const owner = await selectAttemptOwner(actor, { id, accountId: row.accountId, kata: row.kata });
   const seen = maySeeWork(actor, row, { shared: owner !== null });
   if (seen.kind === 'denied') return null;
-  const hidings = isOwnAndOpen(actor.id, row) ? [] : await listHidings(actor);
+  // An exam's page must hear of the end that closes its kata. The news holds none of the work.
+  const hidings = isOwnAndOpen(actor.id, row) ? [] : (await listHidings(actor)).filter((one) => !awaitsOthers(one));
   return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : newsOf(id, row);
 }
 

@@ -1,11 +1,11 @@
 /** Records which hints a learner opened in an attempt. Hints never affect the score. */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied } from '#domain/decision.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
@@ -70,8 +70,9 @@ async function note(
   const decision = mayOpenHint(modeOf(attempt.mode));
   if (decision.kind === 'denied' && wasOpen) return refused(decision.message);
   if (!takesWork(attempt) && !wasOpen) return refused('This attempt has ended.');
-  const kata = findKata(attempt.kata);
-  if (kata === undefined || (await readKataTexts(kata.slug)).hints.length < hint) return refused('Hint not found.');
+  const kata = await readKata(database(), attempt);
+  if (kata === undefined || (await readMaterial(database(), kata)).texts.hints.length < hint)
+    return refused('Hint not found.');
   await database().hintUse.createMany({ data: [{ attemptId, hint, openedAt }], skipDuplicates: true });
   const uses = await database().hintUse.findMany({ where: { attemptId }, orderBy: { hint: 'asc' } });
   return { kind: 'noted', hintsOpened: uses.map((use) => use.hint) };

@@ -2,12 +2,16 @@
  * Queries about attempts, for pages. They treat forbidden work, and work hidden by a from-memory attempt or an exam,
  * as if it did not exist.
  */
-import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
-import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
+import { textsIn, type KataTexts } from '#content/kata-files/material.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { takesWork } from '#domain/attempt/state.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
@@ -44,13 +48,23 @@ export async function selectOptionalAttempt(actor: Actor, id: string): Promise<A
 }
 
 export type SeenTexts =
-  | ({ kind: 'shown' } & KataTexts)
+  | ({ kind: 'shown'; inWordsOf(language: Language): Pick<KataTexts, 'prompt' | 'hints'> } & KataTexts)
   /** `contracts` have no comments, and only an attempt from memory at this kata gets any. */
   | ({ kind: 'hidden'; message: string } & Pick<KataTexts, 'signatures' | 'contracts'>);
 
-/** The texts of a kata that this actor may see now. Throws if the kata is not in the catalogue. */
+async function selectKnownKata(actor: Actor, slug: string): Promise<Kata> {
+  const kata = await selectKata(actor, slug);
+  if (kata === undefined) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
+  return kata;
+}
+
+/** The texts of a kata that this actor may see now. Throws if they know of no such kata. */
 export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenTexts> {
-  const [texts, hidings] = await Promise.all([readKataTexts(kata), listHidings(actor)]);
+  const known = await selectKnownKata(actor, kata);
+  const usable = mayUseKata(known);
+  if (usable.kind === 'denied') return { kind: 'hidden', message: usable.message, signatures: {}, contracts: {} };
+  const [material, hidings] = await Promise.all([readMaterial(database(), known), listHidings(actor)]);
+  const { texts } = material;
   const decision = maySeeKataTexts(hidings, kata);
   if (decision.kind === 'denied') {
     const contracts = recalls(hidings, kata) ? bareContracts(texts.contracts) : {};
@@ -59,19 +73,19 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
   // An exam's page must not even carry hints that are off. Each exam has a hiding, so others need no statement.
   const where = { accountId: actor.id, kata, endedAt: null, hintsOff: true };
   const hintsOff = hidings.length > 0 && (await database().attempt.count({ where })) > 0;
-  return { kind: 'shown', ...texts, ...(hintsOff && { hints: [] }) };
+  const off = hintsOff && { hints: [] };
+  return { kind: 'shown', ...texts, ...off, inWordsOf: (language) => ({ ...textsIn(language, material), ...off }) };
 }
 
 /**
  * The editor's initial content if no attempt is open: the last work on this kata, or else its starter. Throws if the
- * kata is not in the catalogue. Empty while that work is hidden.
+ * actor knows of no such kata. Empty while that work is hidden.
  */
 export async function selectPracticeWork(actor: Actor, slug: string): Promise<Work> {
-  const kata = findKata(slug);
-  if (kata === undefined) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
-  if (hidingOf(await listHidings(actor), slug))
+  const kata = await selectKnownKata(actor, slug);
+  if (mayUseKata(kata).kind === 'denied' || hidingOf(await listHidings(actor), slug))
     return { language: kata.languages[0] ?? null, sources: {}, prose: null };
-  const [texts, attempts] = await Promise.all([readKataTexts(slug), readKataAttempts(actor.id, slug)]);
+  const [{ texts }, attempts] = await Promise.all([readMaterial(database(), kata), readKataAttempts(actor.id, slug)]);
   return attempts.length === 0 ? untouchedWork(kata, texts, 'practice') : selectWork(actor.id, kata, texts, null);
 }
 
@@ -80,7 +94,7 @@ export async function selectPracticeWork(actor: Actor, slug: string): Promise<Wo
  * hides the kata's texts, and for a kata that is not open.
  */
 export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleGuide | null> {
-  if (findKata(kata)?.status !== 'open') return null;
+  if ((await selectKata(actor, kata))?.status !== 'open') return null;
   const texts = await selectKataTexts(actor, kata);
   return texts.kind === 'shown' ? { kata, rules: guidedRules(texts) } : null;
 }

@@ -1,6 +1,5 @@
 /** Starts an attempt. Two concurrent starts create one attempt. */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes } from '#contract/attempt/attempt.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
@@ -9,12 +8,14 @@ import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayAnalyse, selectOptionalShown } from '#server/cohorts/incident/for-learner.ts';
 import { pairIncident } from '#server/cohorts/incident/pair.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
+import { isProse } from '../draft/queries.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { examRefusal } from './exam-refusals.ts';
 import { lockNewest, openAttempt } from './open.ts';
@@ -43,7 +44,7 @@ export const start = (actor: Caller, given: unknown): Promise<Started> =>
     {
       schema: startSchema,
       invalid: 'Invalid request to start an attempt.',
-      find: { subject: (_actor, { kata }) => findKata(kata), orSay: missing.kata },
+      find: { subject: (actor, { kata }) => selectKata(actor, kata), orSay: missing.kata },
       may: (actor, input, kata) => mayStartWith(actor, kata, input),
       limit: 'attempts',
       act: startOrResume,
@@ -99,8 +100,8 @@ export async function startByForm(actor: Caller, data: FormData): Promise<StartP
   return answer.kind === 'refused' ? answer : { kind: 'open', path: begunPath(answer.attempt, language) };
 }
 
-/** `StartPosted`'s path. It names the language only if the kata has it. */
+/** `StartPosted`'s path. It names the language only for a coding kata. */
 export function begunPath({ kata, incident }: AttemptDetail, language: Language | undefined): string {
   const page = incident === null ? `/katas/${kata}` : `/katas/${kata}/${incident}`;
-  return `${page}${language && findKata(kata)?.languages.includes(language) ? `?language=${language}` : ''}#begun`;
+  return `${page}${language && !isProse(kata) ? `?language=${language}` : ''}#begun`;
 }

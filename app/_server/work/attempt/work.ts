@@ -1,6 +1,6 @@
 /** The initial content and language of an editor that has no local copy. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { KataTexts } from '#content/kata-files/read-kata.ts';
+import type { KataTexts } from '#content/kata-files/material.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';

@@ -1,5 +1,7 @@
 /** A reader's access to the conversations on a submission. Every read and every change starts here. */
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Discussion, Side } from '#contract/teaching/conversation.ts';
+import { readsWorkOn } from '#server/cohorts/cohort/kept-work.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -25,13 +27,16 @@ export async function selectConversationAccess(actor: Actor, id: string): Promis
   });
   if (submission === null) return null;
   const side = submission.accountId === actor.id ? 'learner' : 'instructor';
-  const [cohorts, hidings] = await Promise.all([listCohorts(actor, submission.accountId), listHidings(actor)]);
-  if (side === 'instructor' && cohorts.length === 0) return null;
+  const [cohorts, hidings] = await Promise.all([listCohorts(actor, submission), listHidings(actor)]);
+  if (side === 'instructor' && (cohorts.length === 0 || !(await readsWorkOn(actor, submission.kata)))) return null;
   return { submission, side, cohorts, hiding: hidingOfComments(hidings, submission.kata) };
 }
 
-/** Those that the actor instructs come first, then the one that the learner joined last. */
-async function listCohorts(actor: Actor, accountId: string): Promise<ConversationAccess['cohorts']> {
+/** Those that the actor instructs come first, then the one that the learner joined last. An own kata has only its own. */
+async function listCohorts(
+  actor: Actor,
+  { accountId, kata }: ConversationAccess['submission'],
+): Promise<ConversationAccess['cohorts']> {
   const rows = await database().$queryRaw<{ id: string; name: string; instructs: boolean }[]>`
     select c.id, c.name, exists (
       select from "Membership" where "cohortId" = c.id and "accountId" = ${actor.id}::uuid
@@ -39,13 +44,17 @@ async function listCohorts(actor: Actor, accountId: string): Promise<Conversatio
     from "Membership" m join "Cohort" c on c.id = m."cohortId"
     where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is null
       and m."sharesSince" is not null and c."closedAt" is null
+      and c.id = coalesce((select "cohortId" from "OwnKata" where slug = ${kata}), c.id)
     order by instructs desc, m."joinedAt" desc, c.id`;
   const seesAll = actor.operator || actor.id === accountId;
   return rows.filter(({ instructs }) => instructs || seesAll).map(({ id, name }) => ({ id, name }));
 }
 
-/** Whether a learner can ask for help now, about any submission of theirs that they can see. */
-export async function canAsk(actor: Actor): Promise<boolean> {
+/** Whether a learner can ask for help now, about any submission of theirs on this kata that they can see. */
+export async function canAsk(actor: Actor, { own }: Pick<Kata, 'own'> = {}): Promise<boolean> {
   const cohorts = await listOwnCohorts(actor.id);
-  return cohorts.some(({ shares }) => shares) && !hidingOfComments(await listHidings(actor));
+  return (
+    cohorts.some(({ id, shares }) => shares && id === (own?.cohort ?? id)) &&
+    !hidingOfComments(await listHidings(actor))
+  );
 }

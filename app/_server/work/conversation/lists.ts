@@ -1,8 +1,10 @@
 /** Conversations across a learner's submissions, each list in one statement. */
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Place, UnreadComment } from '#contract/teaching/conversation.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
@@ -22,7 +24,7 @@ async function withoutHidden<Row extends { kata: string }>(readerId: string, row
   return rows.filter(({ kata }) => !hidingOfComments(hidings, kata));
 }
 
-type UnreadRow = StoredPlace & Omit<UnreadComment, 'place' | 'opening'> & { text: string };
+type UnreadRow = StoredPlace & Omit<UnreadComment, 'kataTitle' | 'place' | 'opening'> & { text: string };
 
 /** Newest first, without those that are hidden now. Checks no session. */
 export async function listUnread(accountId: string): Promise<UnreadComment[]> {
@@ -39,8 +41,11 @@ export async function listUnread(accountId: string): Promise<UnreadComment[]> {
     where c."unreadSince" is not null and s."accountId" = ${accountId}::uuid
     order by last."createdAt" desc, last.id desc
     limit ${listedMax}`;
+  const siteHasOwnKatas = rows.some(({ kata }) => isOwnKata(kata));
+  const katas = await selectKatas({ id: accountId, operator: false, siteHasOwnKatas });
   return (await withoutHidden(accountId, rows)).map(({ line, execution, step, text, ...row }) => ({
     ...row,
+    kataTitle: katas.titleOf(row.kata),
     place: placeOf({ line, execution, step }),
     opening: openingOf(text),
   }));

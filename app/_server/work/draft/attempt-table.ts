@@ -1,9 +1,10 @@
 /** Stores an attempt's draft as a history of revisions, under a lock on the attempt's row. */
-import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { draftSaveSchema } from '#contract/attempt/draft.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { seatRefusal } from '../attempt/exam-refusals.ts';
@@ -22,7 +23,9 @@ export type AttemptTarget = { attempt: string } | { kata: string };
 export const attemptTable = (target: AttemptTarget): DraftTable => ({
   schema: draftSaveSchema,
   prepare: async (actor) =>
-    'attempt' in target ? lockById(actor, target.attempt) : lockPractice(actor.id, target.kata),
+    'attempt' in target
+      ? lockById(actor, target.attempt)
+      : lockPractice(actor.id, await selectKata(actor, target.kata)),
 });
 
 function lockById(actor: Actor, id: string): Lock {
@@ -34,17 +37,17 @@ function lockById(actor: Actor, id: string): Lock {
   };
 }
 
-function lockPractice(accountId: string, slug: string): Lock {
+function lockPractice(accountId: string, kata: Kata | undefined): Lock {
   return async (transaction, savedAt) => {
-    const kata = findKata(slug);
     if (kata === undefined) return refused('unknown', missing.kata);
-    const decision = mayStart(kata, 'practice');
-    if (decision.kind === 'denied') return refused('not-open', decision.message);
     const newest = await lockNewest(transaction, accountId, kata.slug);
     // An attempt with a clock was started elsewhere. Text written outside it must not become its draft.
     if (newest !== null && (newest.endedAt === null || missedExpiry(newest, savedAt)) && newest.mode !== 'practice')
       return { kind: 'ended', end: null, endedAt: null, current: newest.id };
     if (newest !== null && takesWork(newest)) return readDraft(transaction, newest, savedAt);
+    // Only now, because an open attempt keeps its saves even if the kata has closed since.
+    const decision = mayStart(kata, 'practice');
+    if (decision.kind === 'denied') return refused(kata.own ? 'locked' : 'not-open', decision.message);
     const opening = { accountId, kata, mode: 'practice', incident: null, at: savedAt } as const;
     const opened = await openAttempt(transaction, opening, newest);
     return opened.kind === 'refused'

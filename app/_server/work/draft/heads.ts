@@ -47,15 +47,15 @@ export async function headAt(
   const known = young.get(id) ?? old.get(id);
   if (known?.last.revision === revision) return known;
   const [row, before] = await database().$queryRaw<(AttemptFacts & Revision & Pick<Head, 'savedAts'>)[]>`
-    select kata, replace(mode::text, '-', '_') as mode, "startedAt", "deadlineAt",
+    select kata, contract, replace(mode::text, '-', '_') as mode, "startedAt", "deadlineAt",
       revision, tab, language, source, prose, "savedAt", "unsavedMs",
       array(select "savedAt" from "Draft" where "attemptId" = "Attempt".id
         order by revision desc limit ${keptPerMinute}) as "savedAts"
     from "Attempt" join "Draft" on "attemptId" = id
     where id = ${id}::uuid and "accountId" = ${accountId}::uuid order by revision desc limit 2`;
   if (row?.revision !== revision) return null;
-  const { kata, mode, startedAt, deadlineAt, savedAts, ...last } = row;
-  return { attempt: { kata, mode, startedAt, deadlineAt }, last, before, savedAts };
+  const { kata, contract, mode, startedAt, deadlineAt, savedAts, ...last } = row;
+  return { attempt: { kata, contract, mode, startedAt, deadlineAt }, last, before, savedAts };
 }
 
 /** The head once `next` has replaced the last revision, or followed it. */

@@ -1,6 +1,6 @@
 /** The revisions of an attempt's draft, for those who may see the attempt. */
-import { findKata } from '#content/catalogue.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { draftDetail, type DraftDetail } from '../attempt/detail.ts';
@@ -37,4 +37,4 @@ export async function selectOptionalDraft(
 }
 
 /** Earlier versions saved analyses with a language, but an analysis has none. */
-export const isProse = (kata: string): boolean => findKata(kata)?.languages.length === 0;
+export const isProse = (kata: string): boolean => publicKatas.find(kata)?.languages.length === 0;

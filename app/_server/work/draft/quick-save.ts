@@ -3,6 +3,7 @@
  * other case it writes nothing, and save.ts decides under a lock.
  */
 import { draftLimitBytes, draftSaveSchema } from '#contract/attempt/draft.ts';
+import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { forgetHead, headAfter, headAt, rememberHead, type Head } from './heads.ts';
@@ -37,7 +38,7 @@ export async function quickSave(session: Session, id: string, given: unknown, sa
 
 async function mergingOf(head: Head | null, next: Revision & { unsavedMs: number }): Promise<Merging> {
   if (head === null) return { ifSubmitted: false, otherwise: false, unsavedMs: 0 };
-  const { replacesIf, unsavedMs } = await mergerOf(head.attempt, head.last, head.before, next);
+  const { replacesIf, unsavedMs } = await mergerOf(database(), head.attempt, head.last, head.before, next);
   const fullSince = head.savedAts[keptPerMinute - 1] ?? null;
   return {
     ifSubmitted: replacesIf({ fullSince, lastSubmissionAt: head.last.savedAt }),

@@ -85,7 +85,7 @@ const statement = (saves: readonly QuickSave[], waits: boolean): Prisma.Sql => P
       select revision, "savedAt" from "Draft" where "attemptId" = given."attemptId" order by revision desc limit 1
     ) as last on true,
     lateral (
-      select kata, replace(mode::text, '-', '_') as mode, "startedAt", "deadlineAt",
+      select kata, contract, replace(mode::text, '-', '_') as mode, "startedAt", "deadlineAt",
         case when exists (select from "Submission" where "attemptId" = given."attemptId" and "createdAt" >= last."savedAt")
           then given."ifSubmitted" else given.otherwise end as replaced
       from "Attempt" as own
@@ -123,4 +123,4 @@ const statement = (saves: readonly QuickSave[], waits: boolean): Prisma.Sql => P
     select "attemptId", revision, tab, language, decode(source, 'base64'), decode(prose, 'base64'), "savedAt", "unsavedMs"
     from written where not replaced
   )
-  select place, kata, mode, "startedAt", "deadlineAt", replaced from written`;
+  select place, kata, contract, mode, "startedAt", "deadlineAt", replaced from written`;

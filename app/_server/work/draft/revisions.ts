@@ -2,8 +2,6 @@
  * Adds a revision to an attempt's history, beside the previous one or in its place. Editors save at every pause in
  * typing, and only the kept revisions form the attempt's timeline.
  */
-import { findKata } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
@@ -13,6 +11,9 @@ import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
 import { keepingReplaced } from '#domain/attempt/spare-drafts.ts';
 import { sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import type { Reading } from '#domain/bulk-sql.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import { Prisma, type Attempt, type Draft } from '#prisma/generated/client.ts';
 import { siteNews } from '#server/requests/event-stream/news.ts';
 
@@ -20,7 +21,7 @@ type Transaction = Prisma.TransactionClient;
 type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;
 
 export type Revision = Omit<Draft, 'attemptId'>;
-export type AttemptFacts = Pick<Attempt, 'kata' | 'mode' | 'startedAt' | 'deadlineAt'>;
+export type AttemptFacts = Pick<Attempt, 'kata' | 'contract' | 'mode' | 'startedAt' | 'deadlineAt'>;
 
 /**
  * Writes `next`. The caller holds the attempt's row lock and passes the two highest revisions, newest first. With
@@ -65,12 +66,13 @@ async function mergeInto(
     select (select max("createdAt") from "Submission" where "attemptId" = ${attempt.id}::uuid) as "lastSubmissionAt",
       (select "savedAt" from "Draft" where "attemptId" = ${attempt.id}::uuid
         order by revision desc offset ${keptPerMinute - 1} limit 1) as "fullSince"`;
-  const { replacesIf, unsavedMs } = await mergerOf(attempt, last, before, next);
+  const { replacesIf, unsavedMs } = await mergerOf(transaction, attempt, last, before, next);
   return replacesIf({ ...times!, ...(newestAlone && { fullSince: next.savedAt }) }) ? { unsavedMs } : null;
 }
 
 /** Compares `next` with the two revisions before it. `unsavedMs` is what to store if it replaces `last`. */
 export async function mergerOf(
+  reading: Reading,
   attempt: AttemptFacts,
   last: Revision,
   before: Revision | undefined,
@@ -78,7 +80,7 @@ export async function mergerOf(
 ): Promise<{ replacesIf(times: Times): boolean; unsavedMs: number }> {
   const older = decodeText(last.source);
   const newer = decodeText(next.source);
-  const oldest = before ? decodeText(before.source) : await textAtStart(attempt, last.language);
+  const oldest = before ? decodeText(before.source) : await textAtStart(reading, attempt, last.language);
   const saved = { ...next, ...measured(next), atOnce: mayHaveArrivedAtOnce(older, { ...next, text: newer }) };
   const atOnce = mayHaveArrivedAtOnce(oldest, { ...last, text: older });
   const replaced = { ...last, ...measured(last), atOnce, unsavedMs: last.unsavedMs ?? 0 };
@@ -95,11 +97,13 @@ const measured = (draft: Revision | NewDraft): Pick<Saved, 'bytes' | 'fits'> => 
 });
 
 /** The text that the first draft is compared with. */
-async function textAtStart({ kata, mode }: AttemptFacts, language: string | null): Promise<string> {
+async function textAtStart(reading: Reading, attempt: AttemptFacts, language: string | null): Promise<string> {
+  const kata = await readKata(reading, attempt);
   // Attempts outlive the catalogue, so a kata may be gone from it.
-  if (findKata(kata) === undefined) return '';
-  const texts: Partial<Record<string, string>> = untouched(modeOf(mode), await readKataTexts(kata));
-  return texts[language ?? ''] ?? '';
+  if (kata === undefined) return '';
+  const { texts } = await readMaterial(reading, kata);
+  const starters: Partial<Record<string, string>> = untouched(modeOf(attempt.mode), texts);
+  return starters[language ?? ''] ?? '';
 }
 
 /** The facts about a revision that merging depends on. `bytes` is its size. */

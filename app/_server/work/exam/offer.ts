@@ -1,7 +1,7 @@
 /** The exams that the start page offers: a learner's own, or a manager's trial. */
-import { findKata } from '#content/catalogue.ts';
 import { examModeOf, findAssignment, takesLanguage, type Assignment } from '#content/course/course.ts';
 import { earnsByStages, knowsKata } from '#content/course/exam.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
@@ -22,7 +22,7 @@ export interface ExamOffer {
   cohort: { id: string; name: string };
   title: string;
   /** Null while the exam keeps its kata secret. No other field then depends on the kata. */
-  kata: string | null;
+  kata: Kata | null;
   points: number;
   /** False while the kata is secret. */
   byStages: boolean;
@@ -42,11 +42,12 @@ export interface ExamOffer {
 /** The exams that the learner may start now. The one that closes first comes first. */
 export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
   const courses = await listOwnCourses(learner.id);
-  const due = ownExamsOf(courses, now().getTime()).filter(({ state }) => state.kind === 'due');
+  const nowMs = now().getTime();
+  const due = ownExamsOf(courses, nowMs).filter(({ state }) => state.kind === 'due');
   return Promise.all(
     due.map(async ({ course, assignment, state, extraMinutes, closesMs }) => {
       const cohort = { id: course.enrolment.cohortId, name: course.cohort };
-      const terms = await termsOf(learner, cohort, assignment, knowsKata(assignment, course.enrolment));
+      const terms = await termsOf(learner, cohort, assignment, knowsKata(assignment, course.enrolment, nowMs));
       const kind = 'number' in state && state.number > 1 ? 'resit' : 'exam';
       return { ...terms, kind, extraMinutes, closes: dateIn(course, closesMs) };
     }),
@@ -83,13 +84,13 @@ export async function selectOptionalTried(actor: Actor, attempt: string): Promis
 /** The languages in which an exam may be started. A secret kata's own would give it away. */
 export const startLanguages = (assignment: Assignment, isNamed: boolean): readonly Language[] =>
   isNamed
-    ? examLanguages(findKata(assignment.kata)!, assignment)
+    ? examLanguages(assignment.definition, assignment)
     : languages.filter((one) => takesLanguage(assignment, one));
 
 const termsOf = async (actor: Actor, cohort: ExamOffer['cohort'], assignment: Assignment, isNamed: boolean) => ({
   cohort,
   title: assignment.title,
-  kata: isNamed ? assignment.kata : null,
+  kata: isNamed ? assignment.definition : null,
   points: assignment.points,
   byStages: isNamed && earnsByStages(assignment),
   languages: startLanguages(assignment, isNamed).filter((one) => isOffered(actor, one)),

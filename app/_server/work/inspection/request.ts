@@ -1,14 +1,18 @@
 /** The route behind the marks and the formatter of a language whose compiler is on the workers. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageTraits, languageSchema } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { gateStatus, json } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
+import { callerOf, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { inspect, notYet, type Outcome, type Timeouts } from './inspect.ts';
 
@@ -57,8 +61,16 @@ async function outcomeOf(session: Session, request: Request, timeouts: Timeouts)
   if (taken.kind === 'exceeded') return notYet(taken.retryInMs);
   const asked = askedSchema.safeParse(await request.json().catch(() => undefined)).data;
   if (asked === undefined) return refusal('Send a kata, a language and a source.');
-  const kata = findKata(asked.kata);
+  let kata = publicKatas.find(asked.kata);
+  // One of ours needs no actor, which spares each pause in typing a statement.
+  if (isOwnKata(asked.kata)) {
+    const caller = await callerOf(session, 'seated');
+    if (!isActor(caller)) return { reply: caller ?? signedOut };
+    kata = await selectKata(caller, asked.kata);
+  }
   if (kata?.status !== 'open') return refusal(missing.kata);
+  const usable = mayUseKata(kata);
+  if (usable.kind === 'denied') return refusal(usable.message);
   const { name, optional } = languageTraits[asked.language];
   if (!kata.languages.includes(asked.language)) return refusal(`“${kata.title}” doesn’t support this language.`);
   // Only a language with a toolchain needs a worker for this.

@@ -1,7 +1,7 @@
 /** Who may play a level. A wrong program is nearly a solution, so the solutions' policy decides, but nobody has to ask. */
-import { findKata } from '#content/catalogue.ts';
 import { levelSets } from '#content/level-sets.ts';
 import type { Level, LevelSet } from '#content/levels/level.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import { onceAsked, type AskedAccess } from '../solution/policy.ts';
 
@@ -24,9 +24,9 @@ export async function askForLevel(account: { id: string }, kata: string, number:
 export function whyClosed(kata: string, access: Exclude<AskedAccess, { kind: 'shown' }>): string {
   switch (access.kind) {
     case 'not-passed':
-      return `A cohort that you joined keeps the levels closed until you pass ${findKata(kata)!.title}, in practice or against the clock.`;
+      return `A cohort that you joined keeps the levels closed until you pass ${publicKatas.titleOf(kata)}, in practice or against the clock.`;
     case 'attempt-open':
-      return `The levels are closed during your attempt at ${findKata(access.attempt.kata)!.title}. End it first.`;
+      return `The levels are closed during your attempt at ${publicKatas.titleOf(access.attempt.kata)}. End it first.`;
     case 'exam':
       return `The levels are closed ${access.until}.`;
   }

@@ -1,10 +1,12 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { readSolutions, type KataSolution } from '#content/solution-files/read-solutions.ts';
+import { readSolutions, unlistedSolution, type KataSolution } from '#content/solution-files/read-solutions.ts';
+import { readOwnSolutions } from '#domain/kata/read-programs.ts';
+import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectSolutionAccess } from './access.ts';
-import { onceAsked, type SolutionAccess } from './policy.ts';
+import { offersSolutions, onceAsked, type SolutionAccess } from './policy.ts';
 import { listWild, type RuleInTheWild } from './wild.ts';
 
 export type { RuleInTheWild } from './wild.ts';
@@ -15,12 +17,22 @@ export type SeenSolutions =
   | (SolutionAccess & { kind: 'shown'; solutions: KataSolution[]; wild: RuleInTheWild[] })
   | RefusedSolutions;
 
-/** The solutions of a coding kata, or why this actor may not see them now. `asked`: they chose to look without a pass. */
+/**
+ * The solutions of a coding kata, or why this actor may not see them now. `asked`: they chose to look without a pass.
+ * The list is empty unless the kata `offersSolutions`.
+ */
 export async function selectSolutions(actor: Actor, kata: Kata, { asked = false } = {}): Promise<SeenSolutions> {
-  const accessTo = await selectSolutionAccess(actor);
-  const access = asked ? onceAsked(accessTo(kata.slug)) : accessTo(kata.slug);
+  const usual = (await selectSolutionAccess(actor))(kata.slug);
+  const isTheirs = kata.own?.access === 'staff' && ['on-request', 'not-passed'].includes(usual.kind);
+  const access = isTheirs ? ({ kind: 'shown', pass: null } as const) : asked ? onceAsked(usual) : usual;
   if (access.kind !== 'shown') return access;
-  const [all, wild] = await Promise.all([readSolutions(kata), listWild(actor.id, kata.slug)]);
+  const [all, wild] = await Promise.all([offersSolutions(kata) ? readAll(kata) : [], listWild(actor.id, kata.slug)]);
   const solutions = all.filter(({ language }) => isOffered(actor, language) || language === access.pass?.language);
   return { ...access, solutions, wild };
+}
+
+async function readAll(kata: Kata): Promise<KataSolution[]> {
+  if (!kata.own) return readSolutions(kata);
+  const programs = await readOwnSolutions(database(), kata.slug, kata.own.version);
+  return programs.map(({ file, source }) => unlistedSolution(file, source));
 }

@@ -7,7 +7,7 @@ import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import { now } from '#domain/clock.ts';
 import { studyPlanOf, type StudyPlan } from '#server/cohorts/assignment/study-plan.ts';
 import { courseProgressOf, type CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
-import { listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
+import { assignmentsOn, listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -21,7 +21,7 @@ export interface CohortStanding {
 
 export interface Progress {
   read: LearnerWork;
-  /** The catalogue, with this learner's own limits and the languages on offer. */
+  /** Ours and their courses' own, with this learner's own limits and the languages on offer. */
   katas: readonly Kata[];
   standing: Standing;
   cohorts: readonly CohortStanding[];
@@ -32,19 +32,36 @@ export interface Progress {
 
 /** Reads the actor's own progress. `at` decides which dates are still ahead. */
 export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
-  const [read, katas, courses] = await Promise.all([
+  const [all, known, courses] = await Promise.all([
     selectLearnerWork(actor),
-    selectOwnKatas(actor).then((own) => own.map((kata) => asOffered(actor, kata))),
+    selectOwnKatas(actor),
     listOwnCourses(actor.id),
   ]);
+  const katas = known
+    .filter(({ slug, own }) => !own || assignmentsOn(courses, slug).length > 0)
+    .map((kata) => asOffered(actor, kata));
+  const read = withoutHeadlines(
+    all,
+    known.flatMap(({ slug, own }) => (own?.access === 'sat' ? slug : [])),
+  );
+  // An own kata counts for a course, but never for a standing.
+  const ours = katas.filter(({ own }) => !own);
   const cohorts = courses.map(({ cohort, enrolment }) => ({
     name: cohort,
-    standing: standingOf(countedIn(read.work, enrolment), katas),
+    standing: standingOf(countedIn(read.work, enrolment), ours),
   }));
   const course = courseProgressOf(courses, read, at.getTime(), katas);
   const studyPlan = studyPlanOf(courses, course, read.work, katas);
-  return { read, katas, standing: standingOf(read.work, katas), cohorts, course, studyPlan, at };
+  return { read, katas, standing: standingOf(read.work, ours), cohorts, course, studyPlan, at };
 }
+
+/** A headline says what a kata asks, which stays secret while others may still sit its exam. */
+const withoutHeadlines = ({ attempts, work }: LearnerWork, closed: readonly string[]): LearnerWork => ({
+  attempts,
+  work: work.map((item) =>
+    item.kind === 'submission' && closed.includes(item.kata) ? { ...item, headline: null } : item,
+  ),
+});
 
 /** The step that the home page would suggest. */
 export const selectNextStep = async (actor: Actor): Promise<NextBestStep> => nextStepOf(await selectProgress(actor));

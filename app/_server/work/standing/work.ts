@@ -1,7 +1,6 @@
 /** Reads the work behind a learner's standing and repetition, without any source or trace. */
-import { findKata } from '#content/catalogue.ts';
 import { heldStages } from '#content/course/shares.ts';
-import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import type { RuleWords } from '#content/kata-files/material.ts';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
@@ -81,7 +80,7 @@ function submissionItem(
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
   const { shown, headway, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, lead }, rules);
-  const held = outcome === null ? 0 : heldStages(findKata(row.kata), stages ?? []);
+  const held = outcome === null ? 0 : heldStages(row.kata, stages ?? []);
   return {
     kind: 'submission',
     ...row,

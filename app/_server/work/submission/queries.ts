@@ -11,6 +11,8 @@ import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
 import { selectSubmitter, whereStaying } from '#server/cohorts/cohort/kept-work.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { seesWorkOf, type WorkOwner } from '#server/cohorts/cohort/sharing.ts';
+import { showsOthersWork } from '#server/cohorts/kata/policy.ts';
+import { selectKatas, selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
@@ -27,6 +29,7 @@ export type SubmissionDetail = {
   /** Null for the reader's own work. */
   learner: WorkOwner | null;
   kata: string;
+  kataTitle: string;
   language: Language;
   source: string;
   createdAt: Date;
@@ -60,6 +63,7 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
     owner: row.accountId,
     learner,
     kata: row.kata,
+    kataTitle: await selectKataTitle(actor, row.kata),
     language: languageSchema.parse(row.language),
     source: decodeText(row.source),
     createdAt: row.createdAt,
@@ -136,6 +140,11 @@ export async function listSubmissions(
 
 /** Matches the owner's submissions that the actor may see. Null if the owner shows the actor no work at all. */
 export async function whereSeen(actor: Actor, owner: string): Promise<Prisma.Sql | null> {
-  if (owner === actor.id || (await seesWorkOf(actor, owner))) return Prisma.sql`true`;
-  return whereStaying(actor, owner);
+  if (owner === actor.id) return Prisma.sql`true`;
+  const shared = (await seesWorkOf(actor, owner)) ? Prisma.sql`true` : await whereStaying(actor, owner);
+  if (shared === null) return null;
+  const readable = (await selectKatas(actor)).all.flatMap((kata) =>
+    showsOthersWork(kata.slug, kata) ? kata.slug : [],
+  );
+  return Prisma.sql`(${shared} and (kata = any(${readable}::text[]) or kata not in (select slug from "OwnKata")))`;
 }

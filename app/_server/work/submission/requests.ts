@@ -1,8 +1,8 @@
 /** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
-import { findKata } from '#content/catalogue.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
 import { now } from '#domain/clock.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
 import { gateStatus, json, plain, turnAway } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
@@ -42,6 +42,6 @@ export async function answerSubmissionList(session: Session | null, kata: string
   const actor = await callerOf(session, 'seated');
   if (!isActor(actor)) return turnAway(actor);
   if (actor.seat && actor.seat.kata !== kata) return turnAway(closedByExam);
-  if (findKata(kata) === undefined) return plain(404, missing.kata);
+  if ((await selectKata(actor, kata)) === undefined) return plain(404, missing.kata);
   return json(200, { submissions: await listSubmissions(actor, { kata, limit: listedMax, forWorkbench: true }) });
 }

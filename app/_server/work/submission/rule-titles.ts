@@ -1,9 +1,10 @@
 /** Names rules for people. Addresses and exports use their ids instead. */
-import { findRule } from '#content/kata-files/material.ts';
+import { findRule, type Material } from '#content/kata-files/material.ts';
 import { titleFromId } from '#content/words/verdict-titles.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { database } from '#server/database.ts';
 
@@ -26,6 +27,12 @@ export async function readRuleTitles(katas: Pick<KnownKatas, 'all'>): Promise<Ti
     if (!known.has(key)) known.set(key, titleOf(...asked));
     return known.get(key)!;
   };
+}
+
+/** For a verdict that the reader may see. Its `version` may have rules that an own kata has since lost. */
+export async function readVerdictMaterial(slug: string, version?: number | null): Promise<Material | undefined> {
+  const kata = await readKata(database(), { kata: slug });
+  return kata && readMaterial(database(), kata, version);
 }
 
 /** For the middle of a sentence of plain text. */

@@ -3,7 +3,7 @@
  * leaves the server.
  */
 import type { z } from 'zod';
-import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
+import { findRule } from '#content/kata-files/material.ts';
 import {
   runStateSchema,
   submissionStateSchema,
@@ -20,6 +20,7 @@ import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { maySeeRules, type Hiding } from '../visibility/policy.ts';
 import { placeOf } from './line.ts';
+import { readVerdictMaterial } from './rule-titles.ts';
 
 export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'attemptId' | 'createdAt' | 'language'>;
 
@@ -48,8 +49,8 @@ export const withoutChanges = (state: SubmissionState): SubmissionState =>
 async function explain({ kata, language }: ShownRow, verdict: Verdict): Promise<Explained | undefined> {
   const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
   if (shown.size === 0) return undefined;
-  const rules = (await readRules())[kata]?.filter(({ id }) => shown.has(id)) ?? [];
-  const worded = rules.map((rule) => ruleIn(languageSchema.parse(language), kata, rule));
+  const material = await readVerdictMaterial(kata, verdict.version);
+  const worded = [...shown].flatMap((id) => findRule(material, id, languageSchema.parse(language)) ?? []);
   return Object.fromEntries(
     worded.map(({ id, title, headline, explanation }) => [id, { title, headline, why: explanation }]),
   );

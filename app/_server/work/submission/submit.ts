@@ -1,6 +1,5 @@
 /** Decides whether a submission or a run is accepted. place-job.ts then finds its attempt. */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { unsavedMsSchema } from '#contract/attempt/draft.ts';
 import type { Job } from '#contract/job/queue.ts';
@@ -11,7 +10,9 @@ import { encodeText } from '#contract/text/codec.ts';
 import { replayChoiceSchema } from '#contract/verdict/replay.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { refused, missing } from '#server/refusal.ts';
@@ -57,7 +58,7 @@ export function submitJob(
     {
       schema: jobRequestSchema,
       invalid: 'Invalid submission.',
-      find: { subject: (_actor, { kata }) => findKata(kata), orSay: missing.kata },
+      find: { subject: (actor, { kata }) => selectKata(actor, kata), orSay: missing.kata },
       may: (_actor, input, kata) => maySubmitSource(kata, input),
       limit: kind === 'submission' ? 'submissions' : 'runs',
       act: (actor, input, kata) => createJob(actor, input, { kind, kata, createdAt }),
@@ -80,13 +81,13 @@ export async function submitJobFrom(
 
 /**
  * The usual run, in one statement that also checks the session and the limit. It refuses nothing: after null,
- * `submitJob` decides, as it does for every run in or near an exam.
+ * `submitJob` decides, as it does for every run in or near an exam, or on an own kata.
  */
 async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<SubmitAnswer | null> {
   const { accountId } = session;
   const input = jobRequestSchema.safeParse(given).data;
   if (input === undefined || input.replay) return null;
-  const kata = findKata(input.kata);
+  const kata = publicKatas.find(input.kata);
   if (kata === undefined || maySubmitSource(kata, input).kind === 'denied') return null;
   const { language, source } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;

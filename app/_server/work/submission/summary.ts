@@ -1,11 +1,13 @@
 /** Sums up a verdict for a list, in the words that the verdict itself opens with. */
-import { readRules, type RuleWords } from '#content/kata-files/read-rules.ts';
+import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { readVerdictMaterial } from './rule-titles.ts';
 
 /** The few fields of a verdict that a list reads. */
 export interface Gist {
@@ -46,6 +48,15 @@ export function summaryOf(
   };
 }
 
-/** Older verdicts store no headlines. Reads today's rules, by kata, only if one of `gists` needs them. */
-export const rulesForUntitled = async (gists: readonly Omit<Gist, 'outcome'>[]): ReturnType<typeof readRules> =>
-  gists.some(({ lead, unfinished }) => lead && !lead.headline && !unfinished) ? readRules() : {};
+/** Older verdicts on our katas store no headlines. Reads today's rules, by kata, only for the `gists` that need them. */
+export async function rulesForUntitled(
+  gists: readonly (Omit<Gist, 'outcome'> & { kata: string })[],
+): Promise<Record<string, readonly RuleWords[] | undefined>> {
+  const untitled = gists.filter(
+    ({ kata, lead, unfinished }) => lead && !lead.headline && !unfinished && !isOwnKata(kata),
+  );
+  const katas = [...new Set(untitled.map(({ kata }) => kata))];
+  return Object.fromEntries(
+    await Promise.all(katas.map(async (kata) => [kata, (await readVerdictMaterial(kata))?.rules] as const)),
+  );
+}

@@ -4,5 +4,6 @@ import { selectDueExam } from './hiding.ts';
 
 /** An instructor may be a learner elsewhere. Their exam there closes this kata's rules and keys, as its page explains. */
 export async function leaveForExam(actor: Actor, kata: string): Promise<void> {
-  if (await selectDueExam(actor, kata)) redirect('/exam');
+  const exam = await selectDueExam(actor, kata);
+  if (exam) redirect(exam.forOthers ? `/katas/${kata}` : '/exam');
 }

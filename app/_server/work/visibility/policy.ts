@@ -42,6 +42,9 @@ export const hidingOfComments = (hidings: readonly Hiding[], kata?: string): Hid
 /** Whether one of the learner's exams is behind a hiding. */
 export const examBehind = ({ kind }: Hiding): boolean => kind === 'exam-due' || kind === 'sitting';
 
+/** Whether the reader has sat the exam behind a hiding, so that it asks nothing more of them. */
+export const awaitsOthers = (hiding: Hiding): boolean => hiding.kind === 'exam-due' && hiding.forOthers === true;
+
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
   if (hiding.kind === 'exam-due')

@@ -2,8 +2,9 @@
  * Prose written outside an attempt: an explanation, or the answer to a return. Finds out which text comes next, and
  * whether it can still be edited.
  */
-import { findExplanationTask } from '#content/catalogue.ts';
+import type { ExplanationTask } from '#content/kata-definition/kata.ts';
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { detailsOf, withReviews, writersState, type WritingState } from './state.ts';
@@ -20,6 +21,12 @@ export type About = {
   /** The attempt in which the first version was written; null for an explanation. */
   attemptId: string | null;
 };
+
+/** Undefined unless the kata is open and asks for an explanation, which no own kata does. */
+export function findExplanationTask(slug: string): ExplanationTask | undefined {
+  const kata = publicKatas.find(slug);
+  return kata?.status === 'open' ? kata.explanation : undefined;
+}
 
 /** An explanation belongs to a learner and a kata, never to an attempt or an incident. */
 export const explanationOf = (accountId: string, kata: string): About => ({

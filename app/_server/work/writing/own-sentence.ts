@@ -1,12 +1,11 @@
 /** A learner's sentence on a kata: the versions that they have submitted, and what they can do now. */
-import { findExplanationTask } from '#content/catalogue.ts';
 import type { ExplanationTask } from '#content/kata-definition/kata.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
 import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeOldWork } from '../visibility/policy.ts';
-import { explanationOf, nextText } from './next-version.ts';
+import { explanationOf, findExplanationTask, nextText } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
 import { listWritings, selectOptionalWriting, type WritingDetail } from './queries.ts';
 import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';

@@ -1,6 +1,5 @@
 /** Submits prose outside an attempt: an explanation, or a revision of returned work. */
 import { z } from 'zod';
-import { findExplanationTask } from '#content/catalogue.ts';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
 import { submitWriting, type WritingResult } from '#domain/writing/submit.ts';
@@ -10,7 +9,7 @@ import { quotaRefusal } from '#server/requests/limit/quota.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { explanationOf, nextText, selectLatest, type About } from './next-version.ts';
+import { explanationOf, findExplanationTask, nextText, selectLatest, type About } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
 import { dropStandaloneDraft, standaloneRevision, revisionField } from './standalone-drafts.ts';
 
