@@ -1,15 +1,17 @@
 /** One learner's row of the gradebook, for their page. */
-import { catalogue } from '#content/catalogue.ts';
 import { findAssignment, type Course } from '#content/course/course.ts';
 import { knowsKata } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { now } from '#domain/clock.ts';
 import { readEnrolments } from '#domain/grade/read-enrolments.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { database } from '#server/database.ts';
 
 export interface LearnerGrades {
-  /** One per assignment, or per exam if the learner shares no more. A secret exam's `assignment` and `kata` are empty. */
+  /** One per assignment, or per exam if the learner shares no more. A secret one's `assignment` and `kata` are empty. */
   grades: readonly Grade[];
   /** The IANA name of the cohort's zone. */
   zone: string;
@@ -26,21 +28,32 @@ export async function selectLearnerGrades(place: LearnerPlace, known?: Course): 
 /** The course's own order would give a kata away too, because it follows the catalogue and the ids. */
 async function keepingSecrets(grades: readonly Grade[], course: Course, { id, cohort }: LearnerPlace) {
   const enrolments = await readEnrolments(database(), { id: cohort.id, zone: course.zone }, [id]);
-  const learner = enrolments.get(id) ?? { sittings: [] };
-  return grades
-    .map((grade) => (knowsKata(findAssignment(course, grade.assignment)!, learner) ? grade : withoutKata(grade)))
-    .toSorted(
-      (one, other) =>
-        rankOf(one) - rankOf(other) || (one.dueMs ?? 0) - (other.dueMs ?? 0) || one.title.localeCompare(other.title),
-    );
+  const learner = enrolments.get(id);
+  const isKnown = (grade: Grade): boolean =>
+    learner !== undefined && knowsKata(findAssignment(course, grade.assignment)!, learner, now().getTime());
+  const inOrder = grades.toSorted(
+    (one, other) => (one.dueMs ?? 0) - (other.dueMs ?? 0) || one.title.localeCompare(other.title),
+  );
+  const secret = inOrder.filter((grade) => !isKnown(grade));
+  const unopened = secret.filter(({ exam }) => !exam);
+  // Unlike an exam's title, a homework's is usually its kata's.
+  const titleOf = (grade: Grade): string =>
+    grade.exam ? grade.title : `Upcoming homework ${unopened.indexOf(grade) + 1}`;
+  return [
+    ...inOrder.filter(isKnown).toSorted((one, other) => rankOf(one) - rankOf(other)),
+    ...secret.map((grade) => withoutKata(grade, titleOf(grade))),
+  ];
 }
 
-const withoutKata = (grade: Grade): Grade => ({
+const withoutKata = (grade: Grade, title: string): Grade => ({
   ...grade,
   assignment: '',
   kata: '',
+  title,
+  shares: null,
   adjustments: grade.adjustments.map((one) => ({ ...one, assignment: '' })),
 });
 
+/** The cohort's own katas follow ours. */
 const rankOf = ({ kata }: Grade): number =>
-  kata === '' ? catalogue.length : catalogue.findIndex(({ slug }) => slug === kata);
+  isOwnKata(kata) ? publicKatas.all.length : publicKatas.all.findIndex(({ slug }) => slug === kata);
