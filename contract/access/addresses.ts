@@ -133,6 +133,11 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/v1/cohorts': accountsApi,
   'GET /api/v1/cohorts/[id]/gradebook': api(managers),
   'GET /api/v1/cohorts/[id]/export/[file]': api(managers),
+  'POST /api/v1/cohorts/[id]/katas': rowOf<Answer>('not-found', {
+    ...all(['signed out', 'assistant'], 'refused'),
+    ...all(leaders, 'opens'),
+  }),
+  'GET /api/v1/cohorts/[id]/katas/[slug]': api(managers),
   'GET /api/v1/submissions': accountsApi,
   'POST /api/v1/submissions': accountsApi,
   'GET /api/v1/submissions/[id]': api(readers),

@@ -30,6 +30,9 @@ export const sourceLimit = { ...usualLimit, bytes: 400 * kibibyte } as const sat
 /** A list of 1 MB, or 2,000 rows of eight values and the invitations that they replace. */
 export const rosterLimit = { ...workLimit, values: 22_000 } as const satisfies BodyLimit;
 
+/** A kata's 18 files of 64 KiB, with their paths. */
+export const pushLimit = { ...usualLimit, bytes: 7 * mebibyte } as const satisfies BodyLimit;
+
 export const reportLimit = { kind: 'file', bytes: 50 * mebibyte } as const satisfies BodyLimit;
 
 /** Keyed as `addresses` is. A page's row applies to the server actions that the page calls. */
@@ -40,6 +43,7 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'PUT /api/drafts/leisure/[kind]/[of]': draftLimit,
   'POST /api/submissions': workLimit,
   'POST /api/v1/submissions': workLimit,
+  'POST /api/v1/cohorts/[id]/katas': pushLimit,
   'POST /api/runs': workLimit,
   'POST /api/inspections': sourceLimit,
   'POST /api/exam/presence': usualLimit,

@@ -27,9 +27,7 @@ test('the manual lists every operation with its scope, and every error with its 
   const columns = (heading: string) =>
     tableOf('docs/reference/api.md', heading).map(([first, second]) => `${first} ${second}`.replaceAll('`', ''));
   expect(columns('Operations')).toEqual(
-    Object.values(operations).map(
-      ({ method, path, scopes }) => `${method} ${apiRoot}${path} ${scopes.length > 1 ? 'either' : scopes[0]}`,
-    ),
+    Object.values(operations).map(({ method, path, scopes }) => `${method} ${apiRoot}${path} ${scopes.join(' or ')}`),
   );
   expect(columns('Errors')).toEqual(Object.entries(errorStatuses).map(([code, status]) => `${status} ${code}`));
 });

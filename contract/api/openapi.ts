@@ -4,6 +4,7 @@ import { traceSchema } from '../verdict/trace.ts';
 import { counterexampleSchema, verdictSchema, violationSchema } from '../verdict/verdict.ts';
 import { apiRoot, type ErrorCode, errorSchema, errorStatuses } from './errors.ts';
 import { type Operation, operations } from './operations.ts';
+import * as ownKatas from './own-katas.ts';
 import * as resources from './resources.ts';
 import * as submissions from './submissions.ts';
 
@@ -18,6 +19,9 @@ const components: Record<string, z.ZodType> = {
   GradebookRow: resources.gradebookRowSchema,
   GradebookPage: resources.gradebookSchema,
   ExportRows: resources.exportRowsSchema,
+  KataFolder: ownKatas.kataFolderSchema,
+  KataReceipt: ownKatas.kataReceiptSchema,
+  OwnKata: ownKatas.ownKataSchema,
   Practice: submissions.practiceSchema,
   Receipt: submissions.receiptSchema,
   ListedSubmission: submissions.listedSubmissionSchema,

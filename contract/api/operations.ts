@@ -1,10 +1,11 @@
 /** Everything that the API does. The site parses requests by this table, and writes the OpenAPI file from it. */
 import { z } from 'zod';
 import { apiRoot, type ErrorCode } from './errors.ts';
+import { kataFolderSchema, kataReceiptSchema, ownKataSchema } from './own-katas.ts';
 import { pageQuery, pageSchema } from './paging.ts';
 import { cohortSchema, exportFiles, gradebookSchema, kataSchema, meSchema, standingSchema } from './resources.ts';
 import { listedSubmissionSchema, practiceSchema, receiptSchema, slugSchema, submissionSchema } from './submissions.ts';
-import { type Scope, scopes } from './token.ts';
+import { type Scope, usualScopes } from './token.ts';
 
 export interface Operation {
   method: 'GET' | 'POST';
@@ -28,12 +29,12 @@ const pageById = pageQuery(new RegExp(`^${uuid}$`));
 const id = z.uuid().toLowerCase();
 
 export const operations = {
-  getMe: { method: 'GET', path: '/me', summary: 'The token and its owner', scopes, answer: meSchema },
+  getMe: { method: 'GET', path: '/me', summary: 'The token and its owner', scopes: usualScopes, answer: meSchema },
   listKatas: {
     method: 'GET',
     path: '/katas',
     summary: 'The katas, in the site’s order',
-    scopes,
+    scopes: usualScopes,
     query: pageQuery(/^[a-z0-9-]+$/),
     answer: pageSchema(kataSchema),
   },
@@ -41,14 +42,14 @@ export const operations = {
     method: 'GET',
     path: '/standing',
     summary: 'Your progress towards the completion standard',
-    scopes,
+    scopes: usualScopes,
     answer: standingSchema,
   },
   listCohorts: {
     method: 'GET',
     path: '/cohorts',
     summary: 'Your cohorts, or all of them for an operator',
-    scopes: ['read'],
+    scopes: ['read', 'push'],
     query: pageById,
     answer: pageSchema(cohortSchema),
   },
@@ -71,11 +72,31 @@ export const operations = {
     answer: 'file',
     errors: ['not-found', 'archived'],
   },
+  pushKata: {
+    method: 'POST',
+    path: '/cohorts/{id}/katas',
+    summary: 'Uploads a kata’s folder to a cohort that you lead, and has it checked',
+    scopes: ['push'],
+    params: z.object({ id }),
+    body: kataFolderSchema,
+    status: 202,
+    answer: kataReceiptSchema,
+    errors: ['not-allowed', 'not-found', 'archived', 'not-json', 'bad-folder'],
+  },
+  getOwnKata: {
+    method: 'GET',
+    path: '/cohorts/{id}/katas/{slug}',
+    summary: 'A cohort’s own kata, with the check of its latest upload',
+    scopes: ['read', 'push'],
+    params: z.object({ id, slug: slugSchema }),
+    answer: ownKataSchema,
+    errors: ['not-found'],
+  },
   listSubmissions: {
     method: 'GET',
     path: '/submissions',
     summary: 'One person’s submissions, newest first',
-    scopes,
+    scopes: usualScopes,
     query: pageQuery(new RegExp(`^\\d{1,13}_${uuid}$`)).extend({
       kata: slugSchema.optional(),
       account: id.optional().describe('A learner who shares their work with you. It needs the scope `read`.'),
@@ -97,7 +118,7 @@ export const operations = {
     method: 'GET',
     path: '/submissions/{id}',
     summary: 'A submission with its source and verdict',
-    scopes,
+    scopes: usualScopes,
     params: z.object({ id }),
     answer: submissionSchema,
     errors: ['not-found'],

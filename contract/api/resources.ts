@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
 import { pageSchema } from './paging.ts';
-import { scopes } from './token.ts';
+import { usualScopes } from './token.ts';
 
 const time = z.iso.datetime();
 
@@ -11,11 +11,13 @@ export const meSchema = z.object({
   name: z.string(),
   email: z.string(),
   operator: z.boolean(),
-  token: z.object({ name: z.string(), scope: z.enum(scopes), expiresAt: time }),
+  // This list is released and may not grow, so a token with a later scope cannot ask.
+  token: z.object({ name: z.string(), scope: z.enum(usualScopes), expiresAt: time }),
 });
 
 export const kataSchema = z.object({
   slug: z.string(),
+  name: z.string().optional().describe('Present for a cohort’s own kata. A request may give it in place of `slug`.'),
   title: z.string(),
   summary: z.string(),
   variantOf: z.string().nullable(),
@@ -142,7 +144,15 @@ export const gradebookSchema = z.object({
     .array(z.object({ kata: z.string(), points: z.number() }))
     .describe('The first assignment on each of the course’s katas, and its worth.'),
   assignments: z
-    .array(z.object({ assignment: assignmentId, kata: z.string(), title: z.string(), points: z.number() }))
+    .array(
+      z.object({
+        assignment: assignmentId,
+        kata: z.string(),
+        title: z.string(),
+        points: z.number(),
+        kataName: z.string().nullable().describe('The slug in kata.json, if the kata is the cohort’s own.'),
+      }),
+    )
     .describe('All of them: those in `katas`, and then the further ones.'),
   ...pageSchema(gradebookRowSchema).shape,
 });

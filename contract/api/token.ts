@@ -1,7 +1,10 @@
-/** Personal tokens, as Settings, the API and `submit` know them. */
+/** Personal tokens, as Settings, the API and the commands know them. */
 
 /** `read` sees what its owner sees, and changes nothing. `practise` submits practice, and sees only its owner's work. */
-export const scopes = ['practise', 'read'] as const;
+export const usualScopes = ['practise', 'read'] as const;
+
+/** `push` uploads katas to the cohorts that its owner leads. It lives in CI, so it sees nobody's work. */
+export const scopes = [...usualScopes, 'push'] as const;
 export type Scope = (typeof scopes)[number];
 
 /** Lets people and secret scanners recognise a token. */

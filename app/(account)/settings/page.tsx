@@ -8,7 +8,7 @@ import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
 import { ownWaysIn } from '#server/people/account/proof.ts';
 import { selectOwnMail } from '#server/people/mail/queries.ts';
 import { mayUnlink } from '#server/people/sign-on/policy.ts';
-import { listOwnTokens } from '#server/people/token/tokens.ts';
+import { listOfferedScopes, listOwnTokens } from '#server/people/token/tokens.ts';
 import { ownSessions, requireActor } from '#server/requests/session/session.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { ThemeChoice } from '#ui/theme/theme-choice.tsx';
@@ -78,7 +78,7 @@ export default async function SettingsPage() {
           <SignOutEverywhere />
         </Section>
         <Section title="Tokens">
-          <Tokens tokens={await listOwnTokens(actor.id)} />
+          <Tokens tokens={await listOwnTokens(actor.id)} scopes={await listOfferedScopes(actor)} />
         </Section>
         <Section title="Your data">
           <OwnData actor={actor} />

@@ -2,7 +2,7 @@
 /** Asks for a new token's name, scope and lifetime. */
 import { ChevronDown } from 'lucide-react';
 import { useActionState, useEffect } from 'react';
-import { lifetimesDays, type Scope, scopes } from '#contract/api/token.ts';
+import { lifetimesDays, type Scope } from '#contract/api/token.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { createTokenByForm } from '#server/people/token/actions.ts';
 import { Field } from '#ui/controls/field.tsx';
@@ -17,14 +17,16 @@ export const formAnchor = 'new-token';
 export const scopeWords: Record<Scope, { name: string; does: string }> = {
   practise: { name: 'Practise', does: 'Submits practice, which earns no points, and reads only your own work.' },
   read: { name: 'Read', does: 'Reads your work, and that of any cohorts you manage.' },
+  push: { name: 'Push', does: 'Uploads katas to the cohorts you lead, with “kata push”. It reads nobody’s work.' },
 };
 
 interface TokenFormProps {
+  scopes: readonly Scope[];
   onDone: (done: Extract<FormState, { kind: 'done' }>) => void;
   onLeave: () => void;
 }
 
-export function TokenForm({ onDone, onLeave }: TokenFormProps) {
+export function TokenForm({ scopes, onDone, onLeave }: TokenFormProps) {
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     // A second press waits for the first, and must not create a second token.
     if (before.kind === 'done') return before;

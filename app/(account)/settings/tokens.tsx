@@ -1,6 +1,7 @@
 'use client';
 /** Lists the account's personal tokens, and shows a new one once. */
 import { useEffect, useRef, useState } from 'react';
+import type { Scope } from '#contract/api/token.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { revokeTokenByForm } from '#server/people/token/actions.ts';
 import type { OwnToken } from '#server/people/token/tokens.ts';
@@ -14,7 +15,7 @@ import { formAnchor, scopeWords, TokenForm } from './token-form.tsx';
 
 type Shown = { kind: 'list' | 'form' | 'left' } | Extract<FormState, { kind: 'done' }>;
 
-export function Tokens({ tokens }: { tokens: readonly OwnToken[] }) {
+export function Tokens({ tokens, scopes }: { tokens: readonly OwnToken[]; scopes: readonly Scope[] }) {
   const [shown, setShown] = useState<Shown>({ kind: 'list' });
   const opener = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -25,8 +26,8 @@ export function Tokens({ tokens }: { tokens: readonly OwnToken[] }) {
   return (
     <div className="flex flex-col gap-3">
       <p className="text-ink-2">
-        A token lets you submit practice from your own editor, or read results through{' '}
-        <Link href="/help/api">the API</Link>.
+        A token lets you submit practice from your own editor,{scopes.includes('push') && ' push katas,'} or read
+        results through <Link href="/help/api">the API</Link>.
       </p>
       {tokens.length > 0 && (
         <ul className="lines">
@@ -39,7 +40,7 @@ export function Tokens({ tokens }: { tokens: readonly OwnToken[] }) {
       {shown.kind === 'done' && shown.token && <NewToken token={shown.token} />}
       <div id={formAnchor}>
         {shown.kind === 'form' ? (
-          <TokenForm onDone={setShown} onLeave={() => setShown({ kind: 'left' })} />
+          <TokenForm scopes={scopes} onDone={setShown} onLeave={() => setShown({ kind: 'left' })} />
         ) : (
           <Button ref={opener} onClick={() => setShown({ kind: 'form' })}>
             New token

@@ -1,31 +1,37 @@
 /** Requests an address of the access table. */
 import { randomUUID } from 'node:crypto';
 import type { Answer } from '#contract/access/addresses.ts';
+import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
 import { sessionCookie, type TestAccount } from '../data/account.ts';
 import type { InstallationUnderTest } from '../installation/installation.ts';
 import { levels, pathOf, type Examples } from './examples.ts';
 
-export type Keys = Record<'cookie' | 'read' | 'practise', string>;
+export type Keys = Record<'cookie' | 'read' | 'practise' | 'push', string>;
 
 export async function keysOf(
   site: InstallationUnderTest,
   database: PrismaClient,
   account: TestAccount | null,
 ): Promise<Keys> {
-  if (account === null) return { cookie: '', read: '', practise: '' };
+  if (account === null) return { cookie: '', read: '', practise: '', push: '' };
   const { name, value } = await sessionCookie(site, account);
   return {
     cookie: `${name}=${value}`,
     read: `Bearer ${await someToken(database, account, 'read')}`,
     practise: `Bearer ${await someToken(database, account, 'practise')}`,
+    push: `Bearer ${await someToken(database, account, 'push')}`,
   };
 }
+
+const pushPath = '/api/v1/cohorts/[id]/katas';
 
 function bodyFor(method: string, path: string, kata: string): object | undefined {
   if (method === 'PUT') return { tab: randomUUID(), base: 1, language: 'typescript', source: '', prose: {} };
   if (/\/(wins|positions)$/.test(path)) return { moves: levels.levels[0]!.shortest };
+  // The cohort has this very folder, so no worker needs to check it.
+  if (path === pushPath) return { files: Object.fromEntries(zebraFolder()) };
   if (path === '/api/inspections') return { kata, language: 'go', source: '' };
   const isJob = method === 'POST' && /^\/api\/(runs|(v1\/)?submissions)$/.test(path);
   return isJob ? { kata, language: 'typescript', source: '' } : undefined;
@@ -46,7 +52,7 @@ export async function ask(address: string, { site, keys, examples, kata = 'raft-
   const headers = {
     ...(body && { 'content-type': 'application/json' }),
     cookie: keys.cookie,
-    authorization: method === 'GET' ? keys.read : keys.practise,
+    authorization: method === 'GET' ? keys.read : keys[path === pushPath ? 'push' : 'practise'],
     origin: site,
     'accept-encoding': 'identity',
   };

@@ -7,6 +7,7 @@ import { json } from '#server/requests/request/answers.ts';
 import { publicUrl } from '#server/settings.ts';
 import { getExport, getGradebook, listCohorts } from './cohorts.ts';
 import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
+import { getOwnKata, pushKata } from './own-katas.ts';
 import { getMe, getStanding, listKatas } from './own.ts';
 import { submitPractice } from './practice.ts';
 import { readInput } from './read-input.ts';
@@ -19,6 +20,8 @@ const handlers: { [Name in OperationName]: Handler<Name> } = {
   listCohorts,
   getGradebook,
   getExport,
+  pushKata,
+  getOwnKata,
   listSubmissions,
   submitPractice,
   getSubmission,
@@ -59,7 +62,7 @@ async function perform({ name, operation, params }: Found, request: Request): Pr
     return failure('wrong-scope', `This needs a token with the scope “${scopes[0]}”. Create one in Settings.`);
   const input = await readInput(operation, params, request);
   if (input instanceof Response) return input;
-  const result = await handlers[name](bearer, input as never);
+  const result = await handlers[name](bearer as never, input as never);
   if (result instanceof Response || answer === 'file') return result as Response;
   // Parsing drops the fields that the schema does not name, so a page's query cannot leak one.
   return json(status, answer.parse(result) as object);

@@ -12,7 +12,7 @@ type Part<Name extends OperationName, Key extends string, Otherwise = unknown> =
 
 /** Gets the path's parameters, the query and the body as one object. A `Response` is a failure or a file. */
 export type Handler<Name extends OperationName> = (
-  bearer: Bearer,
+  bearer: Bearer & { token: { scope: (typeof operations)[Name]['scopes'][number] } },
   input: Part<Name, 'params'> & Part<Name, 'query'> & Part<Name, 'body'>,
 ) => Promise<Part<Name, 'answer', never> | Response>;
 

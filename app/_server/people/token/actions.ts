@@ -10,7 +10,7 @@ import { refused, signedOut } from '#server/refusal.ts';
 import { answerForm } from '#server/requests/request/form-action.ts';
 import { currentSession, requireActor } from '#server/requests/session/session.ts';
 import { refusalOfProof } from '../account/proof.ts';
-import { createToken, revokeToken } from './tokens.ts';
+import { createToken, listOfferedScopes, revokeToken } from './tokens.ts';
 
 const newTokenSchema = z.object({
   name: nameSchema,
@@ -25,7 +25,9 @@ export async function createTokenByForm(_state: FormState, data: FormData): Prom
     {
       schema: newTokenSchema,
       who: requireActor,
-      async act({ id }, { current, ...wanted }) {
+      async act({ id, operator }, { current, ...wanted }) {
+        if (!(await listOfferedScopes({ id, operator })).includes(wanted.scope))
+          return refused('Only an operator or an open cohort’s instructor can push katas.');
         const session = await currentSession();
         if (session === null) return signedOut;
         const refusal = await refusalOfProof(id, current);

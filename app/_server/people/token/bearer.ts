@@ -40,7 +40,8 @@ const selectRows = (text: string): Promise<Row[]> => database().$queryRaw<Row[]>
   select token.id, token.name, scope::text, token."expiresAt", token."usedAt", ${tokensWork()} as works,
     exists (select ${runningExam}) as "inExam",
     json_build_object('id', "Account".id, 'name', "Account".name, 'email', email, 'operator', operator,
-      'addedLanguages', array(select language from "AddedLanguage")) as actor
+      'addedLanguages', array(select language from "AddedLanguage"),
+      'siteHasOwnKatas', exists (select from "OwnKata")) as actor
   from "PersonalToken" as token join "Account" on "Account".id = token."accountId"
   where token."tokenHash" = ${hashToken(text)} and "removedAt" is null`;
 

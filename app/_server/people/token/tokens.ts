@@ -1,6 +1,6 @@
 /** An account's personal tokens. The database holds only a token's SHA-256, which is enough for 32 random bytes. */
 import { randomBytes } from 'node:crypto';
-import { type Scope, tokenPrefix, tokensMax } from '#contract/api/token.ts';
+import { type Scope, scopes, tokenPrefix, tokensMax, usualScopes } from '#contract/api/token.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { hashToken } from '#domain/hash-token.ts';
@@ -15,6 +15,13 @@ export interface OwnToken {
   expiresAt: Date;
   expired: boolean;
   usedAt: Date | null;
+}
+
+/** Only people with a cohort to push to get that scope. Each push checks their rights again. */
+export async function listOfferedScopes({ id, operator }: Pick<Account, 'id' | 'operator'>): Promise<readonly Scope[]> {
+  const leading = { role: 'instructor', assistant: false, leftAt: null, cohort: { archivedAt: null } } as const;
+  const leads = operator || (await siteDatabase().membership.count({ where: { accountId: id, ...leading } })) > 0;
+  return leads ? scopes : usualScopes;
 }
 
 /**

@@ -1,0 +1,39 @@
+/** What the API takes and says about the katas that instructors upload. */
+import { z } from 'zod';
+import { reportLineSchema } from '../folder/task.ts';
+import { slugSchema } from './submissions.ts';
+
+export const kataFolderSchema = z.strictObject({
+  files: z
+    .record(z.string().max(300), z.string())
+    .describe('Each file’s text by its path within the folder, such as `kata.json` or `solutions/gossip.ts`.'),
+});
+
+const namesSchema = z.object({
+  slug: slugSchema.describe('The site’s own, which is random and never changes.'),
+  name: z.string().describe('The slug in kata.json. A folder with the same one becomes this kata’s next version.'),
+  url: z.string().describe('Its page on the site.'),
+});
+
+export const kataReceiptSchema = namesSchema.extend({
+  check: z.uuid().nullable().describe('The `id` of the upload’s check. Null if the newest version has the same files.'),
+});
+
+const checkSchema = z.object({
+  id: z.uuid().describe('A later upload replaces the check with another.'),
+  state: z.string().describe('`queued`, `running` or `done`.'),
+  stepsDone: z.int(),
+  steps: z.int(),
+  lines: z
+    .array(reportLineSchema.extend({ mark: z.string().describe('`good`, `bad` or `note`.') }))
+    .describe('The report so far. Its texts are plain, and may quote the kata’s author.'),
+  outcome: z.string().nullable().describe('Once `state` is `done`: `fit`, `unfit`, or `judge-failed` for our failure.'),
+});
+
+export const ownKataSchema = namesSchema.extend({
+  title: z.string(),
+  version: z.int().nullable().describe('The newest one. Null until an upload has passed its check.'),
+  withdrawn: z.boolean(),
+  check: checkSchema.nullable().describe('That of the latest upload, if there is one.'),
+});
+export type OwnKataState = z.infer<typeof ownKataSchema>;
