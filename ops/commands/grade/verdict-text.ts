@@ -1,5 +1,6 @@
 /** A verdict as a person reads it in a terminal. */
 import { costInWords } from '#content/words/cost.ts';
+import { mishapWords } from '#content/words/mishap.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { counted } from '#contract/text/counted.ts';
 import { type Change, changeWords } from '#contract/verdict/change.ts';
@@ -7,9 +8,7 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
 import { headwayOf, shownStages, stagesOf, stageWords } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
-import { explainTooManyEvents } from '#contract/verdict/too-many-events.ts';
 import { type StageResult, type Verdict, type Violation, violationsOf } from '#contract/verdict/verdict.ts';
-import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { tableOf } from './counterexample-text.ts';
 import { type Paint, painter, shown } from './paint.ts';
 import { bonusLines, countOf, ruleLines } from './rules-text.ts';
@@ -119,21 +118,14 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
         ]),
       ];
     case 'crashed':
-      return [
-        `${paint('red', '○ Crashed')}${verdict.line ? ` at line ${verdict.line}` : ''}: ${shown(verdict.error)}`,
-        ...(verdict.counterexample ? ['', ...tableOf(verdict.counterexample, paint)] : []),
-      ];
     case 'exhausted':
-      if (verdict.tooManyEvents)
-        return [`${paint('yellow', '○ Stopped')}: too many events. ${explainTooManyEvents(verdict.tooManyEvents)}`];
-      return [
-        `${paint('yellow', '○ Stopped')}: ${exhaustion(verdict.resource, verdict.limit)}${verdict.resource === 'time' ? timeAdvice(verdict) : ''}`,
-      ];
     case 'rejected': {
-      const position = verdict.line
-        ? ` at line ${verdict.line}${verdict.column ? `, column ${verdict.column}` : ''}`
-        : '';
-      return [`${paint('red', '○ Not judged')}${position}: ${shown(verdict.message)}`];
+      const [label, rest] = mishapWords(verdict);
+      const shrunk = verdict.kind === 'crashed' && verdict.counterexample;
+      return [
+        `${paint(verdict.kind === 'exhausted' ? 'yellow' : 'red', `○ ${label}`)}${rest}`,
+        ...(shrunk ? ['', ...tableOf(shrunk, paint)] : []),
+      ];
     }
     case 'internal-error':
       if (verdict.kataError) {
@@ -145,23 +137,8 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
   }
 }
 
-const exhaustion = (resource: 'time' | 'memory' | 'output', limit: number): string =>
-  ({
-    time: `more than ${limit} ms of CPU time.`,
-    memory: `more than ${limit} MiB of memory.`,
-    output: `more than ${limit} KiB of output, messages and state.`,
-  })[resource];
-
-function timeAdvice({ limit, endless }: Extract<Verdict, { kind: 'exhausted' }>): string {
-  // Only the limit for the whole verdict is higher.
-  if (limit > defaultLimits.cpuMs && !endless)
-    return ' Together, the executions took too long. Do less work in each event.';
-  if (!endless) return ' Check for an infinite loop.';
-  const { name, line, schedule } = endless;
-  return ` ${name ? `${shown(name)}()` : 'A function'}, which starts at line ${line}, never returned in schedule ${schedule}.`;
-}
-
 function provenance(verdict: Verdict): string {
   const work = `${counted(verdict.schedules, 'schedule')}, ${counted(verdict.events, 'event')}, ${Math.round(verdict.elapsedMs)} ms`;
-  return `${work} · seed ${verdict.seed} · suite ${verdict.suite || 'unknown'}`;
+  const version = verdict.version === undefined ? '' : ` · version ${verdict.version}`;
+  return `${work} · seed ${verdict.seed} · suite ${verdict.suite || 'unknown'}${version}`;
 }

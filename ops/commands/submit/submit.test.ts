@@ -66,6 +66,14 @@ test.each([
   expect(err).toBe(`Submitted as practice: ${site}/submissions/${id}\n`);
 });
 
+test('submit leaves a kata that it lacks to the site, and prints the counterexample and the version', async () => {
+  const failed = failedWith([ruleThat('broken', 'one')], ['one']);
+  const verdict = { ...failed, kata: 'own-0123456789ab', version: 3 };
+  const { code, out, bodies } = await run([accepted, judged(verdict)], ['zebra-census', usual[1]!]);
+  expect(JSON.parse(bodies[0]!).kata).toBe('zebra-census');
+  expect([code, out]).toEqual([1, `${verdictText(failed, { colours: false })} · version 3`]);
+});
+
 test('submit tells a waiting learner their place when it changes, but not at every look', async () => {
   const places = [12, 11, 9, 9].map((ahead) => answer(200, { verdict: null, ahead }));
   const { out, err } = await run([accepted, ...places, judged(passed)], [...usual, '--json']);

@@ -8,6 +8,7 @@ import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import { failure, type Handler, timeOf } from './handler.ts';
+import { isUsable } from './named-kata.ts';
 
 export const getMe: Handler<'getMe'> = async ({ actor, token }) => ({
   ...actor,
@@ -17,11 +18,12 @@ export const getMe: Handler<'getMe'> = async ({ actor, token }) => ({
 /** Holds no prompt, so neither a lock nor an attempt from memory has anything to hide. */
 export const listKatas: Handler<'listKatas'> = async ({ actor }, { cursor, limit }) => {
   const [all, courses] = await Promise.all([selectOwnKatas(actor), listOwnMemberships(actor.id).then(ownCoursesOf)]);
-  const katas = all.filter(({ status }) => status === 'open');
+  const katas = all.filter(({ status }) => status === 'open').filter(isUsable);
   const last = katas.findIndex(({ slug }) => slug === cursor);
   if (cursor !== undefined && last < 0) return failure('invalid', `Check “cursor” in the query. ${unknownCursor}.`);
   const rest = katas.slice(last + 1).map((kata) => ({
     ...kata,
+    name: kata.own?.name,
     variantOf: kata.variantOf ?? null,
     sequelOf: kata.sequelOf ?? null,
     languages: [...asOffered(actor, kata).languages],

@@ -1,6 +1,5 @@
 /** Accepts code from outside the site's editor. It only ever joins a practice attempt. */
 import { randomUUID } from 'node:crypto';
-import { findKata, judgedKatas } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
@@ -8,9 +7,11 @@ import { byteLength, decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { now } from '#domain/clock.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
-import { mayOpenAttempt } from '#server/cohorts/assignment/lock.ts';
+import { mayOpenAttempt, mayPractise } from '#server/cohorts/assignment/lock.ts';
 import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
 import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
 import { missing } from '#server/refusal.ts';
@@ -20,20 +21,28 @@ import { lockNewest, openAttempt } from '#server/work/attempt/open.ts';
 import { maySubmit } from '#server/work/submission/policy.ts';
 import { writeJob } from '#server/work/submission/write-job.ts';
 import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
+import { namesOf, selectNamedKata } from './named-kata.ts';
 import { urlOf } from './submissions.ts';
 
 type Transaction = Prisma.TransactionClient;
 
 const receiptOf = (id: string, attempt: string) => ({ id, attempt, url: urlOf(id) });
 
-export const submitPractice: Handler<'submitPractice'> = async ({ actor }, practice) => {
-  const { language, source } = practice;
-  const kata = findKata(practice.kata);
+export const submitPractice: Handler<'submitPractice'> = async ({ actor }, sent) => {
+  const { language, source } = sent;
+  const kata = await selectNamedKata(actor, sent.kata);
+  if (kata instanceof Response) return kata;
   if (kata === undefined)
-    return failure('not-found', `${missing.kata} Choose one of: ${judgedKatas.map(({ slug }) => slug).join(', ')}.`);
+    return failure(
+      'not-found',
+      `${missing.kata} Choose one of: ${namesOf((await selectKatas(actor)).all).join(', ')}.`,
+    );
+  const practice = { ...sent, kata: kata.slug };
   // Answer a repeat first: its code is already submitted, so no check may refuse it.
   const repeated = await answerRepeat(database(), actor.id, practice);
   if (repeated !== null) return repeated;
+  const use = mayUseKata(kata);
+  if (use.kind === 'denied') return failure('locked', use.message);
   const decision = maySubmit(kata, language);
   if (decision.kind === 'denied') return failure('not-offered', decision.message);
   if (!isOffered(actor, language)) return failure('not-offered', notOfferedWords(language));
@@ -77,7 +86,11 @@ async function practiceAttempt(
       'attempt-open',
       `Your ${modeOf(newest.mode)} attempt at “${kata.title}” is open, so nothing was submitted. Finish it on the site first.`,
     );
-  const decision = mayOpenAttempt(ownCoursesOf(await readMemberships(transaction, accountId)), kata, at.getTime());
+  const courses = ownCoursesOf(await readMemberships(transaction, accountId));
+  // No own kata has a lock, and a withdrawal stops only new attempts.
+  const decision = kata.own
+    ? mayPractise(courses, kata.slug, at.getTime())
+    : mayOpenAttempt(courses, kata, at.getTime());
   return decision.kind === 'allowed' ? newest : failure('locked', decision.message);
 }
 

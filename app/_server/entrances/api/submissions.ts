@@ -1,5 +1,4 @@
 /** Reads submissions through the pages' queries, which apply sharing and hiding. */
-import { findKata } from '#content/catalogue.ts';
 import { pageOf } from '#contract/api/paging.ts';
 import type { Bearer } from '#server/people/token/bearer.ts';
 import { missing } from '#server/refusal.ts';
@@ -9,6 +8,7 @@ import { selectDueExam } from '#server/work/visibility/hiding.ts';
 import { howLong, type Hiding } from '#server/work/visibility/policy.ts';
 import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { failure, type Handler } from './handler.ts';
+import { selectNamedKata } from './named-kata.ts';
 
 export const urlOf = (id: string): string => `${publicUrl()}/submissions/${id}`;
 
@@ -19,13 +19,16 @@ const hiddenBy = (hiding: Hiding): Response => failure('not-found', `This work i
 
 export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query) => {
   const { actor } = bearer;
-  const { account = actor.id, kata, cursor, limit } = query;
+  const { account = actor.id, cursor, limit } = query;
   if (!isInScope(bearer, account))
     return failure('wrong-scope', 'Other people’s work needs a token with the scope “read”. Create one in Settings.');
   // An empty list would pass for "has submitted nothing".
   if ((await queries.whereSeen(actor, account)) === null)
     return failure('not-found', 'No learner with this id shares their work with you.');
-  if (kata !== undefined && findKata(kata) === undefined) return failure('not-found', missing.kata);
+  const named = query.kata === undefined ? null : await selectNamedKata(actor, query.kata);
+  if (named === undefined) return failure('not-found', missing.kata);
+  if (named instanceof Response) return named;
+  const kata = named?.slug;
   const due = kata === undefined ? undefined : await selectDueExam(actor, kata);
   if (due) return hiddenBy(due);
   const [ms, id] = cursor?.split('_') ?? [];

@@ -1,0 +1,36 @@
+/** Finds the kata that a request names. People know an own kata by its name, because its slug is random. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { failure } from './handler.ts';
+
+export const isUsable = (kata: Kata): boolean => mayUseKata(kata).kind === 'allowed';
+
+/**
+ * A slug comes before a name, so no own kata can shadow one of ours. Undefined if the actor knows of no such kata. The
+ * kata may be closed to them, and the caller can then say why.
+ */
+export async function selectNamedKata(actor: Actor, name: string): Promise<Kata | Response | undefined> {
+  const bySlug = await selectKata(actor, name);
+  if (bySlug !== undefined) return bySlug;
+  const rows = await database().ownKata.findMany({
+    where: { name, cohort: actor.operator ? {} : { memberships: { some: { accountId: actor.id } } } },
+    select: { slug: true },
+    orderBy: { createdAt: 'desc' },
+  });
+  const known = (await Promise.all(rows.map(({ slug }) => selectKata(actor, slug)))).flatMap((kata) => kata ?? []);
+  const usable = known.filter(isUsable);
+  if (usable.length <= 1) return usable[0] ?? known[0];
+  const slugs = usable.map(({ slug }) => slug).join(', ');
+  return failure('invalid', `Several katas have this name. Use one of their slugs, newest first: ${slugs}.`);
+}
+
+/** The shortest way to name each of these katas that takes code. */
+export function namesOf(katas: readonly Kata[]): string[] {
+  const usable = katas.filter((kata) => kata.status === 'open' && kata.languages.length > 0 && isUsable(kata));
+  const isClear = (name: string): boolean =>
+    usable.filter(({ slug, own }) => (own?.name ?? slug) === name).length === 1;
+  return usable.map(({ slug, own }) => (own && isClear(own.name) ? own.name : slug));
+}
