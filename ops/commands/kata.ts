@@ -1,4 +1,4 @@
-/** `npm run kata -- new FOLDER` and `npm run kata -- check FOLDER`: the commands for a kata's author. */
+/** `npm run kata -- new FOLDER`, `check FOLDER` and `push FOLDER`: the commands for a kata's author. */
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
@@ -6,23 +6,31 @@ import { exitCodes, UsageError } from './grade/exit-code.ts';
 import { explain } from './grade/explain.ts';
 import { folderWord } from './grade/kata-folder.ts';
 import { wholeNumber } from './grade/read-command.ts';
+import { showStatus } from './grade/status-line.ts';
 import { checkFolder } from './kata/check-folder.ts';
 import { newKata } from './kata/new-kata.ts';
+import { pushKata } from './kata/push-kata.ts';
+import { refuseTokenAmong } from './submit/read-site.ts';
+import { processTerminal } from './submit/terminal.ts';
 
-const usage = `Usage: ${commandLine('kata', 'new FOLDER')}, or ${commandLine('kata', 'check FOLDER')} [--seeds N].`;
+const usage = `Usage: ${commandLine('kata', 'new FOLDER')}, ${commandLine('kata', 'check FOLDER')} [--seeds N], or ${commandLine('kata', 'push FOLDER')} [--cohort COHORT].`;
 
 const usualSeeds = 3;
 
 async function main(args: string[]): Promise<number> {
+  refuseTokenAmong(args);
   const { flags, positionals } = parseFlags(args, {
-    flags: { seeds: 'text' },
+    flags: { seeds: 'text', cohort: 'text' },
     allowPositionals: true,
     refusal: (problem) => new UsageError(`${problem} ${usage}`),
   });
   const [action, folder, ...others] = positionals;
-  if (!folder || others.length > 0) throw new UsageError(usage);
-  if (action === 'check') return checkFolder(folder, wholeNumber('--seeds', flags.seeds, 1, 1_000) ?? usualSeeds);
-  if (action !== 'new' || flags.seeds !== undefined) throw new UsageError(usage);
+  const { seeds, cohort } = flags;
+  const hasStrayFlag = (seeds !== undefined && action !== 'check') || (cohort !== undefined && action !== 'push');
+  if (!folder || others.length > 0 || hasStrayFlag) throw new UsageError(usage);
+  if (action === 'check') return checkFolder(folder, wholeNumber('--seeds', seeds, 1, 1_000) ?? usualSeeds);
+  if (action === 'push') return pushKata({ folder, cohort }, { ...processTerminal, showStatus });
+  if (action !== 'new') throw new UsageError(usage);
   const slug = newKata(folder);
   console.log(
     `Wrote a replicated counter, with the slug ${slug}. Make it your own, starting with kata.json and suite.ts.`,

@@ -49,13 +49,15 @@ const forLearners = {
   },
   kata: {
     takes: 'ACTION FOLDER',
-    does: 'starts a kata of your own, or checks one',
+    does: 'starts a kata of your own, checks it, or pushes it to a site',
     options: {
       new: 'writes a small, complete kata into a new folder',
       check: 'says whether the kata is fit to set, and refreshes its types, contracts and starters',
+      push: 'uploads it to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN, and waits for the site’s check',
       '--seeds N': 'with check, judges each solution and mutant with this many seeds, instead of 3',
+      '--cohort COHORT': 'with push, names the cohort by its id, address or name, if you lead several',
     },
-    exits: '0 written, or fit to set; 1 not fit to set; 2 wrong usage; 70 the judge failed',
+    exits: '0 written, or fit to set; 1 not fit to set; 2 wrong usage; 70 the check could not finish',
   },
   katas: { does: 'lists the katas that grade can judge' },
   example: { does: 'prints Raft.java, a starter for grade --exec' },

@@ -9,6 +9,20 @@ export interface Site {
   token: string;
   clock: { nowMs(): number; pause(ms: number): Promise<unknown> };
   warn(line: string): void;
+  /** What the user should do if the site stays away. */
+  ifAway: string;
+  /** `askSite` sets it at the first answer. */
+  hasAnswered?: true;
+}
+
+/** One of the API's errors. */
+export class SiteRefusal extends UsageError {
+  readonly error: z.infer<typeof errorSchema>['error'];
+
+  constructor(status: number, error: SiteRefusal['error']) {
+    super(shown(`${error.message} (${status} ${error.code})`));
+    this.error = error;
+  }
 }
 
 const timeoutMs = 90_000;
@@ -29,15 +43,18 @@ export async function askSite<Answer>(site: Site, path: string, schema: z.ZodTyp
   const endMs = clock.nowMs() + timeoutMs;
   for (let tries = 1; ; tries++) {
     const reply = await send(site, path, body);
-    if (reply.kind === 'answered') return answerIn(reply, schema, origin);
+    if (reply.kind === 'answered') {
+      site.hasAnswered = true;
+      return answerIn(reply, schema, origin);
+    }
     const away = `${origin} is not answering (${reply.why}).`;
-    if (clock.nowMs() >= endMs) throw new Error(`${away} Check your submissions on the site before you try again.`);
+    if (clock.nowMs() >= endMs) throw new Error(`${away} ${site.ifAway}`);
     if (tries === 1) site.warn(`${away} Trying again for ${timeoutMs / 1000} s …`);
     await clock.pause(retryMs);
   }
 }
 
-async function send({ origin, token }: Site, path: string, sent?: object): Promise<Reply> {
+async function send({ origin, token, hasAnswered }: Site, path: string, sent?: object): Promise<Reply> {
   try {
     const response = await fetch(origin + apiRoot + path, {
       ...(sent && { method: 'POST', body: JSON.stringify(sent) }),
@@ -53,8 +70,8 @@ async function send({ origin, token }: Site, path: string, sent?: object): Promi
   } catch (error) {
     const { code, message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
     const why = typeof code === 'string' ? code : message;
-    // Waiting mends neither a mistyped name nor a certificate. After the submission, both are known to be right.
-    if (sent && /ENOTFOUND|CERT|SSL|SIGNATURE|bad port/.test(why))
+    // Waiting mends neither a mistyped name nor a certificate. After an answer, both are known to be right.
+    if (!hasAnswered && /ENOTFOUND|CERT|SSL|SIGNATURE|bad port/.test(why))
       throw new UsageError(`Cannot reach ${origin} (${why}). Check QUORUM_DOJO_URL.`);
     return { kind: 'away', why };
   }
@@ -80,7 +97,7 @@ function answerIn<Answer>({ response, body }: Reply & { kind: 'answered' }, sche
   const answer = ok ? schema.safeParse(body).data : undefined;
   if (answer !== undefined) return answer;
   const refusal = errorSchema.safeParse(body).data?.error;
-  if (refusal) throw new UsageError(shown(`${refusal.message} (${status} ${refusal.code})`));
+  if (refusal) throw new SiteRefusal(status, refusal);
   const target = headers.get('location');
   throw new UsageError(
     target === null

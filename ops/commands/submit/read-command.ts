@@ -1,6 +1,5 @@
 /** Turns the command line, its file and the environment into a request for a site. */
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
-import { isToken, tokenPrefix } from '#contract/api/token.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { parseFlags } from '#contract/command/flags.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
@@ -8,8 +7,7 @@ import { findLanguageOfFile } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { readFile, unknownLanguage } from '../grade/read-command.ts';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import { type Environment, readSite, refuseTokenAmong } from './read-site.ts';
 
 export interface Command {
   /** Without a trailing slash. */
@@ -23,8 +21,7 @@ const usage = `Usage: ${commandLine('submit', '<kata> <file>')} [--json], with Q
 
 /** Throws a `UsageError` for any mistake. The site checks the kata, because it may have katas of its own. */
 export async function readCommand(args: string[], env: Environment): Promise<Command> {
-  if (args.some((arg) => isToken(arg.split('=').at(-1)!)))
-    throw new UsageError('Other users of this machine can see arguments. Put the token in QUORUM_DOJO_TOKEN instead.');
+  refuseTokenAmong(args);
   const { flags, positionals } = parseFlags(args, {
     flags: { json: 'switch' },
     allowPositionals: true,
@@ -32,22 +29,10 @@ export async function readCommand(args: string[], env: Environment): Promise<Com
   });
   const [kata, file, ...others] = positionals;
   if (!kata || !file || others.length > 0) throw new UsageError(usage);
-  const origin = originIn(env);
-  const token = env['QUORUM_DOJO_TOKEN']?.trim() ?? '';
-  if (!isToken(token))
-    throw new UsageError(
-      `Set QUORUM_DOJO_TOKEN to a whole token from ${origin}/settings. It starts with ${tokenPrefix}.`,
-    );
+  const { origin, token } = readSite(env);
   const language = findLanguageOfFile(file);
   if (!language) throw new UsageError(unknownLanguage(file));
   const source = await readFile(file);
   if (byteLength(source) > sourceLimitBytes) throw new UsageError(sourceTooLarge);
   return { origin, token, practice: { kata, language, source }, json: flags.json };
-}
-
-/** A site is always at the root of its host, so the address of any of its pages will do. */
-function originIn(env: Environment): string {
-  const url = URL.parse(env['QUORUM_DOJO_URL'] ?? '');
-  if (url !== null && /^https?:$/.test(url.protocol)) return url.origin;
-  throw new UsageError('Set QUORUM_DOJO_URL to your site’s address, such as https://dojo.example.org.');
 }

@@ -5,17 +5,11 @@ import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { exitCodeOf, exitCodes, UsageError } from '../grade/exit-code.ts';
-import { shown } from '../grade/paint.ts';
+import { exitCodeOf } from '../grade/exit-code.ts';
 import { verdictText } from '../grade/verdict-text.ts';
 import { askSite, type Site } from './ask-site.ts';
-import { type Environment, readCommand } from './read-command.ts';
-
-interface Terminal extends Pick<Site, 'clock' | 'warn'> {
-  env: Environment;
-  colours: boolean;
-  print(text: string): void;
-}
+import { readCommand } from './read-command.ts';
+import { giveUp, type Terminal } from './terminal.ts';
 
 const waitMinutesMax = 10;
 /** The least time between two lines about the queue. */
@@ -27,15 +21,14 @@ const progressSchema = submissionSchema.pick({ verdict: true, ahead: true });
 export async function submit(args: string[], terminal: Terminal): Promise<number> {
   try {
     const { origin, token, practice, json } = await readCommand(args, terminal.env);
-    const site = { ...terminal, origin, token };
+    const site = { ...terminal, origin, token, ifAway: 'Check your submissions on the site before you try again.' };
     const { id } = await askSite(site, '/submissions', receiptSchema, { ...practice, idempotencyKey: randomUUID() });
     terminal.warn(`Submitted as practice: ${origin}/submissions/${id}`);
     const verdict = await awaitVerdict(site, id);
     terminal.print(json ? harmlessJson(verdict) : harmlessText(verdict, terminal.colours));
     return exitCodeOf(verdict.kind);
   } catch (error) {
-    terminal.warn(shown((error as Error).message));
-    return error instanceof UsageError ? exitCodes.usage : exitCodes.internalError;
+    return giveUp(terminal, error);
   }
 }
 
