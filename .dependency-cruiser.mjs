@@ -29,7 +29,7 @@ const solutionFiles = '^content/solution-files/';
 /** Reads a whole kata from a folder, with its suite, solutions and mutants. */
 const folderFiles = '^content/folder-files/';
 /** A folder kata's suite is text to us, and runs only in an isolate of its own. */
-const folderSuite = '^(content/katas|ops/commands/kata)/[^/]+/suite[.]ts$';
+const folderSuite = '^content/(katas/[^/]+|folder-files/counter)/suite[.]ts$';
 /** Break it. A level's program is nearly a solution. */
 const levels = `(^content/(levels/(?!counts)|level-sets)|${kata}levels/)`;
 const samples = `${kata}samples/`;
@@ -170,6 +170,7 @@ export default {
     packages('^app/_server/work/(attempt|draft)/', 'dataloader'),
     packages('^app/_server/summaries/installation/', '@prometheus-io/client'),
     packages('^app/_server/cohorts/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
+    packages('^app/_server/cohorts/kata/packing/', 'yauzl', 'fflate'),
     packages('^app/_server/summaries/gradebook/', 'write-excel-file'),
     core(server),
     may(ui, contract, publicContent),
@@ -209,7 +210,7 @@ export default {
         '(^|/)[.](next|data)',
         '^grader/sandbox/hostile/',
         `${kata}(solutions|generated)/`,
-        '^ops/commands/kata/[^/]+/solutions/',
+        '^content/folder-files/counter/solutions/',
         '[.]css$',
       ],
     },

@@ -32,7 +32,7 @@ export default {
     'grader/sandbox/realm/{main,own-realm,suite-realm}.ts',
     'content/katas/*/suite/{index,parts/*,static/index,static/rules}.ts',
     'content/katas/*/mutants/*.ts',
-    '{content/katas,ops/commands/kata}/*/suite.ts',
+    'content/{katas,folder-files}/*/suite.ts',
     'content/families/*/{suite,suite/kit,facade}/index.ts',
     'content/katas/*/{opening,rubric-key,wild,words/words}.ts',
     'content/testing/print-mutant.ts',
@@ -51,7 +51,7 @@ export default {
   project: ['{app,content,contract,e2e,grader,ops,prisma,domain,worker}/**/*.{ts,tsx}', '*.{ts,mjs}'],
   ignore: [
     'grader/sandbox/hostile/**',
-    '{content/katas,ops/commands/kata}/*/solutions/**',
+    'content/{katas,folder-files}/*/solutions/**',
     'content/katas/*/{starter,memory}.ts',
   ],
   exclude: ['duplicates'],

@@ -39,7 +39,7 @@ export default {
     'grader/sandbox/hostile/**',
     // Written the way learners write, each in a style of its own.
     'content/katas/*/solutions/**',
-    'ops/commands/kata/*/solutions/**',
+    'content/folder-files/counter/solutions/**',
     'content/katas/*/{starter,memory}.*',
   ],
   rules: {
@@ -119,7 +119,7 @@ export default {
       files: [
         'grader/{sim,check,kit}/**/*.ts',
         'content/{katas,families}/*/{suite,world}/**/*.ts',
-        '{content/katas,ops/commands/kata}/*/suite.ts',
+        'content/{katas,folder-files}/*/suite.ts',
       ],
       // A suite's static checks run outside the isolate and replay nothing.
       excludeFiles: ['**/*.test.ts', '**/testing/**', 'content/katas/*/suite/static/**'],

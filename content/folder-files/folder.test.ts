@@ -7,7 +7,7 @@ import { fileBytesMax, solutionsMax } from '#contract/folder/files.ts';
 import { parseFolder } from './parse-folder.ts';
 import { readFolder } from './read-folder.ts';
 
-const template = join(import.meta.dirname, '../../ops/commands/kata/counter');
+const template = join(import.meta.dirname, 'counter');
 const files = readFolder(template);
 
 function copyOfTemplate() {

@@ -2,9 +2,10 @@
 import type { FolderFiles } from '#content/folder-files/layout.ts';
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
+import { templateIn } from '#content/folder-files/template.ts';
 import { listingOf } from '#content/kata-definition/own-kata.ts';
 import type { Description } from '#contract/folder/description.ts';
-import { template } from '#ops/commands/kata/new-kata.ts';
+import { root } from '#ops/build/root.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { addVersion, newOwnSlug } from '../add-version.ts';
 
@@ -13,7 +14,7 @@ export const secretWord = /zebra/i;
 
 /** `described` replaces fields of kata.json, and `files` replaces whole files. */
 export function zebraFolder(described: Partial<Description> = {}, files: Record<string, string> = {}): FolderFiles {
-  const counter = readFolder(template);
+  const counter = readFolder(templateIn(root));
   const { description } = parseJudgedParts(counter);
   const rules = Object.entries(description.rules).map(([id, rule]) => [
     id,

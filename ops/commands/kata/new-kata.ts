@@ -3,12 +3,14 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
+import { templateIn } from '#content/folder-files/template.ts';
 import { descriptionSchema } from '#contract/folder/description.ts';
+import { root } from '#ops/build/root.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { whyUnreadable } from '../grade/read-source.ts';
 import { writeGenerated } from './write-generated.ts';
 
-export const template = join(import.meta.dirname, 'counter');
+export const template = templateIn(root);
 
 /** Returns the slug. The folder may exist, if it holds only hidden files such as .git. Throws a `UsageError`. */
 export function newKata(folder: string): string {

@@ -1,22 +1,16 @@
 /** Writes the folder `generated` afresh, and a tsconfig.json if there is none. */
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { generatedFiles, gitignore, tsconfig } from '#content/folder-files/generated-files.ts';
 import type { Program } from '#content/folder-files/parse-mutants.ts';
 import type { Description } from '#contract/folder/description.ts';
-import { generatedFiles, tsconfig } from './generated-files.ts';
+import { root } from '#ops/build/root.ts';
 
-/** It also marks the folder as ours to delete. */
-const gitignore = '# `kata check` replaces this whole folder.\n*\n';
-
-/** The mutants' sources are there for `grade`. Throws if it cannot write, or the author has a `generated` of their own. */
+/** Throws if it cannot write, or the author has a `generated` of their own. */
 export function writeGenerated(folder: string, description: Description, mutants: readonly Program[] = []): void {
   const generated = join(folder, 'generated');
   if (isTaken(generated) && !isOurs(generated)) throw new Error('kata did not write it. Rename or delete it');
-  const files = [
-    ['.gitignore', gitignore],
-    ...generatedFiles(description),
-    ...mutants.map(({ file, source }) => [`mutants/${file}`, source] as const),
-  ] as const;
+  const files = generatedFiles(root, description, mutants);
   // Deleting first also removes any link, which a write would follow out of the folder.
   rmSync(generated, { recursive: true, force: true });
   for (const [path, text] of files) {

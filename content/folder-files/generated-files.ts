@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { contractOf, starterOf } from '#content/families/folder/contracts/index.ts';
-import { pythonModuleOf } from '#content/kata-definition/kata.ts';
+import { contractOf, starterOf } from '../families/folder/contracts/index.ts';
+import { pythonModuleOf } from '../kata-definition/kata.ts';
 import { type Description, descriptionSchema } from '#contract/folder/description.ts';
 import { findValueType } from '#contract/folder/value-type.ts';
 import { fileNameIn, languages } from '#contract/language/languages.ts';
 import { sandboxGlobals } from '#contract/language/sandbox-globals.ts';
-import { root } from '#ops/build/root.ts';
+import type { Program } from './parse-mutants.ts';
 
 /** The author may change it. `rootDirs` lets a solution import './SLUG', as it does on a site. */
 export const tsconfig = `{
@@ -28,10 +28,21 @@ export const tsconfig = `{
 }
 `;
 
-/** Texts by their paths within the folder `generated`. */
-export const generatedFiles = (description: Description): Map<string, string> =>
+/** It also marks the folder `generated` as ours to delete. */
+export const gitignore = '# `kata check` replaces this whole folder.\n*\n';
+
+/** Texts by their paths within the folder `generated`. `root` is the repository's, and the mutants are there for `grade`. */
+export const generatedFiles = (
+  root: string,
+  description: Description,
+  mutants: readonly Program[],
+): Map<string, string> =>
   new Map([
-    ['types/kit.d.ts', readFileSync(join(root, 'content/families/folder/kit.d.ts'), 'utf8')],
+    ['.gitignore', gitignore],
+    [
+      'types/kit.d.ts',
+      readFileSync(join(/* turbopackIgnore: true */ root, 'content/families/folder/kit.d.ts'), 'utf8'),
+    ],
     ['types/shapes.d.ts', shapesOf(description)],
     ['types/globals.d.ts', sandboxGlobals],
     ['kata.schema.json', `${JSON.stringify(z.toJSONSchema(descriptionSchema, schemaOptions), null, 2)}\n`],
@@ -39,6 +50,7 @@ export const generatedFiles = (description: Description): Map<string, string> =>
     [`${pythonModuleOf(description.slug)}.pyi`, contractOf(description, 'python')],
     ['api.go', contractOf(description, 'go')],
     ...languages.map((language) => [fileNameIn(language, 'starter'), starterOf(description, language)] as const),
+    ...mutants.map(({ file, source }) => [`mutants/${file}`, source] as const),
   ]);
 
 /** Editors know this draft best. */
