@@ -1,4 +1,5 @@
 /** Measures a learner's work against their cohort's course. The cohort's page and the learner's share it. Pure. */
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { passesThatCount } from '../standing/evidence.ts';
 import type { WorkItem } from '../standing/work.ts';
@@ -43,8 +44,9 @@ export interface Measured extends Activity {
 
 export function measure(activity: Activity, course: Course, at: Date): Measured {
   const isStandard = followsStandard(course);
+  // An own kata that the course does not set may be another cohort's, and so is none of this one's business.
   const belongs = ({ kata }: { kata: string }): boolean =>
-    isStandard || course.assignments.some((one) => one.kata === kata);
+    (isStandard && !isOwnKata(kata)) || course.assignments.some((one) => one.kata === kata);
   const { grades, work, seenAt } = activity;
   const katas = activity.katas
     .filter(belongs)

@@ -1,9 +1,9 @@
 /** Words the reason a learner is stuck: a mark beside their name, and a sentence that explains it. */
 import { counted } from '#contract/text/counted.ts';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
-import { findKata } from '../catalogue.ts';
 import { stagesHeld } from './progress.ts';
-import { stuckThresholds, type Stuck, type Try } from './stuck.ts';
+import { stuckThresholds } from './stuck-thresholds.ts';
+import type { Stuck, Try } from './stuck.ts';
 
 export interface StuckWords {
   /** A few words: "7 tries, same rule". */
@@ -25,17 +25,19 @@ const shownEndings: Endings = {
   passed: ['passed', 'passed'],
 };
 
+type NameKata = (kata: string) => string;
 type NameRule = (kata: string, rule: string) => string;
 
 /** For a page. `nameRule` gives a rule's title. */
-export const stuckWords = (stuck: Stuck, nameRule: NameRule): StuckWords => wordsOf(stuck, nameRule, shownEndings);
+export const stuckWords = (stuck: Stuck, nameKata: NameKata, nameRule: NameRule): StuckWords =>
+  wordsOf(stuck, nameKata, nameRule, shownEndings);
 
 /** Programs read an export, so it names a rule by its id and keeps its released wording in every language. */
-export const exportedStuckWords = (stuck: Stuck): StuckWords =>
-  wordsOf(stuck, (_kata, id) => id, { ...shownEndings, crashed: ['threw each time', 'threw an error'] });
+export const exportedStuckWords = (stuck: Stuck, nameKata: NameKata): StuckWords =>
+  wordsOf(stuck, nameKata, (_kata, id) => id, { ...shownEndings, crashed: ['threw each time', 'threw an error'] });
 
-function wordsOf(stuck: Stuck, nameRule: NameRule, endings: Endings): StuckWords {
-  const title = stuck.kata === null ? null : (findKata(stuck.kata)?.title ?? stuck.kata);
+function wordsOf(stuck: Stuck, nameKata: NameKata, nameRule: NameRule, endings: Endings): StuckWords {
+  const title = stuck.kata === null ? null : nameKata(stuck.kata);
   switch (stuck.kind) {
     case 'time': {
       const left = `${Math.max(1, Math.ceil(stuck.leftMs / minuteMs))} min left`;

@@ -29,7 +29,8 @@ const open = (over: object = {}) => ({
   ...over,
 });
 
-const wordsOf = (stuck: Stuck) => stuckWords(stuck, (_, rule) => `“${rule}”`);
+const nameKata = () => 'Raft leader election';
+const wordsOf = (stuck: Stuck) => stuckWords(stuck, nameKata, (_, rule) => `“${rule}”`);
 /** The marks' texts. A row shows the first. */
 const marksOf = (work: Partial<LearnerWork>): string[] =>
   stuckOn({ left: true, katas: [], open: [], seenAt: ago(1), ...work }, now).map((stuck) => wordsOf(stuck).mark);
@@ -54,7 +55,9 @@ describe('stuck learners', () => {
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, an error each time']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
     expect(wordsOf(stuck!).why).toBe('Raft leader election: each of the last 4 tries hit a runtime error.');
-    expect(exportedStuckWords(stuck!).why).toBe('Raft leader election: each of the last 4 tries threw an error.');
+    expect(exportedStuckWords(stuck!, nameKata).why).toBe(
+      'Raft leader election: each of the last 4 tries threw an error.',
+    );
   });
 
   it('a learner is stuck when many tries fail, each for another reason', () => {

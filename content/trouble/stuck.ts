@@ -1,28 +1,8 @@
-/**
- * Decides from a learner's work whether they need an instructor, and why. Pure. Every threshold is defined here, and
- * the pages show them.
- */
-import { dayMs, minuteMs } from '#contract/time-units.ts';
+/** Decides from a learner's work whether they need an instructor, and why. Pure. */
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { findKata } from '../catalogue.ts';
 import type { Progress } from './progress.ts';
-
-export const stuckThresholds = {
-  /** Judged submissions in a row that open with the same rule or end the same way, and get no stage further. */
-  sameRuleTries: 4,
-  /** Judged submissions in a row that fail on any rule, and get no stage further. */
-  failedTries: 6,
-  /** Judged submissions in a row, unfinished ones included, that get no stage further than the first of them. */
-  sameStageTries: 6,
-  /** Time without a saved keystroke after a failed submission, while its attempt is open. */
-  silentInAttemptMs: 10 * minuteMs,
-  /** Time without any work after a failed submission, once its attempt is over. */
-  silentAfterFailureMs: 2 * dayMs,
-  /** Time without any work, while part of the standard is left to do. */
-  idleMs: 7 * dayMs,
-  /** Time left in an attempt that has no pass yet. */
-  timeLeftMs: 5 * minuteMs,
-} as const;
+import { stuckThresholds } from './stuck-thresholds.ts';
 
 /** A learner may drop an optional kata. Its last tries must not mark them as stuck for ever. */
 export const isSetAside = (triedAt: Date, now: Date): boolean =>

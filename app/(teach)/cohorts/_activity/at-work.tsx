@@ -32,8 +32,8 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
               <b className="block truncate">
                 <bdi>{visibleText(name)}</bdi>
               </b>
-              <span className="block text-12 text-ink-2">
-                {title}, {exam ? examNames[exam] : modeNames[mode].toLowerCase()}
+              <span className="block text-12 wrap-anywhere text-ink-2">
+                <bdi>{title}</bdi>, {exam ? examNames[exam] : modeNames[mode].toLowerCase()}
                 {minutesGranted > 0 && `, ${minutesGranted} min added`}
               </span>
             </span>

@@ -1,5 +1,4 @@
 /** The panel beside a cohort's board: what to teach next, who needs help, and who is working now. */
-import { kataTitle } from '#content/catalogue.ts';
 import type { Board } from '#server/summaries/board/board.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { Panel } from '../_panel/panel.tsx';
@@ -16,10 +15,11 @@ interface CohortWorkProps {
   nowMs: number;
 }
 
-export function CohortWork({ cohort, board, side: { atWork, requests, unjoined, titles }, nowMs }: CohortWorkProps) {
+export function CohortWork({ cohort, board, side, nowMs }: CohortWorkProps) {
+  const { atWork, requests, unjoined, titles, katas } = side;
   const entries = atWork.map(({ accountId: _, kata, incident, deadlineAt, ...attempt }) => ({
     ...attempt,
-    title: incident === null ? kataTitle(kata) : incidentName(incident, titles),
+    title: incident === null ? katas.titleOf(kata) : incidentName(incident, titles),
     deadlineMs: deadlineAt?.getTime() ?? null,
   }));
   const needs = needsOf(board, requests, nowMs);

@@ -37,7 +37,7 @@ const rows = [
 const request = {
   id: 'one',
   accountId: 'Fir',
-  kata: 'raft-election',
+  about: 'Raft',
   since: new Date(nowMs),
   question: '?',
   href: '/',

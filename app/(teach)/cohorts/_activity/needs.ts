@@ -1,5 +1,5 @@
 /** Sorts the learners who need an instructor by how soon. Each of them is in one group. Pure. */
-import { stuckThresholds } from '#content/trouble/stuck.ts';
+import { stuckThresholds } from '#content/trouble/stuck-thresholds.ts';
 import { hourMs } from '#contract/time-units.ts';
 import type { Board, BoardRow } from '#server/summaries/board/board.ts';
 import type { OpenRequest } from '#server/work/conversation/open-requests.ts';
@@ -13,9 +13,12 @@ export interface StuckLearner {
   seenMs: number;
 }
 
+/** `about` is its kata's short title. */
+export type NamedRequest = Omit<OpenRequest, 'kata'> & { about: string };
+
 export interface Needs {
   /** One per request, the longest wait first. */
-  asking: readonly (Omit<OpenRequest, 'accountId'> & { name: string })[];
+  asking: readonly (Omit<NamedRequest, 'accountId'> & { name: string })[];
   /** These three have the learner who was seen last first. */
   now: readonly StuckLearner[];
   thisWeek: readonly StuckLearner[];
@@ -29,7 +32,7 @@ export interface Needs {
 /** A learner who was seen this recently is probably still in the room. */
 const nowMsMax = hourMs;
 
-export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly OpenRequest[], nowMs: number): Needs {
+export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly NamedRequest[], nowMs: number): Needs {
   const names = new Map(board.rows.map(({ id, name }) => [id, name]));
   const asked = new Set(requests.map(({ accountId }) => accountId));
   const stuck = board.rows

@@ -1,6 +1,5 @@
 'use client';
 /** The requests for help that wait. Each name leads to the place where an instructor answers. */
-import { findKata } from '#content/catalogue.ts';
 import { agoText } from '../_board/cell-words.ts';
 import { useFirst } from '../_panel/use-first.tsx';
 import { NeedLine } from './need-line.tsx';
@@ -13,9 +12,9 @@ export function Requests({ asking, nowMs }: { asking: Needs['asking']; nowMs: nu
   return (
     <>
       <ul className="lines">
-        {shown.map(({ id, name, href, since, kata, question }) => (
+        {shown.map(({ id, name, href, since, about, question }) => (
           <NeedLine key={id} name={name} href={href} ago={agoText(since.getTime(), nowMs)}>
-            {findKata(kata)?.shortTitle ?? kata}: “<bdi>{question}</bdi>”
+            <bdi>{about}</bdi>: “<bdi>{question}</bdi>”
           </NeedLine>
         ))}
       </ul>

@@ -52,7 +52,7 @@ const columns = ['clocks', 'election-on-etcd'].map((id): BoardColumn => ({
   points: 10,
 }));
 const names = (query: string, table = { columns, rows }) =>
-  rowsOf(table, viewOf(new URLSearchParams(query))).map(({ name }) => name);
+  rowsOf(table, viewOf(new URLSearchParams(query), table.columns)).map(({ name }) => name);
 
 describe('the board', () => {
   it('the board sorts everybody by name, in either direction', () => {
@@ -105,7 +105,7 @@ describe('the board', () => {
 
   it('an old link opens although its view, column or section is gone', () => {
     expect(names('columns=variants&sort=election-on-etcd')[0]).toBe('Novák');
-    expect(names('sort=raft')).toEqual(['Aiko', 'Ben', 'Clara', 'Novák', 'Dan']);
+    expect(names('sort=raft')).toEqual(names(''));
     expect(names('sort=-sentences&section=Lab+3')).toEqual(names(''));
   });
 
@@ -148,11 +148,11 @@ describe('a view’s address', () => {
   it.each(['', '?show=stuck', '?section=A%26B+%231&sort=raft-election--2', '?show=at-work&find=no+k&sort=-seen'])(
     'the query %j survives being read and written',
     (query) => {
-      expect(queryOf(viewOf(new URLSearchParams(query)))).toBe(query);
+      expect(queryOf(viewOf(new URLSearchParams(query), [{ id: 'raft-election--2' }]))).toBe(query);
     },
   );
 
   it('an address with unknown values shows everybody', () => {
-    expect(queryOf(viewOf(new URLSearchParams('show=none&sort=-height&find=+')))).toBe('');
+    expect(queryOf(viewOf(new URLSearchParams('show=none&sort=-height&find=+'), []))).toBe('');
   });
 });

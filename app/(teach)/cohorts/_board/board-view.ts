@@ -2,18 +2,14 @@
  * Which learners of a cohort's board are shown, and in which order. Pure, and the same on the server, in the browser
  * and in a link.
  */
-import { catalogue } from '#content/catalogue.ts';
 import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import type { BoardCell, BoardColumn, BoardRow, BoardTable } from '#server/summaries/board/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
 export type Show = (typeof shows)[number];
 
-/** The columns of the katas' first assignments, and the fixed ones. Released addresses call the total of points `met`. */
-const columnIds = ['name', 'met', 'seen', ...catalogue.map(({ slug, requirement }) => requirement?.column.id ?? slug)];
-
-const isColumnId = (id: string): boolean =>
-  columnIds.includes(id) || catalogue.some(({ slug }) => id.replace(/--\d{1,4}$/, '') === slug);
+/** Every board has these. Released addresses call the total of points `met`. */
+const fixedColumns = ['name', 'met', 'seen'];
 
 /** `index` is its place among a row's cells. */
 export type PlacedColumn = BoardColumn & { index: number };
@@ -39,9 +35,9 @@ const findLengthMax = 100;
 const sectionLengthMax = 1000;
 
 /** Reads the view from a URL. Missing or invalid parameters get the default: everyone, by name. */
-export function viewOf(query: Pick<URLSearchParams, 'get'>): BoardView {
+export function viewOf(query: Pick<URLSearchParams, 'get'>, columns: readonly Pick<BoardColumn, 'id'>[]): BoardView {
   const sort = query.get('sort') ?? '';
-  const by = [sort.replace(/^-/, '')].find(isColumnId);
+  const by = [...fixedColumns, ...columns.map(({ id }) => id)].find((id) => id === sort.replace(/^-/, ''));
   return {
     show: shows.find((show) => show === query.get('show')) ?? 'all',
     section: (query.get('section') ?? '').slice(0, sectionLengthMax),

@@ -36,7 +36,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
   const rows = useMemo(() => unpackRows(packed), [packed]);
   const table = { columns, rows };
   const router = useRouter();
-  const [view, change] = useBoardView();
+  const [view, change] = useBoardView(columns);
   const field = useRef<HTMLInputElement>(null);
   const [tabStop, setTabStop] = useState<string | null>(null);
   const all = useAllRows();

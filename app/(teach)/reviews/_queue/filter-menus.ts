@@ -1,8 +1,8 @@
 /** The choices that narrow the queue, each with the number of texts that it would leave. Pure. */
-import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { queueAddress, type QueueFilter } from '#server/work/review/queue-filter.ts';
 import type { Tally } from '#server/work/review/waiting.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
@@ -86,7 +86,7 @@ function kindOptions({ tallies, titles }: QueueFacts, filter: QueueFilter): Opti
     const slugs = [...tallies, filter].flatMap((each) => (each.kind === kind ? (each[by] ?? []) : []));
     return [...new Set(slugs)]
       .map((slug): Option => {
-        const name = by === 'incident' ? incidentName(slug, titles) : (findKata(slug)?.title ?? slug);
+        const name = by === 'incident' ? incidentName(slug, titles) : publicKatas.titleOf(slug);
         return { name, filter: { cohort, section, kind, [by]: slug }, nested: true };
       })
       .toSorted((one, other) => one.name.localeCompare(other.name, 'en'));

@@ -1,5 +1,4 @@
 /** The board's columns: one per assignment. Pure. */
-import { findKata } from '#content/catalogue.ts';
 import { isFirstOfKata, type Course } from '#content/course/course.ts';
 import { isNeeded } from '#content/course/requirements.ts';
 import { resultsAddress } from './results-address.ts';
@@ -9,7 +8,7 @@ import type { BoardColumn } from './board.ts';
 export const columnsOf = (cohortId: string, course: Course): BoardColumn[] =>
   course.assignments.map((assignment) => {
     const { id, kata, title, points, supervised, due, closes, dueMs, closesMs } = assignment;
-    const { requirement, shortTitle, title: kataTitle } = findKata(kata)!;
+    const { requirement, shortTitle, title: kataTitle } = assignment.definition;
     const usual = requirement?.column ?? { id: kata, title: shortTitle };
     const wall = due ?? closes;
     return {

@@ -2,7 +2,6 @@
  * What a new cohort still needs before its first day. It is computed from the database, so nobody ticks anything off.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { findKata } from '#content/catalogue.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
 import { defaultTerms } from '#content/course/terms.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
@@ -45,6 +44,6 @@ const isUntouched = ({ assignments, incidents }: Course): boolean =>
   incidents === null && assignments.length === requiredKatas.length && assignments.every(isAsCreated);
 
 function isAsCreated(assignment: Assignment): boolean {
-  const { roomCode: _, ...usual } = { ...defaultTerms, title: findKata(assignment.kata)!.title };
+  const { roomCode: _, ...usual } = { ...defaultTerms, title: assignment.definition.title };
   return requiredKatas.includes(assignment.id) && isDeepStrictEqual(assignment, { ...assignment, ...usual });
 }

@@ -3,10 +3,11 @@ import { examWords } from '#content/course/exam-words.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { triesAt, type Measured } from '#content/course/measure.ts';
 import { totalOf } from '#content/course/points.ts';
-import type { KataStages } from '#content/kata-files/read-stages.ts';
+import type { StageNames } from '#content/kata-files/material.ts';
 import { passesThatCount } from '#content/standing/evidence.ts';
 import { stageReached, type StageReached } from '#content/trouble/stage-reached.ts';
 import { stuckWords } from '#content/trouble/stuck-words.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import type { BoardCell, BoardColumn, BoardWork } from './board.ts';
 
@@ -25,13 +26,14 @@ export function workOf(
   learner: Measured,
   behind: string | null,
   columns: readonly BoardColumn[],
+  katas: KnownKatas,
   nameOf: TitleOfRule,
 ): BoardWork {
   const nameRule = (kata: string, rule: string): string => nameOf(kata, rule, triesAt(kata, learner).at(-1)?.language);
   return {
     ...gradesOnlyOf(learner.grades, columns),
     seenMs: learner.seenAt?.getTime() ?? null,
-    stuck: learner.stuck.map((stuck) => stuckWords(stuck, nameRule)),
+    stuck: learner.stuck.map((stuck) => stuckWords(stuck, katas.titleOf, nameRule)),
     behind,
   };
 }
@@ -43,9 +45,7 @@ function cellOf(grade: Grade): BoardCell {
 }
 
 /** Once a kata has all the passes that it asks for, practising it again moves nobody back. */
-export function stageIn(kata: string, learner: Measured, stages: KataStages): StageReached {
-  const today = stages.get(kata);
-  if (!today) return null;
+export function stageIn(kata: string, learner: Measured, today: StageNames): StageReached {
   const own = learner.grades.filter((one) => one.kata === kata);
   const isPassed =
     own.length > 0 ? own.some(({ state }) => state !== 'open') : passesThatCount(learner.work, kata).length > 0;

@@ -4,6 +4,7 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import type { Submission } from '#prisma/generated/client.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
@@ -18,7 +19,7 @@ import {
   violation,
 } from '#server/work/standing/testing/random-history.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
-import { matrix } from '../export/matrix.ts';
+import { matrixOf } from '../export/matrix.ts';
 import { selectOptionalResults, type Results } from '../results/select-results.ts';
 import type { Board } from './board.ts';
 import { selectOptionalBoard } from './select-board.ts';
@@ -30,7 +31,7 @@ let cohortId: string;
 let board: Board;
 /** One for each column, and below it each learner's line of the matrix. */
 let results: Results[];
-let exported: Awaited<ReturnType<typeof matrix.read>>;
+let exported: Awaited<ReturnType<ReturnType<typeof matrixOf>['read']>>;
 const learners: Actor[] = [];
 /** One has left the cohort and the other has not agreed to share. No figure may include their work. */
 let former: Actor, reserved: Actor;
@@ -66,6 +67,7 @@ beforeAll(async () => {
   results = await withClock(now, () =>
     Promise.all(board.columns.map((one) => resultsOf(one.results.split('/').at(-1)!))),
   );
+  const matrix = matrixOf(await readCourse(database(), cohortId));
   exported = await matrix.read((await selectOptionalCohort(instructor, cohortId))!.members, cohortId);
 });
 

@@ -14,6 +14,7 @@ import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submissio
 import { listAtWork } from './at-work.ts';
 import type { Board, BoardRow, BoardTable, BoardWork } from './board.ts';
 import { lessonOf } from './broken-rules.ts';
+import { katasOf } from './cohort-katas.ts';
 import { columnsOf } from './columns.ts';
 import { gradesOnlyOf, workOf } from './learner-row.ts';
 
@@ -49,16 +50,17 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
   const course = await readCohortCourse(cohortId);
+  const katas = katasOf(course);
   const [{ bare, facts, members }, open, titleOf] = await Promise.all([
     readClass(cohort, course),
     listAtWork(actor, cohortId),
-    readRuleTitles(),
+    readRuleTitles(katas),
   ]);
   const columns = columnsOf(cohortId, course);
   const behind = farBehind(members, now().getTime());
   const nameOf = quoted(titleOf);
   const workIn = ({ id }: BoardRow): BoardWork | null => {
-    if (members.has(id)) return workOf(members.get(id)!, behind.get(id) ?? null, columns, nameOf);
+    if (members.has(id)) return workOf(members.get(id)!, behind.get(id) ?? null, columns, katas, nameOf);
     return facts.has(id) ? gradesOnlyOf(facts.get(id)!.grades, columns) : null;
   };
   const atWork = new Set(open.map(({ accountId }) => accountId));

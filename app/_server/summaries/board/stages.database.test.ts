@@ -5,12 +5,13 @@ import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { matrix } from '../export/matrix.ts';
+import { matrixOf } from '../export/matrix.ts';
 import { listAttempts } from '../history/attempts.ts';
 import { selectOptionalSubmissionName } from '../history/names.ts';
 import { selectOptionalTimeline } from '../history/timeline.ts';
@@ -70,7 +71,7 @@ async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' 
       work: board.rows[0]!.work!,
       sheet: await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort.id, learner.id))!),
       exported: (
-        await matrix.read(
+        await matrixOf(await readCourse(database(), cohort.id)).read(
           members.filter(({ id }) => id === learner.id),
           cohort.id,
         )

@@ -1,7 +1,7 @@
 /** Which of a learner's attempts belong to exams. Checks no policy. */
-import { kataTitle } from '#content/catalogue.ts';
 import type { AttemptItem } from '#content/standing/work.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { database } from '#server/database.ts';
 
 export interface ExamAttempt extends AttemptItem {
@@ -21,7 +21,7 @@ export async function withExams(attempts: readonly AttemptItem[], cohortId: stri
   return attempts.map((attempt) => {
     const row = rows.find(({ id }) => id === attempt.id);
     if (row === undefined) return attempt;
-    const title = exams.find(({ id }) => id === row.assignment)?.title ?? kataTitle(row.kata);
+    const title = exams.find(({ id }) => id === row.assignment)?.title ?? publicKatas.titleOf(row.kata);
     const stays = row.examCohortId === cohortId && row.sitting !== null;
     return { ...attempt, examKind: examKindOf(row), sittingOf: stays ? title : undefined };
   });

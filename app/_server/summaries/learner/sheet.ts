@@ -1,8 +1,6 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
-import { catalogue } from '#content/catalogue.ts';
 import { takesLanguage, type Course } from '#content/course/course.ts';
 import { measure, type Measured } from '#content/course/measure.ts';
-import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
@@ -12,8 +10,10 @@ import type { SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { isKept } from '#server/cohorts/cohort/kept-work.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/queries.ts';
@@ -26,26 +26,19 @@ import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
 import { closingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
-import { stageIn } from '../board/learner-row.ts';
+import { selectCohortKatas, showsWorkOn } from '../board/cohort-katas.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
 import { listAbsences, type Absence } from './absences.ts';
 import { readAround, readResults, type Around } from './around.ts';
 import { withExams, type ExamAttempt } from './exam-attempts.ts';
+import { readTodaysStages, stagesOf, type KataStage, type TodaysStages } from './stages.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
 export interface SheetSubmission extends SubmissionItem, Pick<Try, 'rules'> {
   /** The title of the stage that it reached. Absent for a whole pass, and if its verdict does not tell. */
   stage?: string | undefined;
-}
-
-/** The stage that a learner has reached in a kata. `number` counts from 1. */
-export interface KataStage {
-  kata: string;
-  title: string;
-  number: number;
-  of: number;
 }
 
 /** An attempt with everything that belongs to it. Each list is oldest first. */
@@ -64,6 +57,8 @@ interface Work {
   trouble: Trouble | null;
   /** In Break it. */
   scores: readonly KataScores[];
+  /** When they began each attempt at another cohort's own kata, newest first. The sheet has nothing else of those. */
+  elsewhere: readonly Date[];
 }
 
 export interface LearnerSheet {
@@ -90,13 +85,15 @@ export interface LearnerSheet {
   hidings: readonly Hiding[];
   /** Only this cohort's, even for a reader who knows another's: the sheet is what this cohort sees. */
   titles: IncidentTitles;
+  /** Likewise. */
+  katas: KnownKatas;
 }
 
 /** `place` must come from selectOptionalPlace, which checks the policy. */
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads, joinedAt, leftAt } = place;
   const hidings = closingOf(await listHidings(actor));
-  const [{ attempts: all, work: own }, whole, around, results, entry, titles, absences] = await Promise.all([
+  const [{ attempts: everywhere, work: own }, whole, around, results, entry, titles, absences] = await Promise.all([
     selectLearnerWork(place, hidings),
     readCourse(database(), place.cohort.id),
     readAround(id),
@@ -105,7 +102,10 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     selectIncidentTitles(actor, place.cohort.id),
     listAbsences(place),
   ]);
-  const work = forCohort(own, {
+  const katas = await selectCohortKatas(actor, place.cohort.id, [...everywhere, ...hidings]);
+  const isShown = (item: { kata: string }): boolean => showsWorkOn(katas, item);
+  const all = everywhere.filter(isShown);
+  const work = forCohort(own.filter(isShown), {
     cohortId: place.cohort.id,
     joinedMs: joinedAt.getTime(),
     leftMs: leftAt?.getTime() ?? null,
@@ -117,7 +117,19 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const limits = place.own || leftAt ? null : await listTimeLimits(place, whole);
   const endsMs = new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs]));
   const course = shares || leftAt || sittings.length > 0 ? await selectLearnerGrades(place, whole) : null;
-  const about = { entry, titles, absences, sittings, hidings, limits, endsMs, course, work: null, kept: null };
+  const about = {
+    entry,
+    titles,
+    katas,
+    absences,
+    sittings,
+    hidings: hidings.filter(isShown),
+    limits,
+    endsMs,
+    course,
+    work: null,
+    kept: null,
+  };
   if (leftAt !== null) {
     const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt, leftAt };
     const items = seen.filter(({ kata, at }) => isKept(stay, { kata, createdAt: at })).toReversed();
@@ -125,7 +137,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     return { ...about, attempts: [], kept, writings: items.filter((item) => item.kind !== 'submission') };
   }
   const submitted = seen.filter((item) => item.kind === 'submission');
-  const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);
+  const today = await readTodaysStages(katas, submitted);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
   const writings = seen.flatMap((item) => (item.kind === 'submission' || !reads ? [] : item));
   const sheet = attempts
@@ -140,26 +152,19 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf) };
   const [allScores, { measured, ...stuck }] = await Promise.all([
     selectScores(place),
-    selectStuck(place, whole, course, submissions),
+    selectStuck(place, whole, course, submissions, { katas, isSeen }),
   ]);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
   const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
-  return { ...rest, attempts: sheet, work: { standing: standingOf(work), stages, scores, ...stuck } };
+  const elsewhere = everywhere.flatMap((one) => (isShown(one) ? [] : one.startedAt)).toReversed();
+  return { ...rest, attempts: sheet, work: { standing: standingOf(work), stages, scores, elsewhere, ...stuck } };
 }
 
-function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: KataStages): SheetSubmission {
-  const stages = today.get(item.kata) ?? [];
+function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: TodaysStages): SheetSubmission {
+  const stages = today.get(item.kata)?.stages ?? [];
   const index = stageAt(result, stages);
   return { ...item, rules: result.rules, stage: index === null ? undefined : stages[index]!.title };
 }
-
-const stagesOf = (learner: Measured, today: KataStages): KataStage[] =>
-  catalogue.flatMap(({ slug: kata }) => {
-    const index = stageIn(kata, learner, today);
-    if (typeof index !== 'number') return [];
-    const stages = today.get(kata)!;
-    return { kata, title: stages[index]!.title, number: index + 1, of: stages.length };
-  });
 
 /** Reduces an attempt to what every learner shares: that it is open, and until when. */
 const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
@@ -176,8 +181,9 @@ async function selectStuck(
   whole: Course,
   shown: LearnerGrades | null,
   tries: readonly SheetSubmission[],
+  { katas, isSeen }: { katas: KnownKatas; isSeen: (kata: string) => boolean },
 ): Promise<Pick<Work, 'stuck' | 'trouble'> & { measured: Measured }> {
-  const [facts, titleIn] = await Promise.all([listLearnerFacts(cohort.id, [id], whole), readRuleTitles()]);
+  const [facts, titleIn] = await Promise.all([listLearnerFacts(cohort.id, [id], whole), readRuleTitles(katas)]);
   const named = new Set(shown?.grades.map(({ assignment }) => assignment));
   const assignments = whole.assignments.filter((one) => named.has(one.id));
   const activity = facts.get(id)!;
@@ -189,10 +195,12 @@ async function selectStuck(
   });
   const titleOf: TitleOfRule = (kata, rule) =>
     titleIn(kata, rule, counted.findLast((one) => one.kata === kata)?.language);
-  const failed = failedTryOf(measured.stuck, counted);
+  // A reason names a rule, and an own kata closes again to a learner who has sat its exam.
+  const stuck = measured.stuck.filter(({ kata }) => kata === null || !isOwnKata(kata) || isSeen(kata));
+  const failed = failedTryOf(stuck, counted);
   return {
     measured,
-    stuck: measured.stuck.map((reason) => stuckWords(reason, quoted(titleOf))),
+    stuck: stuck.map((reason) => stuckWords(reason, katas.titleOf, quoted(titleOf))),
     trouble: failed && (await selectTrouble(failed, titleOf)),
   };
 }

@@ -1,11 +1,11 @@
 /** The code that a sitting saved in time, but that never went to the judge. Checks no policy. */
 import { addsNothing } from '#content/attempt/beyond-starter.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import { readAttemptTexts } from '#domain/kata/read-material.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 
@@ -16,7 +16,7 @@ export interface Unsubmitted {
 }
 
 /** Each language's last timely draft, newest first, unless it is the starter or was submitted. */
-export async function listUnsubmitted({ id, kata, mode, deadlineAt }: Attempt): Promise<Unsubmitted[]> {
+export async function listUnsubmitted({ id, kata, contract, mode, deadlineAt }: Attempt): Promise<Unsubmitted[]> {
   const rows = await database().$queryRaw<(Omit<Unsubmitted, 'source'> & { source: Uint8Array })[]>`
     select * from (
       select distinct on (language) revision, language, source from "Draft"
@@ -25,7 +25,7 @@ export async function listUnsubmitted({ id, kata, mode, deadlineAt }: Attempt): 
     where not exists (
       select from "Submission" where "attemptId" = ${id}::uuid and language = last.language and source = last.source)
     order by revision desc`;
-  const starters = untouched(modeOf(mode), await readKataTexts(kata));
+  const starters = untouched(modeOf(mode), await readAttemptTexts(database(), { kata, contract }));
   return rows
     .map((row) => ({ ...row, source: decodeText(row.source) }))
     .filter(({ language, source }) => !addsNothing(source, starters[language] ?? ''));

@@ -1,10 +1,12 @@
 /** How one assignment went, for its cohort's managers. */
 import { findAssignment, type Assignment } from '#content/course/course.ts';
 import { triesFor, type Measured } from '#content/course/measure.ts';
-import { readStages } from '#content/kata-files/read-stages.ts';
+import { stagesIn } from '#content/kata-files/material.ts';
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
 import { stageReached, type StageReached } from '#content/trouble/stage-reached.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import { selectOptionalCohort, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import type { BrokenRule } from '../board/board.ts';
@@ -44,7 +46,10 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
   const assignment = findAssignment(course, id);
   if (assignment === undefined) return null;
   const index = course.assignments.indexOf(assignment);
-  const [{ bare, facts, members }, titleOf] = await Promise.all([readClass(cohort, course), readRuleTitles()]);
+  const [{ bare, facts, members }, titleOf] = await Promise.all([
+    readClass(cohort, course),
+    readRuleTitles({ all: [assignment.definition] }),
+  ]);
 
   // A former member counts only in an exam that they sat. Otherwise each dropout would add a 0 to every assignment.
   const listed = bare
@@ -79,11 +84,11 @@ async function readTriesOf(
   index: number,
   titleOf: TitleOfRule,
 ): Promise<Tries | null> {
-  const { kata } = assignment;
+  const { kata, definition } = assignment;
   const all = learners.map((learner) => triesFor(learner, assignment, index));
   const language = commonestLanguage(all.flatMap((tries) => tries.at(-1)?.language ?? []));
-  const stages = (await readStages(() => language)).get(kata);
-  if (!stages?.length) return null;
+  const stages = stagesIn(await readMaterial(database(), definition), language);
+  if (stages.length === 0) return null;
   // Once the homework has all the passes that it asks for, practising it again moves nobody back.
   const reached = all.flatMap((tries, place): StageReached[] => {
     if (tries.length === 0) return [];

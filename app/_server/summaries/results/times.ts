@@ -1,5 +1,4 @@
 /** How long a cohort's learners took to pass an assignment. Pure. */
-import { catalogue, findKata } from '#content/catalogue.ts';
 import type { Course } from '#content/course/course.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { requirementOf } from '#content/course/requirements.ts';
@@ -21,11 +20,11 @@ export interface Times {
 
 /** `index` is the assignment's place in the course. */
 export function timesOf(learners: readonly Measured[], course: Course, index: number): Times {
-  const { kata, examMinutes } = course.assignments[index]!;
+  const { definition, examMinutes } = course.assignments[index]!;
   const timesMs = learners
     .flatMap((learner) => fastestMs(learner, course, index) ?? [])
     .toSorted((one, other) => one - other);
-  return { limitMs: (examMinutes ?? findKata(kata)!.limitMinutes) * minuteMs, timesMs, medianMs: medianOf(timesMs) };
+  return { limitMs: (examMinutes ?? definition.limitMinutes) * minuteMs, timesMs, medianMs: medianOf(timesMs) };
 }
 
 /** A pass in time still sets a time if it only lacks the argument that the requirement also asks for. */
@@ -33,7 +32,9 @@ const lacksArgument: readonly WhyNot[] = ['no-argument', 'argument-in-overtime',
 
 function fastestMs({ work, grades }: Measured, course: Course, index: number): number | null {
   const assignment = course.assignments[index]!;
-  const { evidence } = standingOn(requirementOf(assignment), ofAssignment(work, assignment, course), catalogue);
+  const { evidence } = standingOn(requirementOf(assignment), ofAssignment(work, assignment, course), [
+    assignment.definition,
+  ]);
   const { exam, opensMs, closesMs } = grades[index]!;
   const belongs = ({ id, startedAt }: AttemptItem): boolean => {
     if (exam) return id === exam.attempt;

@@ -1,8 +1,10 @@
 /** Reads an exam's room, in a fixed number of queries. */
 import type { Assignment } from '#content/course/course.ts';
-import { readStages } from '#content/kata-files/read-stages.ts';
+import { earnsByStages } from '#content/course/exam.ts';
+import { stagesIn } from '#content/kata-files/material.ts';
 import { now } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
@@ -14,9 +16,19 @@ import { selectOptionalExam } from './select-exam.ts';
 
 export type Waiter = WaitingBrowser & { learner: RoomRow };
 
+/** The browser gets the whole room, so this holds only what the page shows. */
+interface RoomExam extends Pick<
+  Assignment,
+  'id' | 'kata' | 'title' | 'points' | 'examMinutes' | 'examNamed' | 'examFromMemory' | 'examHints'
+> {
+  kataTitle: string;
+  byStages: boolean;
+  roomCode: string | null;
+}
+
 export interface Room {
   cohort: ManagedCohort;
-  exam: Assignment & { roomCode: string | null };
+  exam: RoomExam;
   /** The usual one. */
   window: RoomWindow;
   zone: string;
@@ -42,21 +54,21 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
   const examined = learners.filter(({ enrolment }) => enrolment.sittings.some(isOfExam));
   const accounts = examined.map((learner) => learner.id);
   const attempts = examined.map(({ enrolment }) => enrolment.sittings.findLast(isOfExam)!.attempt);
-  const [graded, waiting, sections, kataStages, stored, unjoined] = await Promise.all([
+  const [graded, waiting, sections, material, stored, unjoined] = await Promise.all([
     readGrades(database(), cohortId, accounts, { course }),
     listWaiting(attempts),
     readSections(cohortId),
-    readStages(() => assignment.languages[0]),
+    readMaterial(database(), assignment.definition),
     database().assignment.findFirst({ where: { cohortId, id }, select: { roomCode: true } }),
     listUnjoined(cohortId),
   ]);
-  const stages = kataStages.get(assignment.kata) ?? [];
+  const stages = stagesIn(material, assignment.languages[0]);
   const gradeOf = (account: string) => graded.learners.get(account)?.grades.find(isOfExam);
   const rows = rowsOf(learners, { assignment, stages, sections, gradeOf, nowMs });
   const writers = new Map(rows.flatMap((row) => (row.place.kind === 'writing' ? [[row.place.attempt, row]] : [])));
   return {
     cohort,
-    exam: { ...assignment, roomCode: stored?.roomCode ?? null },
+    exam: roomExamOf(assignment, stored?.roomCode ?? null),
     window: { opensMs: assignment.opensMs!, closesMs: assignment.closesMs! },
     zone: course.zone,
     stages: stages.map(({ title }) => title),
@@ -65,6 +77,12 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
     unjoined,
     nowMs,
   };
+}
+
+function roomExamOf(exam: Assignment, roomCode: string | null): RoomExam {
+  const { id, kata, definition, title, points, examMinutes, examNamed, examFromMemory, examHints } = exam;
+  const rules = { examMinutes, examNamed, examFromMemory, examHints, byStages: earnsByStages(exam) };
+  return { id, kata, kataTitle: definition.title, title, points, roomCode, ...rules };
 }
 
 async function listUnjoined(cohortId: string): Promise<Room['unjoined']> {

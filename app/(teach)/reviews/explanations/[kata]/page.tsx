@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { z } from 'zod';
-import { findKata, findExplanationTask } from '#content/catalogue.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import {
   explanationsAddress,
@@ -23,7 +23,11 @@ interface ExplanationsPageProps {
   searchParams: Promise<Query>;
 }
 
-const titleOf = (kata: string) => findExplanationTask(kata) && findKata(kata)?.title;
+/** Undefined unless the kata is open and asks for an explanation. */
+function titleOf(slug: string): string | undefined {
+  const kata = publicKatas.find(slug);
+  return kata?.status === 'open' && kata.explanation ? kata.title : undefined;
+}
 
 export async function generateMetadata({ params }: ExplanationsPageProps): Promise<Metadata> {
   await requireTeacher();

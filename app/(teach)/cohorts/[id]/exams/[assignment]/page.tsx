@@ -3,6 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { LiveCohort } from '#app/(teach)/cohorts/_cohort/live-cohort.tsx';
 import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
+import { SuiteWarning } from '#app/(teach)/cohorts/_katas/suite-warning.tsx';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { selectOptionalExam } from '#server/summaries/room/select-exam.ts';
@@ -36,6 +37,7 @@ export default async function RoomPage({ params }: RoomPageProps) {
   return (
     <Page actor={actor} className="room">
       <RoomHead room={room} />
+      <SuiteWarning actor={actor} cohort={id} projected />
       <RoomView room={room} address={roomAddress(id, assignment)} notice={notice} />
       <LiveCohort cohort={id} pulse={pulse} />
     </Page>

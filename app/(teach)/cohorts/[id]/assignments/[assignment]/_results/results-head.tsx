@@ -1,7 +1,6 @@
 /** An assignment's title, kata and window, and the ways to change them. */
 import { SubpageHead } from '#app/(teach)/cohorts/_cohort/subpage-head.tsx';
 import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
-import { findKata } from '#content/catalogue.ts';
 import { dateNames, fieldOf } from '#content/course/terms.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
@@ -14,7 +13,7 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 
 export function ResultsHead({ cohort, assignment }: Results) {
-  const { id, kata, title, points, supervised } = assignment;
+  const { id, kata, definition, title, points, supervised } = assignment;
   const dates = dateNames.flatMap((name) => {
     const wall = assignment[name];
     return wall === null ? [] : `${fieldOf(name).label} ${wallWords(wall, now().toISOString())}`;
@@ -24,8 +23,11 @@ export function ResultsHead({ cohort, assignment }: Results) {
       <div className="min-w-0 grow basis-80 wrap-anywhere">
         <SubpageHead cohort={cohort} title={`Results: ${visibleText(title)}`} />
         <p className="mt-1 text-ink-2">
-          {supervised ? 'Exam' : 'Homework'} on <Link href={`/katas/${kata}`}>{findKata(kata)!.title}</Link>, for{' '}
-          {counted(points, 'point')}. {dates.length > 0 && `${dates.join(' · ')} (${placeOf(cohort.timeZone)})`}
+          {supervised ? 'Exam' : 'Homework'} on{' '}
+          <Link href={`/katas/${kata}`}>
+            <bdi>{definition.title}</bdi>
+          </Link>
+          , for {counted(points, 'point')}. {dates.length > 0 && `${dates.join(' · ')} (${placeOf(cohort.timeZone)})`}
         </p>
       </div>
       {cohort.leads && (

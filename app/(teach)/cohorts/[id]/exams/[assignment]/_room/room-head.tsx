@@ -3,8 +3,6 @@ import { phaseOf, zoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts
 import { ExportMenu } from '#app/(teach)/cohorts/_cohort/export-menu.tsx';
 import { SubpageHead } from '#app/(teach)/cohorts/_cohort/subpage-head.tsx';
 import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
-import { findKata } from '#content/catalogue.ts';
-import { earnsByStages } from '#content/course/exam.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { resultsAddress } from '#server/summaries/board/results-address.ts';
@@ -19,7 +17,7 @@ const phaseWords = { upcoming: 'not open yet', open: 'open now', closed: 'closed
 export function RoomHead({ room }: { room: Room }) {
   const { cohort, exam, window, zone, rows, nowMs } = room;
   const phase = phaseOf(window, nowMs);
-  const kata = findKata(exam.kata)!.title;
+  const kata = <bdi className="wrap-anywhere">{exam.kataTitle}</bdi>;
   const first = rows.find(({ sittings }) => sittings > 0);
   const isOver = phase === 'closed' && rows.every(({ place }) => place.kind !== 'writing');
   return (
@@ -83,5 +81,5 @@ const rulesOf = (exam: Room['exam']): string =>
   [
     counted(exam.examMinutes!, 'minute'),
     exam.examFromMemory ? 'from memory' : `hints ${exam.examHints ? 'on' : 'off'}`,
-    `${counted(exam.points, 'point')} ${earnsByStages(exam) ? 'by stages' : 'for a pass'}`,
+    `${counted(exam.points, 'point')} ${exam.byStages ? 'by stages' : 'for a pass'}`,
   ].join(', ');

@@ -1,7 +1,6 @@
 /** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
 import { ServerTime, TimeLeft } from '#app/(teach)/cohorts/_activity/time-left.tsx';
-import { kataTitle } from '#content/catalogue.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import type { LearnerSheet } from '#server/summaries/learner/sheet.ts';
@@ -20,8 +19,10 @@ export function AtWorkNow({ place, sheet, now }: { place: LearnerPlace; sheet: L
       <KeepChecking />
       {open.map(({ id, kata, incident, mode, number, startedAt, deadlineAt, savedAt, granted }) => (
         <div key={id} className="at-work-now" data-attempt={id}>
-          <p className="grow">
-            <b>Working on {incident === null ? kataTitle(kata) : incidentInSentence(incident, sheet.titles)}</b>{' '}
+          <p className="min-w-0 grow wrap-anywhere">
+            <b>
+              Working on {incident === null ? sheet.katas.titleOf(kata) : incidentInSentence(incident, sheet.titles)}
+            </b>{' '}
             <span className="text-ink-2">
               {modeNames[mode].toLowerCase()}
               {place.shares && (

@@ -2,8 +2,10 @@
 import { Hourglass, MessageSquareText } from 'lucide-react';
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { placePath } from '#contract/teaching/conversation.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { requireActor } from '#server/requests/session/session.ts';
+import { showsWorkOn } from '#server/summaries/board/cohort-katas.ts';
 import { listConversationsOf } from '#server/work/conversation/lists.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -15,8 +17,9 @@ import { DatedLine, FoldedLines } from './dated-lines.tsx';
 const waits: Sign = { tone: 'caution', glyph: Hourglass, word: 'Waiting for an answer' };
 const rests: Sign = { tone: 'none', glyph: MessageSquareText, word: 'Not waiting' };
 
-export async function ConversationsPanel({ learner }: { learner: LearnerPlace }) {
-  const conversations = await listConversationsOf(await requireActor(), learner);
+export async function ConversationsPanel({ learner, katas }: { learner: LearnerPlace; katas: KnownKatas }) {
+  const all = await listConversationsOf(await requireActor(), learner);
+  const conversations = all.filter((one) => showsWorkOn(katas, one));
   if (conversations.length === 0) return null;
   return (
     <Panel id="conversations" title="Questions and comments" className="print:hidden">

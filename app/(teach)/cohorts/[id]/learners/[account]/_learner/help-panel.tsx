@@ -1,8 +1,9 @@
 /** The help that a learner had: opened hints and granted minutes. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import { findKata, kataTitle } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
+import { database } from '#server/database.ts';
 import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { DatedLine } from './dated-lines.tsx';
@@ -10,8 +11,8 @@ import { DatedLine } from './dated-lines.tsx';
 /** Shows only the newest. Each attempt's timeline has them all. */
 const shownMax = 8;
 
-export async function HelpPanel({ attempts }: { attempts: readonly SheetAttempt[] }) {
-  const hintName = await readHintNames(attempts);
+export async function HelpPanel({ attempts, katas }: { attempts: readonly SheetAttempt[]; katas: KnownKatas }) {
+  const hintName = await readHintNames(attempts, katas);
   const helps = attempts
     .flatMap((attempt) => [
       ...attempt.granted.map(({ minutes, by, at }) => ({
@@ -31,7 +32,7 @@ export async function HelpPanel({ attempts }: { attempts: readonly SheetAttempt[
           <DatedLine key={`${id} ${what} ${at.getTime()}`} at={at}>
             {what}
             <Link href={`/attempts/${id}`} className="block w-fit text-12">
-              {kataTitle(kata)}, attempt {number}
+              {katas.titleOf(kata)}, attempt {number}
             </Link>
           </DatedLine>
         ))}
@@ -41,9 +42,14 @@ export async function HelpPanel({ attempts }: { attempts: readonly SheetAttempt[
 }
 
 /** Reads only the katas in which a hint was opened. */
-async function readHintNames(attempts: readonly SheetAttempt[]): Promise<(kata: string, hint: number) => string> {
-  const helped = new Set(attempts.flatMap(({ kata, hints }) => (hints.length > 0 && findKata(kata) ? kata : [])));
-  const texts = new Map(await Promise.all([...helped].map(async (kata) => [kata, await readKataTexts(kata)] as const)));
+async function readHintNames(
+  attempts: readonly SheetAttempt[],
+  katas: KnownKatas,
+): Promise<(kata: string, hint: number) => string> {
+  const helped = katas.all.filter(({ slug }) => attempts.some(({ kata, hints }) => kata === slug && hints.length > 0));
+  const texts = new Map(
+    await Promise.all(helped.map(async (kata) => [kata.slug, (await readMaterial(database(), kata)).texts] as const)),
+  );
   return (kata, hint) => {
     const heading = texts.get(kata)?.hints[hint - 1]?.split('\n', 1)[0];
     return heading === undefined ? `Hint ${hint}` : `Hint ${hint}: ${heading.replace(/^## /, '')}`;

@@ -1,16 +1,22 @@
 /** A former learner's submissions. Their attempts may have gone on since, so this shows no timelines. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import { kataTitle } from '#content/catalogue.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { spanText } from '#ui/history/time-words.ts';
 import { OutcomeStatus } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 
-export function KeptSubmissions({ submissions, own }: { submissions: readonly SubmissionItem[]; own: boolean }) {
+interface KeptSubmissionsProps {
+  submissions: readonly SubmissionItem[];
+  katas: KnownKatas;
+  own: boolean;
+}
+
+export function KeptSubmissions({ submissions, katas, own }: KeptSubmissionsProps) {
   const they = own ? 'you' : 'they';
   return (
     <Panel id="submissions" title="Submissions">
@@ -21,19 +27,19 @@ export function KeptSubmissions({ submissions, own }: { submissions: readonly Su
       {submissions.length === 0 && <p className="text-13 text-ink-3">No code was submitted in that time.</p>}
       <ul className="lines">
         {submissions.map((submission) => (
-          <Line key={submission.id} submission={submission} />
+          <Line key={submission.id} submission={submission} title={katas.titleOf(submission.kata)} />
         ))}
       </ul>
     </Panel>
   );
 }
 
-function Line({ submission }: { submission: SubmissionItem }) {
-  const { id, kata, attempt, at, usedMs, outcome, unfinished, headway, part } = submission;
+function Line({ submission, title }: { submission: SubmissionItem; title: string }) {
+  const { id, attempt, at, usedMs, outcome, unfinished, headway, part } = submission;
   return (
     <li>
-      <span className="min-w-0 grow">
-        <Link href={`/submissions/${id}`}>{kataTitle(kata)}</Link> {part !== null && partOnly(part)}
+      <span className="min-w-0 grow wrap-anywhere">
+        <Link href={`/submissions/${id}`}>{title}</Link> {part !== null && partOnly(part)}
         <span className="block text-12 text-ink-2">
           {attempt.standardDeadlineAt ? 'Exam' : modeNames[attempt.mode]}, attempt {attempt.number}, after{' '}
           {spanText(usedMs)}

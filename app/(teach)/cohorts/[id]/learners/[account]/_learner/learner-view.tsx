@@ -12,6 +12,7 @@ import type { SheetQuery } from './attempts/sheet-address.ts';
 import { lineOf } from './attempts/sheet-lines.ts';
 import { ConversationsPanel } from './conversations-panel.tsx';
 import { CoursePanel } from './course/course-panel.tsx';
+import { ElsewherePanel } from './elsewhere-panel.tsx';
 import { ExtraTime } from './extra-time.tsx';
 import { HelpPanel } from './help-panel.tsx';
 import { KeptSubmissions } from './kept-submissions.tsx';
@@ -38,7 +39,7 @@ interface LearnerViewProps {
 }
 
 export function LearnerView({ place, sheet, query, base, cohortHref, pager }: LearnerViewProps) {
-  const { attempts, writings, work, kept, course, limits, hidings, titles } = sheet;
+  const { attempts, writings, work, kept, course, limits, hidings, titles, katas } = sheet;
   const time = now();
   const submitted = attempts.flatMap(({ submissions }) => submissions);
   const coursePanel = course && (
@@ -69,12 +70,23 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
       <div className="learner-main">
         <HiddenNotes hidings={hidings} />
         {!work && <Sittings sittings={sheet.sittings} own={place.own} />}
-        {work?.trouble && <TroubleView trouble={work.trouble} cohort={place.own ? null : place.cohort.id} />}
-        {work && <ConversationsPanel learner={place} />}
+        {work?.trouble && (
+          <TroubleView
+            trouble={work.trouble}
+            title={katas.titleOf(work.trouble.kata)}
+            cohort={place.own ? null : place.cohort.id}
+          />
+        )}
+        {work && <ConversationsPanel learner={place} katas={katas} />}
         {work ? (
-          <AttemptsSection lines={attempts.map((one) => lineOf(one, time, titles))} query={query} base={base} />
+          <AttemptsSection
+            lines={attempts.map((one) => lineOf(one, time, katas, titles))}
+            katas={katas}
+            query={query}
+            base={base}
+          />
         ) : kept ? (
-          <KeptSubmissions submissions={kept} own={place.own} />
+          <KeptSubmissions submissions={kept} katas={katas} own={place.own} />
         ) : (
           <NotShared hasSat={sheet.sittings.length > 0} place={place} />
         )}
@@ -91,9 +103,10 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
           {coursePanel}
           <StagesPanel stages={work.stages} />
           <StandingPanel standing={work.standing} titles={titles} />
-          <OptionalPanel submitted={submitted} grades={course?.grades ?? []} />
+          <OptionalPanel submitted={submitted} grades={course?.grades ?? []} katas={katas} />
           {texts}
-          <HelpPanel attempts={attempts} />
+          <HelpPanel attempts={attempts} katas={katas} />
+          <ElsewherePanel starts={work.elsewhere} />
           <WinsPanel scores={work.scores} />
         </aside>
       )}

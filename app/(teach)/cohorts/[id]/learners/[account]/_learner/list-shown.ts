@@ -7,13 +7,14 @@ import { listBareRows, selectOptionalTable } from '#server/summaries/board/selec
 import type { SheetQuery } from './attempts/sheet-address.ts';
 
 export async function listShown(actor: Actor, cohortId: string, query: SheetQuery): Promise<readonly BoardRow[]> {
-  const view = viewOf(new URLSearchParams(query));
+  const params = new URLSearchParams(query);
+  const view = viewOf(params, []);
   // Sorting by name needs nobody's work, and loading the whole board takes longer than the rest of this page.
-  if (view.show === 'all' && view.sort.by === 'name') {
+  if (view.show === 'all' && /^(-?name)?$/.test(query.sort ?? '')) {
     const detail = await selectOptionalCohort(actor, cohortId);
     const rows = detail ? await listBareRows(detail) : [];
     return rowsOf({ columns: [], rows }, view);
   }
   const found = await selectOptionalTable(actor, cohortId);
-  return found ? rowsOf(found.table, view) : [];
+  return found ? rowsOf(found.table, viewOf(params, found.table.columns)) : [];
 }

@@ -1,7 +1,7 @@
 /** How far a learner is with the optional katas that they have tried, other than those in their course. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import { optionalKatas } from '#content/catalogue.ts';
 import { passesThatCount } from '#content/standing/evidence.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -10,10 +10,11 @@ import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 interface OptionalPanelProps {
   submitted: readonly SheetSubmission[];
   grades: readonly { kata: string }[];
+  katas: KnownKatas;
 }
 
-export function OptionalPanel({ submitted, grades }: OptionalPanelProps) {
-  const optional = optionalKatas.filter(({ slug }) => !grades.some(({ kata }) => kata === slug));
+export function OptionalPanel({ submitted, grades, katas }: OptionalPanelProps) {
+  const optional = katas.all.filter(({ slug, required }) => !required && !grades.some(({ kata }) => kata === slug));
   const tried = optional.filter(({ slug }) => submitted.some(({ kata }) => kata === slug));
   if (tried.length === 0) return null;
   return (
@@ -24,7 +25,7 @@ export function OptionalPanel({ submitted, grades }: OptionalPanelProps) {
           return (
             <li key={slug}>
               <RequirementGlyph state={best ? 'met' : 'open'} />
-              <span className="grow">{title}</span>
+              <span className="min-w-0 grow wrap-anywhere">{title}</span>
               {best ? (
                 <Link className="shrink-0" href={`/submissions/${best.id}`}>
                   passed in {clockText(best.usedMs)}

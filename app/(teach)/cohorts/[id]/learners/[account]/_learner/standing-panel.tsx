@@ -1,10 +1,10 @@
 /** The five requirements, each of which opens its evidence. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import { kataTitle } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding, Standing } from '#content/standing/standing.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -81,7 +81,7 @@ function EvidenceLine({ evidence, titles }: { evidence: Evidence; titles: Incide
       );
     case 'explanation': {
       const { kata, writing } = evidence;
-      const title = kataTitle(kata);
+      const title = publicKatas.titleOf(kata);
       if (writing === null) return <span className="text-ink-3">{title}, not written yet</span>;
       return (
         <>

@@ -16,7 +16,7 @@ function excerptOf(source: string, line: number): string[] {
     line,
     shown: { kind: 'ending', text: 'It threw.', counterexample: null },
   };
-  const html = renderToStaticMarkup(<TroubleView trouble={trouble} cohort={null} />);
+  const html = renderToStaticMarkup(<TroubleView trouble={trouble} title="Raft" cohort={null} />);
   return [...html.matchAll(/<(mark|span) data-line="(\d+)".*?>(.*)/g)].map(
     ([, tag, number, text]) => `${number}${tag === 'mark' ? '>' : ' '}${text}`,
   );

@@ -1,8 +1,7 @@
 /** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of code at fault. */
 import { Example } from '#app/(teach)/cohorts/_panel/example.tsx';
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import { kataTitle } from '#content/catalogue.ts';
-import { stuckThresholds } from '#content/trouble/stuck.ts';
+import { stuckThresholds } from '#content/trouble/stuck-thresholds.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placePath } from '#contract/teaching/conversation.ts';
 import type { Trouble } from '#server/summaries/learner/trouble.ts';
@@ -14,13 +13,14 @@ import { WithCode } from '#ui/text/with-code.tsx';
 
 interface TroubleViewProps {
   trouble: Trouble;
+  /** Its kata's. */
+  title: string;
   /** The cohort whose rule pages to link to. Null for the learner, who cannot open them. */
   cohort: string | null;
 }
 
-export function TroubleView({ trouble, cohort }: TroubleViewProps) {
+export function TroubleView({ trouble, title, cohort }: TroubleViewProps) {
   const { kata, submission, rule, ruleTitle, alike, judged, line, shown } = trouble;
-  const title = kataTitle(kata);
   const counterexample = shown.kind === 'violation' ? shown.violation.counterexample : shown.counterexample;
   const violation = shown.kind === 'violation' ? shown.violation : undefined;
   const within = (violation?.cause ?? violation)?.within;

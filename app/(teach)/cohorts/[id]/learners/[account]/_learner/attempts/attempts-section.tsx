@@ -1,6 +1,6 @@
 /** A learner's attempts at one kata or all, a page at a time. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import { catalogue } from '#content/catalogue.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { AttemptsTable } from './attempts-table.tsx';
@@ -11,14 +11,15 @@ import type { AttemptLine } from './sheet-lines.ts';
 interface AttemptsSectionProps {
   /** Newest first. */
   lines: readonly AttemptLine[];
+  katas: KnownKatas;
   query: SheetQuery;
   base: string;
 }
 
 const pageLines = 30;
 
-export function AttemptsSection({ lines, query, base }: AttemptsSectionProps) {
-  const tabs = [{ slug: undefined, title: 'All' }, ...catalogue].map(({ slug, title }) => ({
+export function AttemptsSection({ lines, katas, query, base }: AttemptsSectionProps) {
+  const tabs = [{ slug: undefined, title: 'All' }, ...katas.all].map(({ slug, title }) => ({
     kata: slug,
     title,
     own: lines.filter((line) => slug === undefined || line.kata === slug),
@@ -33,13 +34,13 @@ export function AttemptsSection({ lines, query, base }: AttemptsSectionProps) {
         .filter(({ own }) => own.length > 0)
         .map((tab) => (
           <Link
-            key={tab.title}
+            key={tab.kata ?? ''}
             href={hrefIn(base, query, { kata: tab.kata })}
             scroll={false}
             className="tab"
             aria-current={tab.kata === kata ? 'page' : undefined}
           >
-            {tab.title} <span className="text-ink-3">{tab.own.length}</span>
+            <bdi>{tab.title}</bdi> <span className="text-ink-3">{tab.own.length}</span>
           </Link>
         ))}
     </nav>

@@ -1,7 +1,6 @@
 /** Every attempt as a line on one scale of minutes, with a mark for each submission. */
 import type { CSSProperties } from 'react';
 import { isPasted } from '#content/attempt/arrival.ts';
-import { kataTitle } from '#content/catalogue.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -67,14 +66,16 @@ export function AttemptsTable({ lines, scale }: AttemptsTableProps) {
 }
 
 function Row({ line, scale }: { line: AttemptLine; scale: Scale }) {
-  const { id, kata, about, startedMs, usedMs, outcome, open, passedPercent } = line;
+  const { id, title, about, startedMs, usedMs, outcome, open, passedPercent } = line;
   return (
     <tr data-entry={id}>
       <td className="text-ink-3">
         <Moment ms={startedMs} />
       </td>
       <th scope="row">
-        <Link href={`/attempts/${id}`}>{kataTitle(kata)}</Link>{' '}
+        <Link href={`/attempts/${id}`} className="wrap-anywhere">
+          {title}
+        </Link>{' '}
         <span className="wrap-anywhere text-ink-3">{about}</span>
       </th>
       <td className="line-cell">

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { SheetAttempt, SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { lineOf } from './sheet-lines.ts';
 
@@ -39,7 +40,7 @@ const submission = (minutes: number, outcome: SheetSubmission['outcome'], rules:
   traceHash: '',
   bonus: [],
 });
-const line = (over: Partial<SheetAttempt>) => lineOf(attempt(over), after(60));
+const line = (over: Partial<SheetAttempt>) => lineOf(attempt(over), after(60), publicKatas);
 
 describe('an attempt', () => {
   it('a passed attempt shows the time to its first pass, and whether that was pasted', () => {

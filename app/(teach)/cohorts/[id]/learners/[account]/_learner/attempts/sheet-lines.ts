@@ -1,11 +1,11 @@
 /** Turns an attempt and its submissions into a table row. Pure. */
 import { isPasted } from '#content/attempt/arrival.ts';
-import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { SheetAttempt, SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { outcomeOf, type AttemptOutcome } from '#ui/history/attempt-outcome.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
@@ -34,6 +34,8 @@ export type LineOutcome =
 export interface AttemptLine extends LineAttempt {
   id: string;
   kata: string;
+  /** The kata's. */
+  title: string;
   /** "attempt 3, from memory" */
   about: string;
   startedMs: number;
@@ -46,14 +48,15 @@ export interface AttemptLine extends LineAttempt {
   marks: readonly LineMark[];
 }
 
-export function lineOf(attempt: SheetAttempt, now: Date, titles?: IncidentTitles): AttemptLine {
+export function lineOf(attempt: SheetAttempt, now: Date, katas: KnownKatas, titles?: IncidentTitles): AttemptLine {
   const { id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end, submissions, writings } = attempt;
   const until = Math.max(0, (endedAt ?? now).getTime() - startedAt.getTime());
   const pass = submissions.find(({ outcome }) => outcome === 'passed');
-  const prose = findKata(kata)?.languages.length === 0;
+  const prose = katas.find(kata)?.languages.length === 0;
   return {
     id,
     kata,
+    title: katas.titleOf(kata),
     about: [
       incident === null ? `attempt ${number}` : incidentInSentence(incident, titles),
       (mode !== 'timed' || attempt.examKind) && modeName(mode, attempt.examKind).toLowerCase(),

@@ -8,12 +8,12 @@ import { ClassLink } from './class-link.tsx';
 /** `solutions`: whether to link to the kata's solutions. */
 export function RuleHead({ cohort, kata, rule, solutions }: CohortRule & { solutions: boolean }) {
   return (
-    <header className="rule-head">
+    <header className="rule-head wrap-anywhere">
       <p className="text-13 text-ink-3">
         <Link href={`/cohorts/${cohort.id}`}>
           <bdi>{visibleText(cohort.name)}</bdi>
         </Link>
-        , {kata.title}
+        , <bdi>{kata.title}</bdi>
         {solutions && (
           <>
             {' · '}

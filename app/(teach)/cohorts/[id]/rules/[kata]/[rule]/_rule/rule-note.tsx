@@ -11,7 +11,7 @@ const heading = 'rule-note';
 
 export async function RuleNote({ cohort, kata, rule }: CohortRule) {
   if (cohort.archived) return null;
-  const [notes, titleOf] = await Promise.all([listRuleNotes(cohort, kata.slug), readRuleTitles()]);
+  const [notes, titleOf] = await Promise.all([listRuleNotes(cohort, kata.slug), readRuleTitles({ all: [kata] })]);
   const saved = notes.find((note) => note.rule === rule.id)?.text ?? '';
   const others = notes.filter((note) => note.rule !== rule.id);
   return (

@@ -6,7 +6,7 @@
 import { ChevronLeft, ChevronRight, Minus, Plus, SquareDashed } from 'lucide-react';
 import { useMemo, useState, type CSSProperties } from 'react';
 import { ofKata } from '#content/find-words.ts';
-import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import type { RuleWords } from '#content/kata-files/material.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { upToTheBreak } from '#ui/execution/story/trim.ts';
