@@ -24,7 +24,7 @@ export const getGradebook: Handler<'getGradebook'> = async ({ actor }, { id, cur
   const { assignments } = found.gradebook;
   return {
     katas: assignments.filter(isFirstOfKata),
-    assignments: assignments.map((one) => ({ ...one, assignment: one.id })),
+    assignments: assignments.map((one) => ({ ...one, assignment: one.id, kataName: one.kataName ?? null })),
     items: items.map(rowOf),
     next,
   };

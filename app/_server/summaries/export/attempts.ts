@@ -4,25 +4,26 @@ import { usedMs } from '#contract/attempt/used-time.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
-import { joinShown } from './shown-work.ts';
+import { isElsewhere, joinShown, type NamedWork } from './shown-work.ts';
 import { secondsOf, type Table } from './table.ts';
 
-type Row = AttemptItem & {
-  accountId: string;
-  grantedMinutes: number;
-  ownSitting: number | null;
-  ownExam: string | null;
-  hints: number;
-  submissions: number;
-  passedAt: Date | null;
-  pastedPercent: number | null;
-  part: string | null;
-  /** The word count of its text, or null if none was submitted. */
-  words: number | null;
-  review: 'accepted' | 'returned' | null;
-  reviewer: string | null;
-  reviewedAt: Date | null;
-};
+type Row = AttemptItem &
+  NamedWork & {
+    accountId: string;
+    grantedMinutes: number;
+    ownSitting: number | null;
+    ownExam: string | null;
+    hints: number;
+    submissions: number;
+    passedAt: Date | null;
+    pastedPercent: number | null;
+    part: string | null;
+    /** The word count of its text, or null if none was submitted. */
+    words: number | null;
+    review: 'accepted' | 'returned' | null;
+    reviewer: string | null;
+    reviewedAt: Date | null;
+  };
 
 export const attempts: Table<Row> = {
   columns: {
@@ -43,7 +44,7 @@ export const attempts: Table<Row> = {
     ended_at: ({ endedAt }) => endedAt,
     /** `handed-in`, `expired` at its deadline, `abandoned`, or `open`. */
     end: ({ end }) => end ?? 'open',
-    hints_opened: ({ hints }) => hints,
+    hints_opened: (row) => (isElsewhere(row) ? null : row.hints),
     submissions: ({ submissions }) => submissions,
     /** When the first passing submission was made. This column and the next three are empty if none passed. */
     passed_at: ({ passedAt }) => passedAt,
@@ -51,7 +52,7 @@ export const attempts: Table<Row> = {
     passed_after_seconds: (row) => row.passedAt && secondsOf(usedMs(row, row.passedAt)),
     passed_in_time: (row) => row.passedAt && inTime(row, row.passedAt),
     /** How much of that submission's text arrived at once. Also empty if that was not recorded. */
-    passed_pasted_percent: ({ pastedPercent }) => pastedPercent,
+    passed_pasted_percent: (row) => (isElsewhere(row) ? null : row.pastedPercent),
     /**
      * The word count of the latest analysis or argument. This column and the next three are empty if none was
      * submitted.
@@ -73,11 +74,13 @@ export const attempts: Table<Row> = {
     standard_deadline_at: ({ standardDeadlineAt }) => standardDeadlineAt ?? null,
     /** Beside `exam_sitting`: the id of that exam's assignment, such as `raft-election--2`. */
     exam_assignment: ({ ownExam }) => ownExam,
+    /** The slug in kata.json, if the kata is this cohort's own. */
+    kata_name: ({ kataName }) => kataName,
   },
   async read(learners, cohortId) {
     const rows = await database().$queryRaw<Row[]>`
       select a."accountId", a.id, a.kata, a.incident, a.mode::text as mode, a.number, a."startedAt",
-        "ownSitting", "ownExam", a."standardDeadlineAt",
+        "ownSitting", "ownExam", "kataName", a."standardDeadlineAt",
         a."deadlineAt" - make_interval(mins => g."laterMinutes") as "deadlineAt", g."grantedMinutes",
         case when a."endedAt" < until then a."endedAt" end as "endedAt",
         case when a."endedAt" < until then a."end"::text end as "end",

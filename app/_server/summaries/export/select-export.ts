@@ -2,14 +2,19 @@
 import { encodeText } from '#contract/text/codec.ts';
 import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { readCohortCourse } from '../board/select-board.ts';
 import { attempts } from './attempts.ts';
 import { fileNameOf, type ExportedFile } from './exported-file.ts';
 import { formats } from './formats.ts';
-import { matrix } from './matrix.ts';
+import { matrixOf } from './matrix.ts';
 import { submissions } from './submissions.ts';
 import { columnNames, rowsOf, type Table } from './table.ts';
 
-const tables = { matrix, attempts, submissions };
+const tables = {
+  matrix: async (cohortId: string) => matrixOf(await readCohortCourse(cohortId)),
+  attempts: async () => attempts,
+  submissions: async () => submissions,
+};
 
 const fileName = /^(matrix|attempts|submissions)[.](csv|json)$/;
 
@@ -34,7 +39,7 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
     }))
     .toSorted((one, other) => byName.compare(one.name, other.name));
   // Each table knows its own row type, and nothing here inspects the rows.
-  const table = tables[what as keyof typeof tables] as Table<unknown>;
+  const table = (await tables[what as keyof typeof tables](cohortId)) as Table<unknown>;
   const { type, write } = formats[form as keyof typeof formats];
   const text = write(columnNames(table), rowsOf(table, learners, cohortId));
   return { name: fileNameOf(cohort.name, file), type, body: streamOf(text) };

@@ -4,17 +4,19 @@ import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { database } from '#server/database.ts';
-import { joinShown } from './shown-work.ts';
+import { isElsewhere, joinShown, type NamedWork } from './shown-work.ts';
 import { secondsOf, type Table } from './table.ts';
 
 type Row = Pick<AttemptItem, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
-  Pick<SubmissionItem, 'id' | 'kata' | 'at' | 'language' | 'outcome' | 'pastedPercent' | 'part'> & {
+  Pick<SubmissionItem, 'id' | 'kata' | 'at' | 'language' | 'outcome' | 'pastedPercent' | 'part'> &
+  NamedWork & {
     accountId: string;
     attemptId: string;
     by: 'learner' | 'deadline';
     brokenRules: string | null;
     judgedAt: Date | null;
     ownExam: string | null;
+    version: number | null;
   };
 
 export const submissions: Table<Row> = {
@@ -41,21 +43,24 @@ export const submissions: Table<Row> = {
      */
     outcome: ({ outcome }) => outcome,
     /** The ids of the rules it broke, worst first, separated by commas. */
-    broken_rules: ({ brokenRules }) => brokenRules && rulesIn(brokenRules).join(','),
+    broken_rules: (row) => (isElsewhere(row) ? null : row.brokenRules && rulesIn(row.brokenRules).join(',')),
     /** How much of its text arrived at once. Empty if that was not recorded. */
-    pasted_percent: ({ pastedPercent }) => pastedPercent,
+    pasted_percent: (row) => (isElsewhere(row) ? null : row.pastedPercent),
     judged_at: ({ judgedAt }) => judgedAt,
     /** `process` if only that part of the kata was judged, as in clocks from memory. Otherwise empty. */
     part: ({ part }) => part,
     /** The id of the assignment, such as `raft-election--2`, if the attempt is one of this cohort's exams. */
     exam_assignment: ({ ownExam }) => ownExam,
+    /** If the kata is this cohort's own: the slug in its kata.json, and below it the version that gave the verdict. */
+    kata_name: ({ kataName }) => kataName,
+    kata_version: ({ version }) => version,
   },
   async read(learners, cohortId) {
     const rows = await database().$queryRaw<Row[]>`
       select s."accountId", s.id, s."attemptId", s.kata, a.mode::text as mode, a.number, a."startedAt", a."deadlineAt",
         s.language, s."createdAt" as at, s.by::text as by, coalesce(s.outcome, s.state::text) as outcome,
         s."brokenRules", s."pastedPercent", s."judgedAt", case when a.mode = 'from-memory' then s.verdict->>'part' end as part,
-        "ownExam"
+        "ownExam", "kataName", case when "kataName" is not null then (s.verdict->>'version')::int end as version
       from "Submission" s join "Attempt" a on a.id = s."attemptId"
       ${await joinShown(learners, cohortId)}
       where s."createdAt" >= since and s."createdAt" < until

@@ -2,9 +2,14 @@
 import type { Assignment } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 
+interface GradebookAssignment extends Pick<Assignment, 'id' | 'kata' | 'title' | 'points'> {
+  /** The slug in its kata's kata.json, if that is the cohort's own. */
+  kataName?: string | undefined;
+}
+
 export interface Gradebook {
   /** In the course's order, so each kata's first assignment comes before any further one. */
-  assignments: readonly Pick<Assignment, 'id' | 'kata' | 'title' | 'points'>[];
+  assignments: readonly GradebookAssignment[];
   /** The IANA name of the cohort's zone. */
   zone: string;
   /** When it was read or the cohort was archived, in ms since 1970. */

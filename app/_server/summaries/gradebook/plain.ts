@@ -8,6 +8,7 @@ import { totalOf } from '#content/course/points.ts';
 import type { Lateness } from '#content/course/window.ts';
 import { wallDatesIn } from '#contract/teaching/moment-of.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
+import { columnStemOf } from '../export/column-stem.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
@@ -34,8 +35,10 @@ export function plainColumns({ assignments, zone, rows }: Gradebook, more: reado
 
   function columnsOf(assignment: Gradebook['assignments'][number]): Column[] {
     const index = assignments.indexOf(assignment);
+    const { id, kata, kataName } = assignment;
+    const stem = columnStemOf(kata, kataName) + id.slice(kata.length).replaceAll('-', '_');
     const column = (name: string, heading: string, cellOf: (grade: Grade) => PlainCell): Column => ({
-      name: `${assignment.id.replaceAll('-', '_')}_${name}`,
+      name: `${stem}_${name}`,
       heading: `${assignment.title}\n${heading}`,
       cellOf: (row) => (isGraded(row) && !row.grades[index]!.hidden ? cellOf(row.grades[index]!) : null),
     });

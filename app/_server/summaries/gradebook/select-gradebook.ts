@@ -8,6 +8,7 @@ import { hasGrades, readMembers } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { selectCohortKatas } from '../board/cohort-katas.ts';
 import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
 import { formats } from '../export/formats.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
@@ -48,7 +49,15 @@ export async function selectGradebook(
     // On the earlier terms, sharing ends with archiving, or with leaving between the two reads.
     return cohort.archived ? { ...one, ungraded: 'not shared' } : { ...one, left: true, ungraded: 'left' };
   });
-  const { assignments, zone } = graded.course;
+  const { assignments: set, zone } = graded.course;
+  const katas = await selectCohortKatas(actor, cohortId, set);
+  const assignments = set.map(({ id, kata, title, points }) => ({
+    id,
+    kata,
+    title,
+    points,
+    kataName: katas.find(kata)?.own?.name,
+  }));
   return { kind: 'found', cohortName: cohort.name, gradebook: { assignments, zone, atMs, rows } };
 }
 
