@@ -103,3 +103,13 @@ it('the Installation page notices a lost worker, and a database of another versi
     update _prisma_migrations set migration_name = 'later' where migration_name like '%_quota_use'`;
   expect(await read()).toMatchObject({ workers: [], lostWorkers: 1, migrations: { missing: 1, unknown: 1 } });
 });
+
+it('cohorts’ own katas share one figure, which names none of them', async () => {
+  const { id: accountId } = await someActor();
+  for (const kata of ['own-0123456789ab', 'own-ba9876543210']) {
+    const { id } = await database().run.create({ data: { ...work, kata, accountId, state: 'done' } });
+    await addRetriedJob(database(), id);
+  }
+  const { katas } = (await read()).recent;
+  expect(katas.filter(({ kata }) => kata !== work.kata)).toMatchObject([{ kata: 'own-katas', jobs: 2 }]);
+});

@@ -1,4 +1,5 @@
 /** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
+import { ownPrefix } from '#contract/folder/own-slug.ts';
 import { lackedByAll, turnsSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -79,11 +80,12 @@ type RecentRow = Omit<KataWork, 'kata'> & {
   lastDone: number | null;
 };
 
-/** Sums up pg-boss's recently completed jobs by kata. */
+/** Sums up pg-boss's recently completed jobs by kata. Cohorts' own katas are private and many, so they share one row. */
 export async function readRecentJobs(): Promise<RecentJobs> {
   const rows = await database().$queryRaw<RecentRow[]>`
     with recent as materialized (
-      select coalesce(submission.kata, run.kata) as kata, job.retried,
+      select case when starts_with(coalesce(submission.kata, run.kata), ${ownPrefix}) then 'own-katas'
+          else coalesce(submission.kata, run.kata) end as kata, job.retried,
         coalesce(submission.outcome, run.report ->> 'kind') = 'exhausted' as exhausted,
         extract(epoch from job."doneAt" - job."begunAt")::float8 as took,
         extract(epoch from now() - job."doneAt")::float8 as ago,
