@@ -1,6 +1,7 @@
 /** What the brackets in the access table's addresses stand for. */
 import { randomUUID } from 'node:crypto';
 import { levelSets } from '#content/level-sets.ts';
+import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { TestAccount } from '../data/account.ts';
@@ -63,7 +64,9 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
   const invitation = { cohortId: cohort, name: 'Grace', email: 'grace@example.test', invitedAt: new Date() };
   const { code } = await database.invitation.create({ data: { ...invitation, code: 'QX7M4KDPH2VN' } });
   const { joinCode } = await database.cohort.findUniqueOrThrow({ where: { id: cohort } });
+  const ownKata = await addOwnKata(database, cohort);
   return [
+    ['cohorts/[id]/katas/[slug]', `cohorts/${cohort}/katas/${ownKata}`],
     ...(await workIn(database, await someAttempt(database, accountId))),
     ['exams/[assignment]/[account]', `exams/${examKata}/${accountId}`],
     ['exams/[assignment]', `exams/${examKata}`],
@@ -79,6 +82,7 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
     ['rules/[kata]/[rule]', 'rules/logical-clocks/merge-takes-maximum'],
     ['[kata]/[level]', `${levels.kata}/1`],
     ['export/[file]', 'export/submissions.csv'],
+    ['katas/[own]', `katas/${ownKata}`],
     ['incidents/[own]', 'incidents/new'],
     ['learners/[account]', `learners/${accountId}`],
     ['people/[account]', `people/${accountId}`],
