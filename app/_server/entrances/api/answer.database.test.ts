@@ -32,7 +32,7 @@ describe('a token', () => {
     expect(headers.get('cache-control')).toBe('no-store');
     const usedAt = inDays(1);
     await withClock(usedAt, () => ask('/me'));
-    expect(await ownLists['tokens']!(actor.id)).toMatchObject([{ name: 'Laptop', usedAt }]);
+    expect(await ownLists['tokens']!(actor.id, [])).toMatchObject([{ name: 'Laptop', usedAt }]);
     expect(inspect(await database().$queryRaw`select t::text from "PersonalToken" t`)).not.toContain(token.slice(-20));
   });
 
