@@ -15,14 +15,16 @@ export type Marker =
 
 /** Null if the comment is no marker. */
 export function markerOf(comment: string): Marker | null {
-  const [, kind, rules] = /^<!--\s*(?:(refused|reviewed|given)|rules:([\w\s-]+?))\s*-->$/.exec(comment.trim()) ?? [];
+  const [, kind, rules] = /^<!--\s*(?:(refused|reviewed|given)\s*|rules:([\w\s-]+))-->$/.exec(comment.trim()) ?? [];
   if (kind === 'refused' || kind === 'reviewed' || kind === 'given') return { kind };
   return rules?.trim() ? { kind: 'rules', rules: rules.trim().split(/\s+/) } : null;
 }
 
 export const rulesOf = (marker: Marker | null): string[] => (marker?.kind === 'rules' ? marker.rules : []);
 
-export const commentsIn = (markdown: string): string[] => markdown.match(/<!--.*?-->/gs) ?? [];
+/** It stops at the last end, because each unclosed comment after that would be searched to the text's end. */
+export const commentsIn = (markdown: string): string[] =>
+  markdown.slice(0, markdown.lastIndexOf('-->') + 3).match(/<!--.*?-->/gs) ?? [];
 
 /** The rules that a text's markers name, each once. */
 export const rulesIn = (markdown: string): string[] => [
@@ -45,6 +47,6 @@ export const guidedRules = ({ prompt, hints }: { prompt: string; hints: readonly
   rulesWith(hints, prompt);
 
 const rulesWith = remembered((hints: readonly string[], prompt: string): GuidedRule[] => {
-  const helped = hints.map(rulesIn);
-  return rulesIn(prompt).map((rule) => ({ rule, hint: helped.findIndex((rules) => rules.includes(rule)) + 1 || null }));
+  const helped = hints.map((hint) => new Set(rulesIn(hint)));
+  return rulesIn(prompt).map((rule) => ({ rule, hint: helped.findIndex((rules) => rules.has(rule)) + 1 || null }));
 });

@@ -34,8 +34,10 @@ export function rewordingsOf(text: string, vocabulary: Vocabulary, kept = /(?!)/
     .map(({ 0: phrase, index }) => ({ at: index, length: phrase.length, text: vocabulary[phrase]! }));
 }
 
-export const reworded = (text: string, rewordings: readonly Rewording[]): string =>
-  rewordings.reduceRight((rest, one) => rest.slice(0, one.at) + one.text + rest.slice(one.at + one.length), text);
+export function reworded(text: string, rewordings: readonly Rewording[]): string {
+  const ends = [0, ...rewordings.map(({ at, length }) => at + length)];
+  return rewordings.map((one, index) => text.slice(ends[index], one.at) + one.text).join('') + text.slice(ends.at(-1));
+}
 
 /** For our own texts, which quote nothing that a learner wrote. */
 export const translate = (text: string, vocabulary: Vocabulary): string =>

@@ -4,14 +4,14 @@
  */
 
 /** More than any field takes. A draft's preview may be longer, and so may a text whose hidden marks are spelt out. */
-const lengthMax = 25_000;
+const usualLengthMax = 25_000;
 /** Of quotations, lists and footnotes. Rendering recurses once per level. */
 const depthMax = 32;
 /** Per block. Emphasis and brackets nest by these marks. */
 const looseMarksMax = 200;
 
 /** `text` must end its lines with \n alone, as `visibleText` makes it. */
-export function fitsMarkdownBudget(text: string): boolean {
+export function fitsMarkdownBudget(text: string, lengthMax = usualLengthMax): boolean {
   const { length } = text;
   if (length > lengthMax) return false;
   const blocks = text.split(/\n[ \t]*\n/).map(measureBlock);

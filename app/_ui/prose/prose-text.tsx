@@ -73,7 +73,7 @@ export function ProseText({ text }: { text: string }) {
   );
 }
 
-const AsTyped = ({ text }: { text: string }) => (
+export const AsTyped = ({ text }: { text: string }) => (
   <>
     <p className="font-sans text-13 text-ink-3">This text is too complex to format, so it appears as typed.</p>
     <p className="as-typed">{text}</p>

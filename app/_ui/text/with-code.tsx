@@ -1,11 +1,15 @@
-/** Renders plain text, with code between backticks. */
+/** Renders plain text, with code between backticks. The text may be an own kata's. */
+import { visibleText } from '#content/words/visible-text.ts';
+
 export const WithCode = ({ children }: { children: string }) =>
-  children.split('`').map((part, index) =>
-    index % 2 === 1 ? (
-      <code key={index} translate="no">
-        {part}
-      </code>
-    ) : (
-      part
-    ),
-  );
+  visibleText(children)
+    .split('`')
+    .map((part, index) =>
+      index % 2 === 1 ? (
+        <code key={index} translate="no">
+          {part}
+        </code>
+      ) : (
+        part
+      ),
+    );

@@ -1,13 +1,16 @@
 /**
- * Renders our own Markdown (prompts, hints, contracts) on the server. It drops raw HTML, markers included, colours code
+ * Renders a kata's Markdown (prompts, hints, contracts) on the server. It drops raw HTML, markers included, colours code
  * with classes, and puts headings below the page's own.
  */
 import { Children, cloneElement, isValidElement, type ReactElement, type ReactNode } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
 import rehypeHighlight from 'rehype-highlight';
 import remarkGfm from 'remark-gfm';
+import { AsTyped } from '#ui/prose/prose-text.tsx';
 import { untranslated } from '#ui/text/untranslated.tsx';
 import { remarkRuleAnchors } from './rule-anchors.ts';
+import { textMemo } from './text-memo.ts';
+import { isCheapToParse, remarkCheapColours, untrustedComponents } from './untrusted.tsx';
 
 // Next refuses to bundle it for a server component, so Node loads it.
 const { renderToStaticMarkup } = await import(/* turbopackIgnore: true */ 'react-dom/server');
@@ -22,24 +25,25 @@ interface MarkdownProps {
   text: string;
   /** The rules whose links lead into this text. */
   anchors?: readonly string[];
+  /** Set for a cohort's own kata. The text must have been through `visibleText`. */
+  untrusted?: boolean;
 }
 
-/**
- * Parsing and colouring a kata's texts costs more than the rest of its page. They are ours and few, so each is done
- * once.
- */
-const rendered = new Map<string, ReactElement>();
+/** Parsing and colouring a kata's texts costs more than the rest of its page, so each is done once. */
+const rendered = textMemo<ReactElement>();
 
-export function Markdown({ text, anchors = [] }: MarkdownProps): ReactElement {
-  const key = `${anchors.join()} ${text}`;
-  const element = rendered.get(key) ?? render(text, anchors);
-  rendered.set(key, element);
-  return element;
-}
+export const Markdown = ({ text, anchors = [], untrusted = false }: MarkdownProps): ReactElement =>
+  rendered(`${untrusted} ${anchors.join()} ${text}`, () => render(text, anchors, untrusted));
 
-function render(text: string, anchors: readonly string[]): ReactElement {
-  const plugins = { remarkPlugins: [remarkGfm, remarkRuleAnchors(anchors)], rehypePlugins: [rehypeHighlight] };
-  const whole = ReactMarkdown({ children: text, ...plugins, components, skipHtml: true }) as Block;
+function render(text: string, anchors: readonly string[], untrusted: boolean): ReactElement {
+  if (untrusted && !isCheapToParse(text)) return <AsTyped text={text} />;
+  const whole = ReactMarkdown({
+    children: text,
+    remarkPlugins: [remarkGfm, remarkRuleAnchors(anchors), ...(untrusted ? [remarkCheapColours] : [])],
+    rehypePlugins: [rehypeHighlight],
+    components: untrusted ? { ...components, ...untrustedComponents } : components,
+    skipHtml: true,
+  }) as Block;
   // The line breaks between blocks show nothing.
   const blocks = Children.toArray(whole.props.children).filter((block) => block !== '\n');
   return <>{blocks.map((block) => (isValidElement<Block['props']>(block) ? flattened(block) : block))}</>;

@@ -2,12 +2,14 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
 import { guidedRules } from '#content/kata-files/markers.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
 import { renderTexts } from '../[slug]/_workbench/props/render-texts.tsx';
 import { Markdown } from './markdown.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { promptParts } from './prompt.tsx';
+
+const shownOf = (texts: KataTexts) => ({ kind: 'shown' as const, ...texts, inWordsOf: () => texts });
 
 const prompt = `# Title
 
@@ -64,8 +66,7 @@ test.each(catalogue)('$slug shows no marker, and has one anchor for each link', 
 test('a page carries texts only for the language families in use', async () => {
   const kata = findKata('raft-election')!;
   const texts = await readKataTexts('raft-election');
-  const carried = (...languages: unknown[]) =>
-    renderTexts(kata, { kind: 'shown', ...texts }, { languages, fromMemory: false });
+  const carried = (...languages: unknown[]) => renderTexts(kata, shownOf(texts), { languages, fromMemory: false });
   expect(Object.keys(carried('javascript', 'no language'))).toEqual(['typescript', 'javascript']);
   expect(Object.keys(carried('typescript', 'python'))).toEqual(['typescript', 'javascript', 'python']);
   expect(Object.keys(carried('typescript', 'python', 'go'))).toEqual(kata.languages);
@@ -91,7 +92,7 @@ test('a from-memory page uses the bare signatures as its starter, even once the 
   ).toEqual({
     python: { rendered: null, listing: expect.anything(), contract: 'x: int', starters },
   });
-  expect(renderTexts(kata, { kind: 'shown', ...texts }, needs).python?.starters).toEqual(starters);
+  expect(renderTexts(kata, shownOf(texts), needs).python?.starters).toEqual(starters);
 });
 
 test('code keeps its colours, and a browser’s translator leaves it and quotations alone', () => {

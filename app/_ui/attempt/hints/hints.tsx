@@ -42,7 +42,7 @@ export function Hints({ hints, note, ref }: HintsProps) {
               <h2 className="mb-2 text-12 font-normal text-ink-3">
                 Hint {hint} of {hints.length}
               </h2>
-              <div className="prose prose-close">{hints[hint - 1]}</div>
+              <div className="prose prose-close wrap-break-word">{hints[hint - 1]}</div>
             </div>
           </li>
         ))}
