@@ -1,6 +1,7 @@
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { ownPathHeader } from '#contract/site/site-process.ts';
+import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
 import { optionalActor, requireActor } from '#server/requests/session/session.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
 import { SignedIn } from '#ui/shell/signed-in.tsx';
@@ -15,6 +16,7 @@ export default async function LearnLayout({ children }: { children: ReactNode })
   const actor = await requireActor('seated');
   return (
     <SignedIn
+      katas={await listOpenKatas(actor)}
       operator={actor.operator}
       teaching={await selectTeaching(actor)}
       examinee={actor.seat ? actor.name : null}

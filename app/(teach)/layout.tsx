@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
 import { requireTeacher, selectTeaching } from '#server/work/review/teaching.ts';
 import { SignedIn } from '#ui/shell/signed-in.tsx';
 
@@ -6,7 +7,7 @@ import { SignedIn } from '#ui/shell/signed-in.tsx';
 export default async function TeachLayout({ children }: { children: ReactNode }) {
   const actor = await requireTeacher();
   return (
-    <SignedIn operator={actor.operator} teaching={await selectTeaching(actor)}>
+    <SignedIn katas={await listOpenKatas(actor)} operator={actor.operator} teaching={await selectTeaching(actor)}>
       {children}
     </SignedIn>
   );

@@ -4,7 +4,7 @@
  */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
+import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listOffers, selectOptionalTrial } from '#server/work/exam/offer.ts';
 import { selectWait } from '#server/work/seat/queries.ts';
@@ -45,7 +45,7 @@ export default async function ExamPage({ searchParams }: ExamPageProps) {
           {checkNumberOf(sessionId!)}
         </p>
         <p className="wrap-anywhere text-ink-2">
-          <bdi className="font-medium text-ink">{name}</bdi> · {findKata(seat.kata)?.title}
+          <bdi className="font-medium text-ink">{name}</bdi> · {await selectKataTitle(actor, seat.kata)}
         </p>
       </WaitingPanel>
     </StatePage>

@@ -120,6 +120,10 @@ export interface WildMistake {
   url: string;
 }
 
+/** Whether a reader can ever see the kata's solutions. An own kata's reach learners only if its instructors say so. */
+export const offersSolutions = ({ own }: Kata): boolean =>
+  !own || own.access === 'staff' || (own.access === 'open' && own.showsSolutions);
+
 /** The name by which Python imports a kata's contract: `raft_election`. One word alone could be a keyword or `json`. */
 export const pythonModuleOf = (slug: string): string =>
   slug.includes('-') ? slug.replaceAll('-', '_') : `${slug}_kata`;

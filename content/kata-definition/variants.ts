@@ -7,7 +7,10 @@ export const variantsOf = ({ slug }: Kata, katas: readonly Kata[]): Kata[] =>
   katas.filter(({ variantOf }) => variantOf === slug);
 
 /** Takes any member, and returns the kata followed by its variants. */
-export function kataFamily({ slug, variantOf: head = slug }: Kata, katas: readonly Kata[]): Kata[] {
+export function kataFamily(member: Kata, katas: readonly Kata[]): Kata[] {
+  const { slug, variantOf: head = slug, own } = member;
+  // An own kata has no variants, and `katas` lacks it unless a course sets it.
+  if (own) return [katas.find((kata) => kata.slug === slug) ?? member];
   return katas.filter((kata) => (kata.variantOf ?? kata.slug) === head);
 }
 

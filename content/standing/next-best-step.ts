@@ -1,6 +1,5 @@
 /** Chooses the step that advances a standing most. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { findExplanationTask, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';
@@ -62,8 +61,8 @@ function neededSteps(
     ...unhurried.filter(({ state }) => state === 'in-review'),
   ];
   const steps = [
-    ...stepsOf(unmet, assess),
-    ...stepsOf(unmet, revise),
+    ...stepsOf(unmet, (one) => assess(one, katas)),
+    ...stepsOf(unmet, (one) => revise(one, katas)),
     ...stepsOf(unmet, (one) => explain(one, katas, (kata) => kata === justPassed)),
     ...stepsOf(unmet, (one) => explain(one, katas, (kata) => fresh.includes(kata))),
     ...stepsOf(inOrder, (one) => begin(one, katas)),
@@ -101,28 +100,28 @@ const resume = ({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
     };
   });
 
-const assess = ({ evidence }: RequirementStanding): NextBestStep[] =>
+const assess = ({ evidence }: RequirementStanding, katas: readonly Kata[]): NextBestStep[] =>
   proseOf(evidence)
     .filter(({ counting, writing }) => counting.kind === 'waits' && awaitsWriter(writing))
-    .map(({ writing }) => assessStep(writing));
+    .map(({ writing }) => assessStep(writing, katas));
 
 const nounOf = (kind: WritingItem['kind']): string => (kind === 'explanation' ? 'sentence' : kind);
 
 /** Names the kata too, because a step also shows on other katas' pages. */
-const textName = ({ kind, kata }: Pick<WritingItem, 'kind' | 'kata'>): string =>
-  `${nounOf(kind)} for ${findKata(kata)?.title ?? kata}`;
+const textName = ({ kind, kata }: Pick<WritingItem, 'kind' | 'kata'>, katas: readonly Kata[]): string =>
+  `${nounOf(kind)} for ${titleOf(kata, katas)}`;
 
-const assessStep = ({ id, kind, kata }: WritingItem): NextBestStep => ({
+const assessStep = ({ id, kind, kata }: WritingItem, katas: readonly Kata[]): NextBestStep => ({
   kind: 'assess',
   kata,
-  title: `Check your ${textName({ kind, kata })}`,
+  title: `Check your ${textName({ kind, kata }, katas)}`,
   text: 'Compare it with what a good answer covers.',
   act: `Check your ${nounOf(kind)}`,
   href: hrefOf({ kind, id, kata }),
 });
 
 /** Skips a revision that would add nothing, because other texts already cover the requirement or its incident. */
-function revise(standing: RequirementStanding): NextBestStep[] {
+function revise(standing: RequirementStanding, katas: readonly Kata[]): NextBestStep[] {
   if (!isOwed(standing)) return [];
   const texts = proseOf(standing.evidence);
   const covered = texts.flatMap(
@@ -134,7 +133,7 @@ function revise(standing: RequirementStanding): NextBestStep[] {
     .map(({ writing }) => ({
       kind: 'revise',
       kata: writing.kata,
-      title: `Revise your ${textName(writing)}`,
+      title: `Revise your ${textName(writing, katas)}`,
       ...revisionWords(writing),
       href: hrefOf(writing),
     }));
@@ -169,7 +168,8 @@ const explain = (
       kind: 'explain',
       kata,
       title: `Explain ${titleOf(kata, katas)}`,
-      text: findExplanationTask(kata)?.question ?? 'Explain its core technique in one sentence.',
+      text:
+        katas.find(({ slug }) => slug === kata)?.explanation?.question ?? 'Explain its core technique in one sentence.',
       act: 'Write your sentence',
       href: `/explanations/${kata}`,
     };

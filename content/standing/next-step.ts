@@ -19,7 +19,7 @@ interface Learner {
 export function nextStepOf({ read: { work }, katas, studyPlan, at }: Learner, justPassed?: string): NextBestStep {
   const step = nextBestStep(studyPlan.requirements, studyPlan.katas, justPassed);
   if (step.kind !== 'complete') return step;
-  const open = studyPlan.katas.filter(({ status }) => status === 'open');
+  const open = studyPlan.katas.filter(({ status, own }) => status === 'open' && !own);
   const towardsFluent = missingForFluent(work, katas)
     .flatMap(({ ways }) => ways)
     .find(({ kata }) => open.some(({ slug }) => slug === kata));

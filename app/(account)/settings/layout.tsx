@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
 import { ownWaysIn } from '#server/people/account/proof.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
@@ -9,7 +10,7 @@ import { WithWaysIn } from './proof-field.tsx';
 export default async function SettingsLayout({ children }: { children: ReactNode }) {
   const actor = await requireActor();
   return (
-    <SignedIn operator={actor.operator} teaching={await selectTeaching(actor)}>
+    <SignedIn katas={await listOpenKatas(actor)} operator={actor.operator} teaching={await selectTeaching(actor)}>
       <TopBar person={actor} />
       <WithWaysIn ways={await ownWaysIn(actor.id)}>{children}</WithWaysIn>
     </SignedIn>

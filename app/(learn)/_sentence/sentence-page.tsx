@@ -1,6 +1,6 @@
 /** Answers a sentence's own addresses. It leads to the page after the pass, and stands in while there is none. */
 import { notFound, redirect } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectSolutionAccess } from '#server/work/solution/access.ts';
@@ -24,7 +24,7 @@ export async function sentencePage(actor: Actor, kata: string) {
       <TopBar person={actor} />
       <KeepFresh />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <h1>{findKata(kata)!.title}</h1>
+        <h1>{publicKatas.titleOf(kata)}</h1>
         <Grades grades={progress.course.grades[kata]!.filter(isWorthShowing)} />
         <SentenceAndStep account={actor.id} kata={kata} sentence={sentence} progress={progress} reached={reached} />
       </main>

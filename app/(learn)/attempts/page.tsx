@@ -1,7 +1,8 @@
 import type { Metadata } from 'next';
-import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { now } from '#domain/clock.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { selectKata, selectPersonalKatas } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listHistory } from '#server/summaries/history/history-page.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -16,25 +17,27 @@ import { HistoryFrame } from './_history/history-frame.tsx';
 type Query = Record<'kata' | 'after', string | string[] | undefined>;
 
 export async function generateMetadata({ searchParams }: { searchParams: Promise<Query> }): Promise<Metadata> {
-  return titled('History', findKata(String((await searchParams).kata))?.title);
+  const [{ kata }, actor] = await Promise.all([searchParams, requireActor()]);
+  return titled('History', (await selectKata(actor, String(kata)))?.title);
 }
 
 export default async function HistoryPage({ searchParams }: { searchParams: Promise<Query> }) {
-  const query = await searchParams;
+  const [query, actor] = await Promise.all([searchParams, requireActor()]);
+  const katas = await selectPersonalKatas(actor);
   // An invalid filter or cursor shows everything from the top.
-  const kata = typeof query.kata === 'string' ? findKata(query.kata)?.slug : undefined;
+  const chosen = typeof query.kata === 'string' ? await selectKata(actor, query.kata) : undefined;
+  const kata = chosen?.slug;
   const after = typeof query.after === 'string' ? query.after : undefined;
-  const actor = await requireActor();
   const { entries, next, hidden } = await listHistory(actor, { kata, after });
   const titles = await selectIncidentTitles(actor);
   const at = now().getTime();
   return (
-    <HistoryFrame kata={kata}>
+    <HistoryFrame katas={katas.all} kata={kata}>
       <div className="mt-6 grid gap-6 empty:hidden">
-        <HiddenNotes hidings={hidden} />
+        <HiddenNotes hidings={hidden} titleOf={katas.titleOf} />
       </div>
       {entries.length === 0 ? (
-        hidden.length === 0 && <Empty kata={kata} beyond={after !== undefined} />
+        hidden.length === 0 && <Empty kata={chosen} beyond={after !== undefined} />
       ) : (
         <DayTable
           caption="Attempts and written work, newest first"
@@ -43,7 +46,7 @@ export default async function HistoryPage({ searchParams }: { searchParams: Prom
           rows={entries.map((entry) => ({
             id: entry.kind === 'attempt' ? entry.attempt.id : entry.writing.id,
             at: entry.at.getTime(),
-            cells: <EntryCells entry={entry} titles={titles} now={at} />,
+            cells: <EntryCells entry={entry} katas={katas} titles={titles} now={at} />,
           }))}
         />
       )}
@@ -66,7 +69,7 @@ export default async function HistoryPage({ searchParams }: { searchParams: Prom
   );
 }
 
-function Empty({ kata, beyond }: { kata: string | undefined; beyond: boolean }) {
+function Empty({ kata, beyond }: { kata: Kata | undefined; beyond: boolean }) {
   return (
     <div className="mt-10 flex items-center gap-6">
       <EmptyRing size={80} />
@@ -77,8 +80,8 @@ function Empty({ kata, beyond }: { kata: string | undefined; beyond: boolean }) 
             : 'No attempts yet. Each attempt will appear here with its saved versions, submissions and verdicts.'}
         </p>
         <p className="mt-3">
-          <Link className={buttonClass({ look: 'primary' })} href={kata ? `/katas/${kata}` : '/katas'}>
-            {kata ? `Open ${findKata(kata)?.title}` : 'Choose a kata'}
+          <Link className={buttonClass({ look: 'primary' })} href={kata ? `/katas/${kata.slug}` : '/katas'}>
+            {kata ? `Open ${kata.title}` : 'Choose a kata'}
           </Link>
         </p>
       </div>

@@ -1,8 +1,8 @@
 /** Progress: the standard's requirements with the work that meets them, and what lies beyond. */
 import type { Metadata } from 'next';
-import { catalogue } from '#content/catalogue.ts';
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { standingOf } from '#content/standing/standard.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import { requireActor } from '#server/requests/session/session.ts';
@@ -25,7 +25,7 @@ export default async function StandingPage() {
     selectScores(actor),
   ]);
   const standing = standingOf(work);
-  const katas = catalogue.map((kata) => asOffered(actor, kata));
+  const katas = publicKatas.all.map((kata) => asOffered(actor, kata));
   return (
     <main id="main" tabIndex={-1} className="page outline-none">
       <h1>Progress</h1>

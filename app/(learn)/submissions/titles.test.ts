@@ -5,6 +5,7 @@ import { comparisonTitle, executionTitle, submissionTitle } from './titles.ts';
 const third: SubmissionName = {
   language: 'typescript',
   kata: 'raft-election',
+  kataTitle: 'Raft leader election',
   attempt: 2,
   number: 3,
   outcome: 'failed',

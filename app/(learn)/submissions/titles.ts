@@ -2,7 +2,6 @@
  * Titles of the pages about a submission. What differs most between tabs comes first, because a tab shows only the
  * start.
  */
-import { findKata } from '#content/catalogue.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { SubmissionName } from '#server/summaries/history/names.ts';
@@ -11,8 +10,8 @@ import { outcomes } from '#ui/signs/status.tsx';
 
 const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;
 
-const titled = (head: string, { kata, learner }: SubmissionName): string =>
-  [head, ...(learner === null ? [] : [visibleText(learner)]), findKata(kata)?.title ?? kata].join(' · ');
+const titled = (head: string, { kataTitle, learner }: SubmissionName): string =>
+  [head, ...(learner === null ? [] : [visibleText(learner)]), kataTitle].join(' · ');
 
 /** "Failed: submission 3 of attempt 2 · Raft leader election". `name` is null if the reader may not see it. */
 export function submissionTitle(name: SubmissionName | null): string {
@@ -32,10 +31,8 @@ export function comparisonTitle(left: SubmissionName | null, right: SubmissionNa
 }
 
 /** The breadcrumb of a submission's attempt, if the reader can open that page. */
-export const attemptCrumbs = ({ kata, attempt, learner }: SubmissionDetail): { title: string; href: string }[] =>
-  learner?.left
-    ? []
-    : [{ title: `${findKata(kata)?.title ?? kata}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` }];
+export const attemptCrumbs = ({ kataTitle, attempt, learner }: SubmissionDetail): { title: string; href: string }[] =>
+  learner?.left ? [] : [{ title: `${kataTitle}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` }];
 
 /** `execution`: what the viewer shows, such as a rule's id. */
 export const executionTitle = (execution: string, name: SubmissionName | null): string =>

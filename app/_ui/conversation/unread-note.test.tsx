@@ -10,6 +10,7 @@ const answer = {
   id: 'c',
   submission: 's',
   kata: 'raft-election',
+  kataTitle: 'Raft leader election',
   place: { kind: 'line', line: 7 },
   by: 'Ada',
   asked: true,

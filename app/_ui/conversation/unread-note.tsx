@@ -18,7 +18,7 @@ interface UnreadNoteProps {
 }
 
 export function UnreadNote({
-  unread: { by, asked, place, kata, submission, opening },
+  unread: { by, asked, place, kataTitle, submission, opening },
   more = 0,
   link,
 }: UnreadNoteProps) {
@@ -30,7 +30,7 @@ export function UnreadNote({
           <b>
             <bdi>{visibleText(by)}</bdi> {asked ? 'answered you' : 'commented'}
           </b>{' '}
-          on {placeInKata(place, kata)}
+          on {placeInKata(place, kataTitle)}
           {more > 0 && ` (1 of ${more + 1})`}
         </span>
         <bdi className="block truncate text-ink-2">

@@ -1,10 +1,8 @@
 /** What pages call a place, and an instructor's comment that a learner has not seen. */
-import { findKata } from '#content/catalogue.ts';
 import type { Place } from '#contract/teaching/conversation.ts';
 
 /** A step gets no number, because the viewer counts only the steps that it shows. */
 export const placeWords = (place: Place): string => (place.kind === 'line' ? `line ${place.line}` : 'a step');
 
 /** “line 40 of Raft leader election” */
-export const placeInKata = (place: Place, kata: string): string =>
-  `${placeWords(place)} of ${findKata(kata)?.title ?? kata}`;
+export const placeInKata = (place: Place, kataTitle: string): string => `${placeWords(place)} of ${kataTitle}`;

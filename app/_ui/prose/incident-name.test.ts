@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { incidentName, incidentTitle } from './incident-name.ts';
 import { writingName } from './writing-names.ts';
 
@@ -7,8 +8,8 @@ const analysis = { kind: 'analysis', kata: 'outage-postmortem', incident: slug }
 
 test('a cohort’s own incident shows its title only to readers who were given it', () => {
   expect([incidentName(slug), incidentTitle(slug, {})]).toEqual(Array(2).fill('An incident set by the instructor'));
-  expect(writingName(analysis)).toBe('Analysis of an incident set by the instructor');
-  expect(writingName(analysis, { [slug]: 'Checkout outage' })).toBe('Analysis of “Checkout outage”');
+  expect(writingName(analysis, publicKatas)).toBe('Analysis of an incident set by the instructor');
+  expect(writingName(analysis, publicKatas, { [slug]: 'Checkout outage' })).toBe('Analysis of “Checkout outage”');
 });
 
 test('a published incident is named by its publisher and day', () => {

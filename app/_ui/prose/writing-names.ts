@@ -1,5 +1,4 @@
 /** The name of each kind of writing. */
-import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { incidentInSentence } from './incident-name.ts';
 import type { WrittenText } from './writing-text.tsx';
@@ -15,9 +14,10 @@ export function writingName(
     kata: string;
     incident: string | null;
   },
+  katas: { titleOf(kata: string): string },
   titles?: IncidentTitles,
 ): string {
-  const title = findKata(kata)?.title ?? kata;
+  const title = katas.titleOf(kata);
   switch (kind) {
     case 'analysis':
       return `Analysis of ${incident === null ? title : incidentInSentence(incident, titles)}`;
@@ -29,7 +29,5 @@ export function writingName(
 }
 
 /** The same for its writer, who knows an explanation as a sentence. */
-export const ownWritingName: typeof writingName = (writing, titles) =>
-  writing.kind === 'explanation'
-    ? `Sentence, ${findKata(writing.kata)?.title ?? writing.kata}`
-    : writingName(writing, titles);
+export const ownWritingName: typeof writingName = (writing, katas, titles) =>
+  writing.kind === 'explanation' ? `Sentence, ${katas.titleOf(writing.kata)}` : writingName(writing, katas, titles);

@@ -3,12 +3,12 @@
  * workbench has a different one.
  */
 import type { ReactNode } from 'react';
-import { catalogue } from '#content/catalogue.ts';
 import { UntilExam } from '../browser/until-exam.tsx';
 import { CommandsProvider } from './commands.tsx';
-import type { Teaching } from './destinations.ts';
+import type { OpenKata, Teaching } from './destinations.ts';
 
 interface SignedInProps {
+  katas: readonly OpenKata[];
   operator: boolean;
   teaching: Teaching;
   /** The user's name, if they sit an exam. */
@@ -16,10 +16,9 @@ interface SignedInProps {
   children: ReactNode;
 }
 
-export function SignedIn({ operator, teaching, examinee = null, children }: SignedInProps) {
-  const open = catalogue.filter((kata) => kata.status === 'open').map(({ slug, title }) => ({ slug, title }));
+export function SignedIn({ katas, operator, teaching, examinee = null, children }: SignedInProps) {
   return (
-    <CommandsProvider katas={open} operator={operator} teaching={teaching} examinee={examinee}>
+    <CommandsProvider katas={katas} operator={operator} teaching={teaching} examinee={examinee}>
       <a className="skip" href="#main">
         Skip to content
       </a>

@@ -21,9 +21,9 @@ interface DetailsProps {
 }
 
 export function Details({ verdict, notes, table, further, children }: DetailsProps) {
-  const { schedules, events, seed, suite, traceHash } = verdict;
+  const { schedules, events, seed, suite, version, traceHash } = verdict;
   if (schedules === 0 && suite === '') return null;
-  const ids = { Seed: String(seed), Suite: suite, Trace: traceHash };
+  const ids = { Seed: String(seed), 'Kata version': String(version ?? ''), Suite: suite, Trace: traceHash };
   return (
     <div className="verdict-folds">
       <Fold

@@ -3,9 +3,9 @@ import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { BackToCourse } from '#app/(learn)/katas/[slug]/_workbench/exam/back-to-course.tsx';
 import { usualLanguage } from '#app/(learn)/katas/[slug]/_workbench/props/start-defaults.ts';
-import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
+import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { noticeOf } from '#server/work/announcement/heard-cohorts.ts';
 import { selectLastLanguage } from '#server/work/attempt/work.ts';
@@ -25,7 +25,7 @@ export async function StartPage({ actor, offers }: { actor: Actor; offers: reado
   const [teaching, dueMark] = await Promise.all([selectTeaching(actor), selectDueMark(actor.id)]);
   const { closes, readMs, kind } = offers[0]!;
   return (
-    <SignedIn operator={actor.operator} teaching={teaching}>
+    <SignedIn katas={await listOpenKatas(actor)} operator={actor.operator} teaching={teaching}>
       <TopBar person={actor} />
       <KeepFresh />
       <WatchDue mark={dueMark} />
@@ -48,9 +48,8 @@ export async function StartPage({ actor, offers }: { actor: Actor; offers: reado
 const names = { exam: 'Exam', resit: 'Exam resit', trial: 'Exam trial' };
 
 async function Start({ actor, offer, leads }: { actor: Actor; offer: ExamOffer; leads: boolean }) {
-  const { cohort, languages, title } = offer;
-  const kata = offer.kata === null ? null : findKata(offer.kata)!;
-  const last = await selectLastLanguage(actor, { slug: offer.kata ?? '', languages });
+  const { cohort, kata, languages, title } = offer;
+  const last = await selectLastLanguage(actor, { slug: kata?.slug ?? '', languages });
   const membership = (await listOwnCohorts(actor.id)).find(({ id }) => id === cohort.id);
   const notice = membership && noticeOf(membership);
   const Heading = leads ? 'h1' : 'h2';

@@ -3,9 +3,9 @@
  * a session.
  */
 import { WayIn } from '#app/(account)/_enter/way-in.tsx';
-import { catalogue } from '#content/catalogue.ts';
 import { numberOf } from '#content/kata-definition/numbering.ts';
 import { isVariant } from '#content/kata-definition/variants.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { maySignUp } from '#server/people/account/policy.ts';
 import { selectOptionalDemo, installationIsNew } from '#server/people/account/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
@@ -69,7 +69,7 @@ export async function FrontDoor() {
 }
 
 function Katas() {
-  const katas = catalogue.filter((kata) => kata.status === 'open' && !isVariant(kata));
+  const katas = publicKatas.all.filter((kata) => kata.status === 'open' && !isVariant(kata));
   return (
     <section aria-labelledby="katas" className="mt-6">
       <div className="side-head">
@@ -83,7 +83,7 @@ function Katas() {
             className="flex min-h-row items-center border-b border-line max-wide:flex-wrap max-wide:py-2"
           >
             <span aria-hidden="true" className="w-8 font-serif text-17 text-ink-3">
-              {kata.sequelOf === undefined && numberOf(kata, catalogue)}
+              {kata.sequelOf === undefined && numberOf(kata, publicKatas.all)}
             </span>
             <span className="font-medium max-wide:flex-1 wide:w-102">
               <a href={`/katas/${kata.slug}`}>{kata.title}</a>

@@ -9,6 +9,7 @@ import { familySteps, type FamilyStep } from '#content/standing/family-steps.ts'
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
+import { nextDateOf } from '#server/cohorts/assignment/next-date.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { KataDate } from './kata/kata-date.tsx';
 import { Points, Total } from './kata/kata-points.tsx';
@@ -34,7 +35,7 @@ export function KataLists({ home }: { home: Home }) {
           </div>
         </div>
         <List home={home} katas={set} />
-        <SecretExams home={home} />
+        <SecretAssignments home={home} />
       </section>
       {others.length > 0 && (
         <section aria-labelledby="others" className="mt-10">
@@ -49,19 +50,22 @@ export function KataLists({ home }: { home: Home }) {
   );
 }
 
-/** The exams that keep their kata secret, and so stand in no kata's row. */
-const SecretExams = ({ home }: { home: Home }) =>
-  home.course.exams
-    .filter(({ kata }) => kata === null)
-    .map((grade) => (
+/** The assignments that keep their kata secret, and so stand in no kata's row. */
+const SecretAssignments = ({ home: { course } }: { home: Home }) =>
+  [...course.unopened, ...course.exams.filter(({ kata }) => kata === null)].map((grade) => {
+    const untitled = { ...grade, label: null };
+    const date = grade.exam ? null : nextDateOf([grade], null, grade.readMs);
+    return (
       <div key={keyOf(grade)} className="grid gap-1.5 border-b border-line py-5 pl-8 wide:pl-11">
         <h2 className="text-17 wrap-anywhere">
           <bdi>{visibleText(grade.title)}</bdi>
         </h2>
-        <Points grade={{ ...grade, label: null }} />
-        <GradeChanges grade={{ ...grade, label: null }} />
+        {isWorthShowing(grade) && <Points grade={untitled} />}
+        {date && <KataDate date={date} mixed={course.mixed} titled={false} />}
+        <GradeChanges grade={untitled} />
       </div>
-    ));
+    );
+  });
 
 /** A variant stands in its kata's row if the list holds both. A sequel has steps of its own, and so a row. */
 function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
@@ -73,7 +77,7 @@ function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
           <KataRow
             key={kata.slug}
             {...rowOf(home, kata)}
-            number={parentOf(kata) === undefined ? numberOf(kata, home.katas) : null}
+            number={parentOf(kata) === undefined && !kata.own ? numberOf(kata, home.katas) : null}
             continues={kata.sequelOf === undefined ? null : numberOf(kata, home.katas)}
             steps={stepsOf(home, kata)}
             variants={variantsOf(kata, katas).map((variant) => rowOf(home, variant))}

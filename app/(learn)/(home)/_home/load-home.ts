@@ -18,9 +18,9 @@ import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
 import { nextStep, type NextStep } from './next/next-step.ts';
 
 export interface Home {
-  /** The catalogue, with this learner's own limits. */
+  /** Ours and the courses' own, with this learner's limits. */
   katas: readonly Kata[];
-  /** By slug, for every kata in the catalogue. */
+  /** By slug, for each of `katas`. */
   summaries: Readonly<Record<string, KataSummary>>;
   /** By slug: the step that the course or the standard still needs for each kata, if any. */
   needed: Readonly<Record<string, NextBestStep | null>>;

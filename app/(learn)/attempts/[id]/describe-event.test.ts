@@ -4,7 +4,7 @@ import { describeEvent } from './describe-event.ts';
 
 const start = Date.UTC(2026, 10, 23, 9);
 const minute = (count: number) => new Date(start + count * 60_000);
-const timeline = { id: 'a', kata: 'logical-clocks', deadlineAt: minute(20) };
+const timeline = { id: 'a', deadlineAt: minute(20) };
 const describeIt = (event: TimelineEvent, now = minute(30)) => describeEvent(event, timeline, now.getTime());
 
 const draft = {

@@ -1,12 +1,11 @@
 /** An event of an attempt as a line of its timeline. Pure. */
 import { isPasted } from '#content/attempt/arrival.ts';
-import { findKata } from '#content/catalogue.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Timeline, TimelineEvent } from '#server/summaries/history/timeline.ts';
 import type { TimelineItem } from '#ui/history/timeline-item.ts';
 
-type Of = Pick<Timeline, 'id' | 'kata' | 'deadlineAt'>;
+type Of = Pick<Timeline, 'id' | 'deadlineAt'>;
 
 const plain = { aside: '', detail: '', figures: '', href: null, comparable: false } as const;
 
@@ -27,7 +26,7 @@ function linesOf(event: TimelineEvent, timeline: Of): Omit<TimelineItem, 'at' | 
         id: `d${event.revision}`,
         glyph: { kind: 'draft' },
         title: `Version ${event.revision}`,
-        detail: severalLanguages(timeline.kata) && event.language ? languageTraits[event.language].name : '',
+        detail: event.language ? languageTraits[event.language].name : '',
         figures: sizeOf(event),
         href: `/attempts/${timeline.id}/drafts/${event.revision}`,
         comparable: true,
@@ -66,8 +65,6 @@ function linesOf(event: TimelineEvent, timeline: Of): Omit<TimelineItem, 'at' | 
       };
   }
 }
-
-const severalLanguages = (slug: string): boolean => (findKata(slug)?.languages.length ?? 0) > 1;
 
 function submissionLines({
   number,

@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
 import { now } from '#domain/clock.ts';
 import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
@@ -42,9 +41,9 @@ export default async function AttemptPage({ params, searchParams }: AttemptPageP
   });
   if (timeline === null && (await isWithheld(actor, { attempt: id }))) return <Withheld />;
   if (timeline === null) notFound();
-  const learner = await selectAttemptOwner(actor, { id, accountId: timeline.owner });
+  const learner = await selectAttemptOwner(actor, { id, accountId: timeline.owner, kata: timeline.kata });
   const at = now().getTime();
-  const title = findKata(timeline.kata)?.title ?? timeline.kata;
+  const title = timeline.definition?.title ?? timeline.kata;
   return (
     <HistoryPageFrame crumbs={[{ title: `${title}, attempt ${timeline.number}` }]} learner={learner}>
       <AttemptHead timeline={timeline} titles={await selectIncidentTitles(actor)} now={at} own={learner === null} />

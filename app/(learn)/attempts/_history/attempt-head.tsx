@@ -1,6 +1,6 @@
 /** The attempt's summary and outcome, above its timeline. */
-import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
 import type { Timeline } from '#server/summaries/history/timeline.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -22,6 +22,7 @@ interface AttemptHeadProps {
 export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
   const {
     kata: slug,
+    definition: kata,
     incident,
     number,
     mode,
@@ -33,14 +34,13 @@ export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
     passed,
     last,
   } = timeline;
-  const kata = findKata(slug);
   const pass = passed && { inTime: passed.inTime, whole: passed.covers === null };
   const until = state.kind === 'ended' ? state.endedAt.getTime() : now;
   const limit = deadlineAt && deadlineAt.getTime() - startedAt.getTime();
   return (
     <>
       <div className="mt-3 flex flex-wrap items-baseline justify-between gap-x-8 gap-y-2">
-        <h1>
+        <h1 className="min-w-0 wrap-anywhere">
           {kata?.title ?? slug}, attempt {number}
         </h1>
         <AttemptOutcomeStatus
@@ -61,7 +61,7 @@ export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
         <Fact name="Submissions">{submissions}</Fact>
         <Fact name="Hints used">{hintsOpened}</Fact>
       </dl>
-      {own && state.kind === 'open' && kata?.status === 'open' && (
+      {own && state.kind === 'open' && kata?.status === 'open' && mayUseKata(kata).kind === 'allowed' && (
         <p className="mt-4">
           <Link
             className={buttonClass({ look: 'primary' })}

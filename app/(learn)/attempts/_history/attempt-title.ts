@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
-import { findKata } from '#content/catalogue.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectAttemptSubject } from '#server/summaries/history/names.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
@@ -14,7 +14,7 @@ export async function attemptTitle(id: string, page?: string): Promise<Metadata>
   const actor = await requireActor();
   const subject = await selectAttemptSubject(actor, id);
   if (subject.kind === 'unknown') return notFoundTitle;
-  const kata = findKata(subject.kata)?.title ?? subject.kata;
+  const kata = await selectKataTitle(actor, subject.kata);
   if (subject.kind === 'hidden') return titled('Hidden work', kata);
   const { learner, number, incident } = subject;
   const about = incident === null ? kata : incidentName(incident, await selectIncidentTitles(actor));

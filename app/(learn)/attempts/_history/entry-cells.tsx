@@ -1,10 +1,10 @@
 /** The cells of a history row: outcome, name, mode and figures. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
-import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { HistoryEntry, WritingEntry } from '#server/summaries/history/history-page.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -23,24 +23,28 @@ export const heads = [
   { name: 'Time used', figures: true },
 ];
 
-export function EntryCells({ entry, titles, now }: { entry: HistoryEntry; titles: IncidentTitles; now: number }) {
-  return entry.kind === 'attempt' ? (
-    <AttemptCells attempt={entry.attempt} analysis={entry.analysis} titles={titles} now={now} />
-  ) : (
-    <WritingCells entry={entry} />
-  );
-}
-
-interface AttemptCellsProps {
-  attempt: AttemptRow;
-  analysis: WritingEntry | null;
+interface Context {
+  katas: KnownKatas;
   titles: IncidentTitles;
   now: number;
 }
 
-function AttemptCells({ attempt, analysis, titles, now }: AttemptCellsProps) {
+export function EntryCells({ entry, ...context }: Context & { entry: HistoryEntry }) {
+  return entry.kind === 'attempt' ? (
+    <AttemptCells attempt={entry.attempt} analysis={entry.analysis} {...context} />
+  ) : (
+    <WritingCells entry={entry} katas={context.katas} />
+  );
+}
+
+interface AttemptCellsProps extends Context {
+  attempt: AttemptRow;
+  analysis: WritingEntry | null;
+}
+
+function AttemptCells({ attempt, analysis, katas, titles, now }: AttemptCellsProps) {
   const { id, kata, incident, mode, number, language, hintsOpened, submissions, state, passed, outcome } = attempt;
-  const prose = findKata(kata)?.languages.length === 0;
+  const prose = katas.find(kata)?.languages.length === 0;
   const pass = passed && { inTime: passed.inTime, whole: passed.part === null };
   const how = [
     modeName(mode, attempt.examKind),
@@ -61,9 +65,9 @@ function AttemptCells({ attempt, analysis, titles, now }: AttemptCellsProps) {
           />
         )}
       </td>
-      <th scope="row" className="what">
+      <th scope="row" className="what wrap-anywhere">
         <Link href={`/attempts/${id}`}>
-          {findKata(kata)?.title ?? kata}, attempt {number}
+          {katas.titleOf(kata)}, attempt {number}
         </Link>
         {incident && <span className="block text-12 wrap-anywhere text-ink-3">{incidentTitle(incident, titles)}</span>}
       </th>
@@ -121,7 +125,7 @@ function WritingStatus({ entry: { writing, toAssess } }: { entry: WritingEntry }
   );
 }
 
-function WritingCells({ entry }: { entry: WritingEntry }) {
+function WritingCells({ entry, katas }: { entry: WritingEntry; katas: KnownKatas }) {
   const { id, kind, kata, words } = entry.writing;
   return (
     <>
@@ -130,7 +134,7 @@ function WritingCells({ entry }: { entry: WritingEntry }) {
       </td>
       <th scope="row" className="what">
         <Link href={`/writings/${id}`}>
-          {findKata(kata)?.title ?? kata}, {kind === 'explanation' ? 'sentence' : kind}
+          {katas.titleOf(kata)}, {kind === 'explanation' ? 'sentence' : kind}
         </Link>
       </th>
       <td className="text-ink-2">{counted(words, 'word')}</td>

@@ -1,8 +1,8 @@
 /** A concept's katas, incidents and original source, and the learner's accuracy at spotting it. */
-import { katasDrilling } from '#content/catalogue.ts';
 import type { Concept } from '#content/concepts/concept.ts';
 import type { ConceptAccuracy } from '#content/concepts/spotting-results.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { SpottingLink } from '../../spotting/_drill/spotting-link.tsx';
@@ -16,6 +16,7 @@ interface ConceptSideProps {
 
 export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
   const { id, incidents, source } = concept;
+  const katas = publicKatas.all.filter((kata) => kata.status === 'open' && kata.concepts.includes(id));
   return (
     <aside aria-label="About this concept" className="grid content-start gap-6">
       <section aria-labelledby="katas">
@@ -23,7 +24,7 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
           Related katas
         </h2>
         <ul className="lines">
-          {katasDrilling(id).map(({ slug, title }) => (
+          {katas.map(({ slug, title }) => (
             <li key={slug}>
               <Link href={`/katas/${slug}`}>{title}</Link>
             </li>

@@ -1,9 +1,10 @@
 /** The address that every step about a kata's sentence links to. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata, findExplanationTask } from '#content/catalogue.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectDueExam } from '#server/work/visibility/hiding.ts';
+import { findExplanationTask } from '#server/work/writing/next-version.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { sentencePage } from '../../_sentence/sentence-page.tsx';
@@ -13,7 +14,7 @@ interface ExplanationPageProps {
 }
 
 export async function generateMetadata({ params }: ExplanationPageProps): Promise<Metadata> {
-  const kata = findKata((await params).kata);
+  const kata = publicKatas.find((await params).kata);
   return { title: kata && `${kata.title} in one sentence` };
 }
 

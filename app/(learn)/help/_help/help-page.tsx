@@ -3,7 +3,7 @@ import { notFound, redirect } from 'next/navigation';
 import { findGuide, readManual } from '#server/entrances/help/manual.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
-import { closingOf, howLong } from '#server/work/visibility/policy.ts';
+import { hidingOfAll, howLong } from '#server/work/visibility/policy.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { movedGuides } from './addresses.ts';
 import { renderGuide } from './guide-text.tsx';
@@ -14,7 +14,7 @@ export async function HelpPage({ name }: { name: string }) {
   const movedTo = movedGuides.get(name);
   if (movedTo !== undefined) redirect(movedTo);
   const guide = (await findGuide(name)) ?? notFound();
-  const [hiding] = closingOf(await listHidings(actor));
+  const hiding = hidingOfAll(await listHidings(actor));
   return (
     <>
       <TopBar person={actor} />

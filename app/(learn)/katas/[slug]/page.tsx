@@ -2,9 +2,10 @@
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { now } from '#domain/clock.ts';
+import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/work/attempt/actions.ts';
 import { selectOpenAttempt, selectPracticeWork } from '#server/work/attempt/queries.ts';
@@ -13,8 +14,11 @@ import { selectLastLanguage } from '#server/work/attempt/work.ts';
 import { selectDueMark } from '#server/work/exam/due.ts';
 import { selectWayToExam } from '#server/work/exam/way-to-exam.ts';
 import { requestRun, submitSolution } from '#server/work/submission/actions.ts';
+import { selectDueExam } from '#server/work/visibility/hiding.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
+import { KataLine } from '../_prompt/kata-line.tsx';
 import { renderOpening } from './_opening/render-opening.tsx';
+import { ClosedKata } from './_workbench/exam/closed-kata.tsx';
 import { layoutCookie, readLayout } from './_workbench/layout/pane-layout.ts';
 import { asksAbout, readAsked } from './_workbench/props/asked.ts';
 import { pageAttemptOf, workOf } from './_workbench/props/page-attempt-of.ts';
@@ -43,13 +47,13 @@ const actions = {
 };
 
 export async function generateMetadata({ params }: WorkbenchPageProps): Promise<Metadata> {
-  return { title: findKata((await params).slug)?.title };
+  return { title: (await selectKata(await requireActor('seated'), (await params).slug))?.title };
 }
 
 export default async function WorkbenchPage({ params, searchParams }: WorkbenchPageProps) {
-  const kata = findKata((await params).slug);
-  if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   const actor = await requireActor('seated');
+  const kata = await selectKata(actor, (await params).slug);
+  if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   if (actor.seat && actor.seat.kata !== kata.slug) redirect(`/katas/${actor.seat.kata}`);
   const query = await searchParams;
   const [attempt, wayToExam, dueMark, cookieStore] = await Promise.all([
@@ -61,6 +65,8 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   // An exam has begun or ended since the gate let the actor in, so it must decide again.
   if (Boolean(actor.seat) !== (attempt?.exam?.isTrial === false)) redirect(`/katas/${kata.slug}`);
   if (wayToExam !== null) redirect(wayToExam);
+  if (mayUseKata(kata).kind === 'denied' || (kata.own && (await selectDueExam(actor, kata.slug))))
+    return <ClosedKata actor={actor} kata={kata} />;
 
   const { texts, answer, ...context } = attempt?.exam
     ? await selectExamContext(actor, kata, attempt, query.submission)
@@ -88,6 +94,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         account={actor.id}
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}
         kata={kata}
+        kataLine={<KataLine kata={kata} />}
         attempt={pageAttempt}
         work={{ ...first, sources: { ...starters, ...first.sources } }}
         texts={carried}

@@ -1,15 +1,16 @@
 /** The fourth kata's front page: why it exists, the outages to choose from, and the task. */
 import { Grades } from '#app/(learn)/_course/grades.tsx';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
+import { database } from '#server/database.ts';
 import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { catalogue, findKata } from '#content/catalogue.ts';
-import { numberOf } from '#content/kata-definition/numbering.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { ConceptsFold } from '#ui/prose/concept-list.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { KataLine } from '../_prompt/kata-line.tsx';
 import { promptParts } from '../_prompt/prompt.tsx';
 import { Incidents } from './_choose/incidents.tsx';
 import { selectIncidents } from './_choose/select-incidents.ts';
@@ -17,26 +18,24 @@ import { Opening } from './_worked/opening.tsx';
 
 const slug = 'outage-postmortem';
 
-export const metadata: Metadata = { title: findKata(slug)?.title };
+export const metadata: Metadata = { title: publicKatas.find(slug)?.title };
 
 export default async function ChoosePage() {
-  const kata = findKata(slug);
+  const kata = publicKatas.find(slug);
   if (kata?.status !== 'open') notFound();
   const actor = await requireActor();
-  const [{ prompt }, choice, grades] = await Promise.all([
-    readKataTexts(slug),
+  const [{ texts }, choice, grades] = await Promise.all([
+    readMaterial(database(), kata),
     selectIncidents(actor),
     listOwnGrades(actor, slug),
   ]);
-  const task = promptParts(prompt);
+  const task = promptParts(texts.prompt);
   return (
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page start-page outline-none" data-opening>
         <div className="start-head">
-          <p className="text-13 text-ink-3">
-            Kata {numberOf(kata, catalogue)} · {kata.title}
-          </p>
+          <KataLine kata={kata} />
           <h1 className="mt-1">{task.title}</h1>
           <Grades grades={grades} />
           <Opening folded={choice.isSolved || choice.open !== null} />

@@ -1,7 +1,6 @@
 /** One piece of evidence: whether it counts, its kind, date and mode, the time used, and its verdict or review. */
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import {
   awaitsWriter,
@@ -15,6 +14,7 @@ import type { WritingItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
@@ -131,7 +131,7 @@ function AnalysisRow({ evidence, titles }: { evidence: AnalysisEvidence; titles:
 
 function ExplanationRow({ evidence }: { evidence: ExplanationEvidence }) {
   const { kata: slug, writing, counting } = evidence;
-  const kata = findKata(slug);
+  const kata = publicKatas.find(slug);
   return (
     <tr>
       <td>

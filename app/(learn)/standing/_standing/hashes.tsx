@@ -1,6 +1,6 @@
 /** The hashes that identify each counted pass's suite and executions, folded away. */
-import { findKata } from '#content/catalogue.ts';
 import type { Standing } from '#content/standing/standing.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 
 export function Hashes({ standing }: { standing: Standing }) {
   const passes = standing.requirements
@@ -16,7 +16,7 @@ export function Hashes({ standing }: { standing: Standing }) {
         {passes.map(({ attempt, submission: { id, kata, suite, traceHash } }) => (
           <div key={id}>
             <dt>
-              {findKata(kata)?.title ?? kata}, attempt {attempt.number}
+              {publicKatas.titleOf(kata)}, attempt {attempt.number}
             </dt>
             <dd className="font-mono" translate="no">
               suite {suite} · trace {traceHash}

@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
@@ -37,15 +36,14 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
     selectRuleGuide(actor, submission.kata),
     selectDiscussion(actor, id),
   ]);
-  const { kata: slug, language, createdAt, state, learner } = submission;
-  const title = findKata(slug)?.title ?? slug;
+  const { kata: slug, kataTitle: title, language, createdAt, state, learner } = submission;
   const { text, leftOut } = shownSource(submission.source);
   const seated = Boolean(actor.seat);
   const above = seated ? [{ title, href: `/katas/${slug}` }] : attemptCrumbs(submission);
   return (
     <InSeat seat={actor.seat}>
       <HistoryPageFrame wide learner={learner} seated={seated} crumbs={[...above, { title: 'Submission' }]}>
-        <h1 className="mt-3">{title}</h1>
+        <h1 className="mt-3 wrap-anywhere">{title}</h1>
         <SubmissionFacts submission={submission} surroundings={surroundings} seated={seated} />
         {!seated && (
           <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">

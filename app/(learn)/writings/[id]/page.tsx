@@ -1,8 +1,8 @@
 /** The learner's own submitted prose: the text, its review state, and the key once they may see it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
 import { familySteps } from '#content/standing/family-steps.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { requireActor } from '#server/requests/session/session.ts';
@@ -34,7 +34,7 @@ export async function generateMetadata({ params }: WritingPageProps): Promise<Me
   const writing = await selectOptionalWriting(actor, id);
   if (writing === null && (await selectExamHiding(actor, id))) return titled('Hidden work');
   if (writing === null) return (await isWithheld(actor, { writing: id })) ? withheldTitle : notFoundTitle;
-  return titled(ownWritingName(writing, await selectIncidentTitles(actor)));
+  return titled(ownWritingName(writing, publicKatas, await selectIncidentTitles(actor)));
 }
 
 export default async function WritingPage({ params }: WritingPageProps) {
@@ -61,7 +61,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
         account={actor.id}
         writing={writing}
         draft={proseDraft(draft)}
-        name={ownWritingName(writing, await selectIncidentTitles(actor))}
+        name={ownWritingName(writing, publicKatas, await selectIncidentTitles(actor))}
         quoted={quoted}
         after={isSettled(writing) && <After actor={actor} writing={writing} />}
       />
@@ -77,7 +77,7 @@ async function After({ actor, writing }: { actor: Actor; writing: WritingDetail 
     kind === 'analysis' ? selectOptionalSentence(actor, kata) : null,
   ]);
   const reached = milestonesSince(progress, { kata, attemptId, at: createdAt });
-  const steps = familySteps(progress.read.work, findKata(kata)!, progress.katas);
+  const steps = familySteps(progress.read.work, publicKatas.find(kata)!, progress.katas);
   return (
     <>
       {kind === 'analysis' && <Steps steps={steps} className="mt-5" />}

@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { quotedIn } from '#server/work/publication/queries.ts';
 import { selectArgumentCode } from '#server/work/review/argument-code.ts';
@@ -33,7 +34,7 @@ const selectReviewed = cache(async (id: string) => {
   const [writing, titles] = await Promise.all([selectOptionalWriting(actor, id), selectIncidentTitles(actor)]);
   if (writing === null && (await selectExamHiding(actor, id))) redirect(`/writings/${id}`);
   if (writing === null || writing.own || writing.rubric === null) return null;
-  return { actor, writing, rubric: writing.rubric, name: writingName(writing, titles) };
+  return { actor, writing, rubric: writing.rubric, name: writingName(writing, publicKatas, titles) };
 });
 
 export async function generateMetadata({ params }: ReviewPageProps): Promise<Metadata> {

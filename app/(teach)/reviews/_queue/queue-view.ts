@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import {
   explanationsAddress,
@@ -50,7 +51,7 @@ export async function selectQueueView(actor: Actor, writing: WritingRow, filter:
       id: row.id,
       href: reviewAddress(row.id, filter),
       writer: row.writer,
-      name: writingName(row, facts.titles),
+      name: writingName(row, publicKatas, facts.titles),
       age: ageText(time - row.createdAt.getTime()),
       again: row.again,
       selfAssessed: row.selfAssessed,

@@ -64,7 +64,7 @@ export function studyPlanOf(
     askersOf(kata).some(({ course, assignment }) => isNeeded(assignment, { assignments: knownIn(course) }));
   // A met requirement stays while its kata's sentence is missing, because that makes the sentence the next step.
   const extras = katas
-    .filter(({ slug, required }) => !required && isAsked(slug))
+    .filter((kata) => !kata.required && takesAttempts(kata) && isAsked(kata.slug))
     .map((kata) => askedOf(kata).map(measure))
     .filter((standings) => standings.some(isUnmet));
   return {

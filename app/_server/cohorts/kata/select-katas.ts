@@ -10,7 +10,7 @@ import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { assignmentsOn, listOwnCourses } from '../assignment/own-course.ts';
-import { accessOf, type Ties } from './policy.ts';
+import { mayUseKata, accessOf, type Ties } from './policy.ts';
 import { satExams, stillOn, type SatExams } from './sat-exams.ts';
 
 const { sql } = Prisma;
@@ -27,6 +27,16 @@ export const selectKata = async (reader: Reader, slug: string): Promise<Kata | u
  */
 export const selectKatas = async (reader: Reader): Promise<KnownKatas> =>
   reader.siteHasOwnKatas === false ? publicKatas : readAll(reader.id, reader.operator);
+
+/** The same for the reader's own pages, on which an operator has no use for other cohorts' katas. */
+export const selectPersonalKatas = (reader: Reader): Promise<KnownKatas> => selectKatas({ ...reader, operator: false });
+
+/** The katas that "Go to" offers. */
+export async function listOpenKatas(reader: Reader): Promise<Pick<Kata, 'slug' | 'title'>[]> {
+  return (await selectPersonalKatas(reader)).all
+    .filter((kata) => kata.status === 'open' && mayUseKata(kata).kind === 'allowed')
+    .map(({ slug, title }) => ({ slug, title }));
+}
 
 /** As `KnownKatas.titleOf`, for a page about one kata. */
 export const selectKataTitle = async (reader: Reader, slug: string): Promise<string> =>

@@ -4,7 +4,7 @@ import { database } from '#server/database.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
-import { awaitsOthers, closingOf, howLong, type Hiding } from '#server/work/visibility/policy.ts';
+import { awaitsOthers, hidingOfAll, howLong, type Hiding } from '#server/work/visibility/policy.ts';
 import { ownLists } from './lists.ts';
 
 export type OwnData =
@@ -13,7 +13,7 @@ export type OwnData =
 
 /** Why the download is unavailable for now, or null. The file would hold work that is hidden. */
 export async function whyNoDownload(actor: Actor): Promise<string | null> {
-  const [hiding] = closingOf(await listHidings(actor)).filter((one) => !awaitsOthers(one));
+  const hiding = hidingOfAll(await listHidings(actor));
   if (hiding === undefined) return null;
   return hiding.kind === 'from-memory'
     ? 'You can download your data once your from-memory attempt has ended.'

@@ -14,7 +14,7 @@ import { exams } from './exams.ts';
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;
 
 /** Each list is read when its function is called. `closed` are the slugs of the katas whose work is left out. */
-export const ownLists: Readonly<Record<string, (accountId: string, closed: string[]) => Rows>> = {
+export const ownLists: Readonly<Record<string, (accountId: string, closed?: string[]) => Rows>> = {
   sessions: (accountId) =>
     database().session.findMany({
       where: { accountId },
@@ -131,7 +131,7 @@ async function personalIncidents(accountId: string): Promise<object[]> {
 /** Sources and verdicts are large, so only this many are in memory at a time. */
 const batch = 20;
 
-async function* drafts(accountId: string, closed: string[]): AsyncIterable<object> {
+async function* drafts(accountId: string, closed: string[] = []): AsyncIterable<object> {
   const owned = await database().attempt.findMany({
     where: { accountId, kata: { notIn: closed } },
     orderBy: { startedAt: 'asc' },
@@ -150,7 +150,7 @@ async function* drafts(accountId: string, closed: string[]): AsyncIterable<objec
     }
 }
 
-async function* submissions(accountId: string, closed: string[]): AsyncIterable<object> {
+async function* submissions(accountId: string, closed: string[] = []): AsyncIterable<object> {
   const owned = await database().submission.findMany({
     where: { accountId, kata: { notIn: closed } },
     orderBy: { createdAt: 'asc' },
@@ -177,7 +177,7 @@ async function* submissions(accountId: string, closed: string[]): AsyncIterable<
 }
 
 /** Those on the account's own submissions. What it wrote as an instructor is about other people's work. */
-async function conversations(accountId: string, closed: string[]): Promise<object[]> {
+async function conversations(accountId: string, closed: string[] = []): Promise<object[]> {
   const rows = await database().conversation.findMany({
     where: { submission: { accountId, kata: { notIn: closed } } },
     orderBy: { id: 'asc' },

@@ -1,10 +1,9 @@
 /** Who may see a kata's own solutions. */
-import type { Kata } from '#content/kata-definition/kata.ts';
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { learnsIn, onlyTeaches, type OwnMembership, type Place } from '#server/cohorts/cohort/own-memberships.ts';
-import { awaitsOthers, examBehind, hidingOf, howLong, type Hiding } from '../visibility/policy.ts';
+import { examBehind, hidingOf, howLong, type Hiding } from '../visibility/policy.ts';
 
 export type SolutionAccess =
   /** `pass` is the latest one. An instructor may have none. */
@@ -16,11 +15,7 @@ export type SolutionAccess =
   /** One of the learner's cohorts keeps them closed until a pass. */
   | { kind: 'not-passed' }
   /** An exam closes them. `until` completes a sentence, as in "until your exam ends". */
-  | { kind: 'exam'; until: string; forOthers?: true };
-
-/** Whether the reader can ever see the kata's solutions. An own kata's reach learners only if its instructors say so. */
-export const offersSolutions = ({ own }: Kata): boolean =>
-  !own || own.access === 'staff' || (own.access === 'open' && own.showsSolutions);
+  | { kind: 'exam'; until: string };
 
 /** An instructor of an open cohort needs no pass, unless they also learn in one, where a pass may earn them credit. */
 export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(places).length > 0;
@@ -42,8 +37,7 @@ export function accessToSolutions(
   hidings: readonly Hiding[],
 ): SolutionAccess {
   const hiding = hidingOf(hidings, kata);
-  if (hiding && examBehind(hiding))
-    return { kind: 'exam', until: howLong(hiding), ...(awaitsOthers(hiding) && { forOthers: true }) };
+  if (hiding && examBehind(hiding)) return { kind: 'exam', until: howLong(hiding) };
   const attempt = clockInFamily(kata, attempts, hidings);
   if (attempt) return { kind: 'attempt-open', attempt };
   const pass = passesOf(kata, work).findLast(({ part }) => part === null) ?? null;

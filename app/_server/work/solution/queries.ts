@@ -1,12 +1,12 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
-import type { Kata } from '#content/kata-definition/kata.ts';
+import { offersSolutions, type Kata } from '#content/kata-definition/kata.ts';
 import { readSolutions, unlistedSolution, type KataSolution } from '#content/solution-files/read-solutions.ts';
 import { readOwnSolutions } from '#domain/kata/read-programs.ts';
 import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectSolutionAccess } from './access.ts';
-import { offersSolutions, onceAsked, type SolutionAccess } from './policy.ts';
+import { onceAsked, type SolutionAccess } from './policy.ts';
 import { listWild, type RuleInTheWild } from './wild.ts';
 
 export type { RuleInTheWild } from './wild.ts';

@@ -38,7 +38,7 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
     listOwnCourses(actor.id),
   ]);
   const katas = known
-    .filter(({ slug, own }) => !own || assignmentsOn(courses, slug).length > 0)
+    .filter(({ slug, own }) => !own || own.access === 'open' || assignmentsOn(courses, slug).length > 0)
     .map((kata) => asOffered(actor, kata));
   const read = withoutHeadlines(
     all,

@@ -45,6 +45,10 @@ export const examBehind = ({ kind }: Hiding): boolean => kind === 'exam-due' || 
 /** Whether the reader has sat the exam behind a hiding, so that it asks nothing more of them. */
 export const awaitsOthers = (hiding: Hiding): boolean => hiding.kind === 'exam-due' && hiding.forOthers === true;
 
+/** What closes something that covers every kata, such as the manual's pictures. Waiting for others closes only one. */
+export const hidingOfAll = (hidings: readonly Hiding[]): Hiding | undefined =>
+  closingOf(hidings).find((hiding) => !awaitsOthers(hiding));
+
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
   if (hiding.kind === 'exam-due')

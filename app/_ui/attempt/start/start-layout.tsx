@@ -1,20 +1,14 @@
 'use client';
 /** The frame of every kata's start page: a wide text to read, and beside it the form that starts an attempt. */
-import { Fragment, useRef, type ReactNode } from 'react';
-import { catalogue } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
-import { numberOf, sequelsOf } from '#content/kata-definition/numbering.ts';
-import { isVariant, kataFamily, onService } from '#content/kata-definition/variants.ts';
-import { Link } from '#ui/controls/link.tsx';
+import { useRef, type ReactNode } from 'react';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 
 interface StartLayoutProps {
   person: Person;
-  kata: Kata;
-  /** The kata's own page, if this page is below it. */
-  href?: string;
+  /** The line above the title, which places the kata among the others. */
+  kataLine: ReactNode;
   title: ReactNode;
   /** How the last attempt ended and what to do next. A print leaves them out. */
   notes: ReactNode;
@@ -27,7 +21,7 @@ interface StartLayoutProps {
   children: ReactNode;
 }
 
-export function StartLayout({ person, kata, href, title, notes, opening, attempt, form, children }: StartLayoutProps) {
+export function StartLayout({ person, kataLine, title, notes, opening, attempt, form, children }: StartLayoutProps) {
   const panel = useRef<HTMLElement>(null);
   useCaughtKeys({
     'Ctrl+Enter': () => panel.current?.querySelector<HTMLElement>('[type=submit][aria-keyshortcuts]')?.click(),
@@ -37,12 +31,8 @@ export function StartLayout({ person, kata, href, title, notes, opening, attempt
       <TopBar person={person} />
       <main id="main" tabIndex={-1} className="page start-page outline-none" data-opening={opening ? true : undefined}>
         <div className="start-head">
-          <p className="text-13 text-ink-3">
-            Kata {numberOf(kata, catalogue)} · {href === undefined ? kata.title : <Link href={href}>{kata.title}</Link>}
-            <Relatives kata={kata} />
-            <Sequels kata={kata} />
-          </p>
-          <h1 className="mt-1">{title}</h1>
+          {kataLine}
+          <h1 className="mt-1 wrap-anywhere">{title}</h1>
           <div className="print:hidden">
             <a href="#start" className="sr-only focus:not-sr-only">
               Skip to the start
@@ -61,35 +51,4 @@ export function StartLayout({ person, kata, href, title, notes, opening, attempt
       </main>
     </>
   );
-}
-
-/** Links to the rest of the kata's family. */
-function Relatives({ kata }: { kata: Kata }) {
-  const others = kataFamily(kata, catalogue).filter(({ slug, status }) => slug !== kata.slug && status === 'open');
-  const shown = isVariant(kata) ? others.filter((other) => !isVariant(other)) : others;
-  if (shown.length === 0) return null;
-  return (
-    <span className="print:hidden">
-      {isVariant(kata) ? ' · The same problem as ' : ' · The same problem '}
-      {shown.map((other, index) => (
-        <Fragment key={other.slug}>
-          {index > 0 && ' or '}
-          <Link href={`/katas/${other.slug}`}>{isVariant(other) ? onService(other) : other.title}</Link>
-        </Fragment>
-      ))}
-    </span>
-  );
-}
-
-/** Links a kata and its sequels to each other. */
-function Sequels({ kata }: { kata: Kata }) {
-  const linked = [...catalogue.filter(({ slug }) => slug === kata.sequelOf), ...sequelsOf(kata, catalogue)];
-  return linked
-    .filter(({ status }) => status === 'open')
-    .map(({ slug, title }) => (
-      <span key={slug} className="print:hidden">
-        {slug === kata.sequelOf ? ' · The sequel to ' : ' · Sequel: '}
-        <Link href={`/katas/${slug}`}>{title}</Link>
-      </span>
-    ));
 }

@@ -6,7 +6,7 @@ import type { monaco, Monaco } from '../monaco/monaco.ts';
 import { formattingOf, markOf, stateOf } from './findings.ts';
 import { provideGoHelp } from './help.ts';
 
-export function serveGo(monaco: Monaco, { slug, language, contract, counted, onState }: CheckerTask): Checker {
+export function serveGo(monaco: Monaco, { kata, language, contract, counted, onState }: CheckerTask): Checker {
   let model: monaco.editor.ITextModel | undefined;
   let state: TypeState | undefined;
 
@@ -23,7 +23,7 @@ export function serveGo(monaco: Monaco, { slug, language, contract, counted, onS
     monaco.editor.setModelMarkers(model, 'go', markers);
   };
 
-  const inspector = openInspector((source) => sendForInspection({ kata: slug, language, source }), show);
+  const inspector = openInspector((source) => sendForInspection({ kata, language, source }), show);
   const wake = () => inspector.wake();
   window.addEventListener('online', wake);
   const help = provideGoHelp(monaco, contract);

@@ -21,6 +21,8 @@ export interface LanguageSupport {
 export type SupportFor = (monaco: Monaco) => LanguageSupport;
 
 export interface CheckerTask {
+  /** As `EditorOptions` has them. */
+  kata: string;
   slug: string;
   language: Language;
   contract: string;

@@ -59,6 +59,9 @@ export interface EditorHandle {
 }
 
 export interface EditorOptions extends EditorListeners {
+  /** The slug by which the site knows the kata. */
+  kata: string;
+  /** The one by which code imports its contract. An own kata's is its name. */
   slug: string;
   /** The language to show first, and its materials. */
   language: Language;

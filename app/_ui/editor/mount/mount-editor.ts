@@ -32,10 +32,11 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   const solutions = new Map<Language, OpenSolution>();
   const open = (language: Language, { contract, starters }: Materials): OpenSolution => {
     sources = { ...starters, ...sources };
-    const { slug, onFormat } = options;
+    const { kata, slug, onFormat } = options;
     const counted = options.counted(language);
     const onState = (state: TypeState) => !disposed && language === shown && options.onTypes(state);
     const solution = openSolution({
+      kata,
       slug,
       language,
       contract,

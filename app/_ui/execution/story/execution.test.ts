@@ -61,14 +61,13 @@ it('an execution’s address names its submission and its rule', () => {
 const unplayed = violationWithoutExecution({ invariant: 'short', message: 'Too long.', state: {} }, 1);
 const played = { ...unplayed.counterexample, schedule: [{ kind: 'request' }] };
 
-it('a learner can take over a replay’s crash if a browser can steer its kata and language', () => {
+it('a learner can take over a replay’s crash if a browser can steer its language', () => {
   const crash = { kind: 'crash', error: 'Error', counterexample: played } as const;
-  expect(steerableIn(crash, 'payments-on-redis', 'javascript')).toBe(played);
-  expect(steerableIn(crash, 'raft-election', 'go')).toBeNull();
-  expect(steerableIn(crash, 'election-on-etcd', 'typescript')).toBeNull();
+  expect(steerableIn(crash, 'javascript')).toBe(played);
+  expect(steerableIn(crash, 'go')).toBeNull();
 });
 
 it('a learner cannot take over a typical schedule, or a violation without an execution', () => {
-  expect(steerableIn({ kind: 'violation', violation: unplayed }, 'idempotent-payments', 'typescript')).toBeNull();
-  expect(steerableIn({ kind: 'sample', trace: played.trace }, 'raft-election', 'typescript')).toBeNull();
+  expect(steerableIn({ kind: 'violation', violation: unplayed }, 'typescript')).toBeNull();
+  expect(steerableIn({ kind: 'sample', trace: played.trace }, 'typescript')).toBeNull();
 });

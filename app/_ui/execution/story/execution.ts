@@ -1,5 +1,4 @@
 /** What the viewer opens and shows of a verdict's executions. */
-import { findKata } from '#content/catalogue.ts';
 import { wordsOf } from '#content/find-words.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { crashName, type Execution } from '#contract/verdict/execution.ts';
@@ -54,9 +53,9 @@ export function withoutLaterEvents(shown: Shown): Shown {
   return { ...shown, trace: { ...trace, events: trace.events.slice(0, last + 1) } };
 }
 
-/** The counterexample, if a browser can play on from it. A static rule's has no schedule. */
-export function steerableIn(execution: Execution, kata: string, language: Language): Counterexample | null {
-  if ('trace' in execution || !findKata(kata)?.steerable) return null;
+/** The counterexample, if a browser can play on from it in a `steerable` kata. A static rule's has no schedule. */
+export function steerableIn(execution: Execution, language: Language): Counterexample | null {
+  if ('trace' in execution) return null;
   const { counterexample } = execution.kind === 'violation' ? execution.violation : execution;
   return languageTraits[language].engine.kind === 'javascript' && counterexample.schedule.length > 0
     ? counterexample

@@ -1,7 +1,7 @@
 'use client';
 /** The execution's claim: what happened, the rule's source, and the sentences that cite its events. */
 import { memo } from 'react';
-import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Execution } from '#contract/verdict/execution.ts';

@@ -35,7 +35,7 @@ export function useTakeOver(
   timer: ReactNode,
 ): TakeOver | null {
   const [state, setState] = useState<State>({ kind: 'offered' });
-  const counterexample = code && steerableIn(execution, kata, code.language);
+  const counterexample = code && steerableIn(execution, code.language);
   if (!counterexample) return null;
 
   async function open(step: number): Promise<void> {

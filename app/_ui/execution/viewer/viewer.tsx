@@ -36,6 +36,8 @@ export interface ViewerProps {
   execution: Execution;
   /** The kata's slug. */
   kata: string;
+  /** Whether the kata offers Take over. */
+  steerable: boolean;
   /** Set if only this part of the kata was judged. */
   part?: string;
   /** Content hash of the hidden suite. A run has none, and so cannot be exported. */
@@ -55,8 +57,8 @@ export interface ViewerProps {
 }
 
 export function Viewer(props: ViewerProps) {
-  const { execution, kata, ownCode, attempt } = props;
-  const takeOver = useTakeOver(execution, kata, ownCode, attempt?.timer);
+  const { execution, kata, steerable, ownCode, attempt } = props;
+  const takeOver = useTakeOver(execution, kata, steerable ? ownCode : undefined, attempt?.timer);
   if (shownOf(execution).trace.events.length === 0) return <EmptyExecution {...props} />;
   return (
     <>
@@ -74,7 +76,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
   const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
-  const [startAt] = useState(() => at ?? firstStep(story, execution, kata));
+  const [startAt] = useState(() => at ?? firstStep(story, execution, props.steerable));
   const { cursor, lines, all, place, extent, hasShort, moves } = useStepping(story, startAt);
   const look = useLook();
   const { direction, cone, isFull, toggleFull } = look;

@@ -24,10 +24,10 @@ export function KataState(props: KataStateProps) {
 
 function wordsOf({ kata, summary: { running, practising, waitingSince }, needed, access }: KataStateProps): ReactNode {
   if (kata.status !== 'open') return 'Coming';
-  if (access === 'closed')
+  if (access === 'closed' || (access === 'usual' && kata.own?.access === 'sat'))
     return (
       <Status tone="none" glyph={Lock} small>
-        Closed for your exam
+        {access === 'closed' ? 'Closed for your exam' : 'Closed until everyone has sat the exam'}
       </Status>
     );
   if (access === 'exam')
@@ -51,6 +51,7 @@ function wordsOf({ kata, summary: { running, practising, waitingSince }, needed,
         <Way kata={kata} act="Continue" />
       </>
     );
+  if (kata.own?.withdrawn && !practising) return 'Withdrawn by your instructor';
   if (!waitingSince && !needed) return practising && <Way kata={kata} act="Continue practice" />;
   return (
     <>

@@ -20,7 +20,7 @@ export interface Line extends Named {
 }
 
 export interface Family {
-  /** Null for a sequel, and for a variant that stands apart from its kata. */
+  /** Null for an own kata, for a sequel, and for a variant that stands apart from its kata. */
   number: number | null;
   /** For a sequel, the number of its kata. */
   continues: number | null;
@@ -46,7 +46,7 @@ export function RowView({ number, continues, steps, kata, summary, variants, ser
       <span className="font-serif text-20 leading-[1.3] text-ink-3" aria-hidden="true">
         {number}
       </span>
-      <div>
+      <div className="wrap-break-word">
         <h2 className="text-17">
           <Title kata={kata} />
         </h2>

@@ -34,7 +34,7 @@ export function NextPanel({ next, violation }: { next: NextStep; violation: Viol
       ) : (
         <div className="flex-none max-wide:hidden" dangerouslySetInnerHTML={{ __html: usualDiagram }} />
       )}
-      <div className="min-w-0 flex-1">
+      <div className="min-w-0 flex-1 wrap-anywhere">
         <h2 id="next">{title}</h2>
         <p className="mt-0.5 max-w-[60ch] text-ink-2">{text}</p>
         <p className="mt-3 flex flex-wrap gap-2">

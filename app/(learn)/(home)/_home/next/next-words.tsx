@@ -1,10 +1,10 @@
 /** The panel's text and button for each next step. */
 import type { ReactNode } from 'react';
 import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
-import { firstKata } from '#content/catalogue.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import type { NextStep } from './next-step.ts';
@@ -64,6 +64,9 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
     }
   }
 }
+
+/** A new learner starts with it, unless their cohort has another one due first. */
+const firstKata = publicKatas.all.find(({ status }) => status === 'open')!;
 
 function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 'first'>): string {
   if (first && step.kata === firstKata.slug) return firstKata.invitation ?? `Start with ${firstKata.title}`;

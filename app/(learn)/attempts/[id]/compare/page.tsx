@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
 import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listComparable } from '#server/summaries/history/comparable.ts';
@@ -38,7 +37,7 @@ export default async function ComparePage({ params, searchParams }: ComparePageP
     selectOptionalSide(actor, here, query.right),
     listComparable(actor, id),
     selectOptionalTimeline(actor, id, { measure: () => ({ added: 0, removed: 0 }) }),
-    selectAttemptOwner(actor, { id, accountId: visibility.owner }),
+    selectAttemptOwner(actor, { id, accountId: visibility.owner, kata: visibility.kata }),
   ]);
   if (left === null || right === null || timeline === null) notFound();
 
@@ -55,7 +54,7 @@ export default async function ComparePage({ params, searchParams }: ComparePageP
   const sides = [left, right].map((side) => comparedSide({ ...side, name: nameOf(side) }, textOf(side)));
   const [before, after] = sides as [(typeof sides)[0], (typeof sides)[0]];
   const { added, removed } = compareLines(before.text, after.text);
-  const title = `${findKata(timeline.kata)?.title ?? timeline.kata}, attempt ${timeline.number}`;
+  const title = `${timeline.definition?.title ?? timeline.kata}, attempt ${timeline.number}`;
   return (
     <main id="main" tabIndex={-1} className="compare">
       <h1 className="sr-only">

@@ -4,7 +4,8 @@ import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import type { ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { readOpening, readOpeningText } from '#content/kata-files/read-kata.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
+import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { findFirstLevel } from '#server/work/level/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -26,22 +27,27 @@ export async function renderOpening(actor: Actor, kata: Kata): Promise<ReactNode
   );
 }
 
-async function renderIdea({ slug, inFolder, concepts }: Kata): Promise<ReactElement | null> {
-  if (inFolder) {
-    const text = await readOpeningText(slug);
-    return text === '' ? null : <Idea text={text} concepts={concepts} />;
-  }
-  const opening = await readOpening(slug);
+async function renderIdea(kata: Kata): Promise<ReactElement | null> {
+  const { slug, own, concepts } = kata;
+  const { opening, openingText } = await readMaterial(database(), kata);
+  if (openingText !== '') return <Idea text={openingText} untrusted={own !== undefined} concepts={concepts} />;
   if (!opening) return null;
   const example = <Player caption={opening.caption} steps={opening.steps} drawings={drawingsOf(opening, slug)} />;
   return <Idea text={opening.paragraphs.join('\n\n')} concepts={opening.concepts} example={example} />;
 }
 
-function Idea({ text, concepts, example }: { text: string; concepts: readonly ConceptId[]; example?: ReactNode }) {
+interface IdeaProps {
+  text: string;
+  untrusted?: boolean;
+  concepts: readonly ConceptId[];
+  example?: ReactNode;
+}
+
+function Idea({ text, untrusted, concepts, example }: IdeaProps) {
   return (
     <OpeningFrame example={example}>
-      <div className="prose">
-        <Markdown text={text} />
+      <div className="prose wrap-break-word">
+        <Markdown text={text} untrusted={untrusted} />
       </div>
       {concepts.length > 0 && (
         <p className="mt-4 text-13 text-ink-3 print:hidden">

@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { quotedLabel } from '#app/(learn)/_course/grade-words.ts';
 import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
+import { offersSolutions, type Kata } from '#content/kata-definition/kata.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -10,13 +11,14 @@ import { BackToCourse } from './exam/back-to-course.tsx';
 import { endSentence, passedSentence } from './props/result.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
 
+const OtherSolutions = ({ kata }: { kata: Kata }) =>
+  offersSolutions(kata) && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>;
+
 export const OpenPractice = ({ page: { kata, attempts } }: { page: WorkbenchProps }) => (
   <p className="mt-2 text-ink-2">
     Your practice is open. <Link href={`/katas/${kata.slug}`}>Go back to your code</Link>, or{' '}
     <a href="#start">choose another mode</a>.{' '}
-    {attempts.some(({ passed }) => passed !== null) && (
-      <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>
-    )}
+    {attempts.some(({ passed }) => passed !== null) && <OtherSolutions kata={kata} />}
   </p>
 );
 
@@ -42,7 +44,7 @@ export function LastExam({ page: { kata, attempts, onward, trial, grades } }: { 
         <BackToCourse cohortId={trial.cohort.id} />
       ) : (
         // An exam without a pass may yet be reopened.
-        passed && onward?.solutions && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>
+        passed && onward?.solutions && <OtherSolutions kata={kata} />
       )}
     </p>
   );
@@ -58,7 +60,7 @@ export function LastAttempt({ page, onOvertime }: { page: WorkbenchProps; onOver
     <div className="note mt-4 flex-wrap items-center" data-last={last.state.kind === 'ended' ? last.state.end : 'open'}>
       <span className="grow basis-64">
         <b>{attemptName(last)}.</b> {endSentence(last)} {passedSentence(last, attempts)} {onward?.shortfall}{' '}
-        {onward?.solutions && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>}
+        {onward?.solutions && <OtherSolutions kata={kata} />}
       </span>
       {onOvertime && (
         // Before the scripts load, the form asks for the same through the address.

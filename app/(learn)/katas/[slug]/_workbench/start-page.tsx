@@ -46,8 +46,8 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
   return (
     <StartLayout
       person={page.person}
-      kata={kata}
-      title={<WithCode>{texts?.prompt.title ?? kata.title}</WithCode>}
+      kataLine={page.kataLine}
+      title={<WithCode>{texts?.prompt.title || kata.title}</WithCode>}
       notes={
         <>
           {page.teaches && !onward?.solutions && (
@@ -67,7 +67,11 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
       opening={!isFolded && opening}
       attempt={start.continues ? 'Continue, or start afresh' : nextAttemptName(attempts[0])}
       form={
-        page.terms.lock ? (
+        kata.own?.withdrawn ? (
+          <p className="mt-2 text-13 text-ink-2" data-withdrawn>
+            This kata has been withdrawn, so it takes no new attempts. Your work and your points are kept.
+          </p>
+        ) : page.terms.lock ? (
           <LockedStart lock={page.terms.lock} />
         ) : (
           <StartPanel page={page} start={start} onLanguage={onLanguage} plain={leadsOn || afterExam} />

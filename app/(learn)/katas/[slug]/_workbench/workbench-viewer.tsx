@@ -14,6 +14,7 @@ import type { Viewed } from './use-viewing.ts';
 
 interface WorkbenchViewerProps {
   viewed: Viewed;
+  steerable: boolean;
   active: ActiveAttempt;
   /** Whether the learner can ask for help. */
   asks: boolean;
@@ -23,10 +24,10 @@ interface WorkbenchViewerProps {
 }
 
 /** Render it before the workbench, so that the link to the main content finds the viewer's. */
-export function WorkbenchViewer({ viewed, active, asks, foot, onBack }: WorkbenchViewerProps) {
+export function WorkbenchViewer({ viewed, steerable, active, asks, foot, onBack }: WorkbenchViewerProps) {
   useEffect(focusMain, []);
   const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />;
-  const frame = { crumbs: [], attempt: { timer, onBack }, ownCode: viewed.code };
+  const frame = { steerable, crumbs: [], attempt: { timer, onBack }, ownCode: viewed.code };
   return (
     <div className="viewer-cover">
       {viewed.kind === 'verdict' ? (
@@ -39,7 +40,9 @@ export function WorkbenchViewer({ viewed, active, asks, foot, onBack }: Workbenc
   );
 }
 
-type Framed<Kind> = Pick<ViewerProps, 'crumbs' | 'attempt' | 'ownCode'> & { viewed: Extract<Viewed, { kind: Kind }> };
+type Framed<Kind> = Pick<ViewerProps, 'steerable' | 'crumbs' | 'attempt' | 'ownCode'> & {
+  viewed: Extract<Viewed, { kind: Kind }>;
+};
 
 function VerdictViewer({ viewed, asks, hasPage, ...frame }: Framed<'verdict'> & { asks: boolean; hasPage: boolean }) {
   const { submission, verdict, name, step } = viewed;

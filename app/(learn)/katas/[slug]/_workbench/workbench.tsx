@@ -91,6 +91,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       {active && viewed && (
         <WorkbenchViewer
           viewed={viewed}
+          steerable={kata.steerable === true}
           active={active}
           asks={page.canAsk}
           foot={notices}

@@ -1,10 +1,10 @@
 /** After a pass: the step reached, the sentence, the next step and other solutions. Without one, only the solutions. */
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { SentenceAndStep } from '#app/(learn)/_sentence/sentence-and-step.tsx';
 import { milestonesSince } from '#app/(learn)/_sentence/what-next.ts';
-import { findKata } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
+import { offersSolutions, type Kata } from '#content/kata-definition/kata.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
@@ -22,16 +22,19 @@ interface PassedPageProps {
 }
 
 export async function generateMetadata({ params }: PassedPageProps): Promise<Metadata> {
-  const kata = findKata((await params).slug);
-  return { title: kata && `Next steps and solutions: ${kata.title}` };
+  const kata = await selectKata(await requireActor(), (await params).slug);
+  return { title: kata && `Next steps${offersSolutions(kata) ? ' and solutions' : ''}: ${kata.title}` };
 }
 
 export default async function PassedPage({ params, searchParams }: PassedPageProps) {
-  const kata = findKata((await params).slug);
-  if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   const actor = await requireActor();
+  const kata = await selectKata(actor, (await params).slug);
+  if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   const { solutions, solution, whole } = await searchParams;
   const passed = await loadPassed(actor, kata, solutions === 'show');
+  // An own kata's page says why it is closed, without promising solutions.
+  if (kata.own && (passed.kind === 'exam' || (passed.kind !== 'shown' && !offersSolutions(kata))))
+    redirect(`/katas/${kata.slug}`);
   const choice = { chosen: typeof solution === 'string' ? solution : null, whole: whole !== undefined };
   return (
     <>

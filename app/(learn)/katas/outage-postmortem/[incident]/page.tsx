@@ -1,9 +1,10 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
+import { database } from '#server/database.ts';
 import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
@@ -25,6 +26,7 @@ import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { asksAbout, readAsked } from '../../[slug]/_workbench/props/asked.ts';
 import { pageAttemptOf, workOf } from '../../[slug]/_workbench/props/page-attempt-of.ts';
+import { KataLine } from '../../_prompt/kata-line.tsx';
 import { Markdown } from '../../_prompt/markdown.tsx';
 import { promptParts } from '../../_prompt/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
@@ -51,12 +53,12 @@ export async function generateMetadata({ params }: AnalysisPageProps): Promise<M
 
 export default async function AnalysisPage({ params, searchParams }: AnalysisPageProps) {
   const [{ incident }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
-  const kata = findKata(slug);
+  const kata = publicKatas.find(slug);
   const shown = await selectOptionalShown(actor, incident);
   if (kata?.status !== 'open' || shown === null) notFound();
-  const [texts, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, grades] =
+  const [{ texts }, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, grades] =
     await Promise.all([
-      readKataTexts(slug),
+      readMaterial(database(), kata),
       selectOpenAttempt(actor, slug),
       listAttempts(actor, { kata: slug, limit: attemptsMax }),
       listWritings(actor, { kind: 'analysis' }),
@@ -84,6 +86,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       account={actor.id}
       person={{ name: actor.name, email: actor.email, operator: actor.operator }}
       kata={kata}
+      kataLine={<KataLine kata={kata} linked />}
       incident={{ slug: incident, title: incidentTitle(incident, titles) }}
       closed={starting.kind === 'denied' ? starting.message : null}
       withoutPoints={withoutPoints}

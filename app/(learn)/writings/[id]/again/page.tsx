@@ -1,6 +1,7 @@
 /** Lets the learner revise and resubmit returned prose, with the reviewer's remarks beside it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { isStored } from '#server/work/publication/queries.ts';
@@ -20,7 +21,9 @@ interface RevisePageProps {
 export async function generateMetadata({ params }: RevisePageProps): Promise<Metadata> {
   const actor = await requireActor();
   const writing = await selectOptionalWriting(actor, (await params).id);
-  return writing?.own ? titled('New version', writingName(writing, await selectIncidentTitles(actor))) : notFoundTitle;
+  return writing?.own
+    ? titled('New version', writingName(writing, publicKatas, await selectIncidentTitles(actor)))
+    : notFoundTitle;
 }
 
 export default async function RevisePage({ params }: RevisePageProps) {
@@ -42,7 +45,7 @@ export default async function RevisePage({ params }: RevisePageProps) {
       <ReviseDesk
         account={actor.id}
         writing={writing}
-        name={writingName(writing, titles)}
+        name={writingName(writing, publicKatas, titles)}
         draft={proseDraft(draft)}
         stored={stored}
       />

@@ -1,7 +1,7 @@
 /** One piece of evidence: its description, and its hashes for the fold at the foot of the record. */
-import { findKata } from '#content/catalogue.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '#server/summaries/record/queries.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
@@ -11,7 +11,7 @@ const modeWords = { practice: 'practice', timed: 'timed', 'from-memory': 'from m
 
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' });
 const dayOf = (iso: string): string => day.format(new Date(iso));
-const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
+const { titleOf } = publicKatas;
 
 export function EntryLine({ entry, check }: { entry: RecordEntry; check: EntryCheck }) {
   return (

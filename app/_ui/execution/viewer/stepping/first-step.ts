@@ -1,5 +1,4 @@
 /** Chooses the step at which the viewer opens, unless a link names one. */
-import { findKata } from '#content/catalogue.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { decidingEvent } from '#ui/execution/story/deciding-event.ts';
@@ -7,11 +6,11 @@ import { allLines, shortLines, type Story } from './shown-lines.ts';
 import { eventOf } from './steps.ts';
 
 /** The deciding event. If the kata offers Take over, the rule must still hold, so it may be a step earlier. */
-export function firstStep(story: Story, execution: Execution, kata: string): number {
+export function firstStep(story: Story, execution: Execution, steerable: boolean): number {
   const { trace, violatedAt } = story.shown;
   const deciding = decidingEvent(story.shown);
   if (deciding === undefined) return trace.events.length - 1;
-  if (execution.kind !== 'violation' || !findKata(kata)?.steerable) return deciding;
+  if (execution.kind !== 'violation' || !steerable) return deciding;
   const tooLate = startOfMove(trace, violatedAt!);
   if (deciding < tooLate) return deciding;
   const steps = shortLines(story, allLines(story, new Set())).map(eventOf);

@@ -3,10 +3,10 @@ import { notFound } from 'next/navigation';
 import { attemptTitle } from '#app/(learn)/attempts/_history/attempt-title.ts';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '#app/(learn)/attempts/_history/page-frame.tsx';
-import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
@@ -41,12 +41,12 @@ export default async function DraftPage({ params }: DraftPageProps) {
     selectOptionalAttempt(actor, id),
     selectOptionalDraft(actor, id, revisionOf(revision)),
     listDrafts(actor, id),
-    selectAttemptOwner(actor, { id, accountId: visibility.owner }),
+    selectAttemptOwner(actor, { id, accountId: visibility.owner, kata: visibility.kata }),
   ]);
   if (attempt === null || draft === null) notFound();
   const previous = drafts.findLast((one) => one.revision < draft.revision)?.revision;
   const next = drafts.find((one) => one.revision > draft.revision)?.revision;
-  const title = `${findKata(attempt.kata)?.title ?? attempt.kata}, attempt ${attempt.number}`;
+  const title = `${await selectKataTitle(actor, attempt.kata)}, attempt ${attempt.number}`;
   const prose = proseText(draft.prose);
   return (
     <HistoryPageFrame

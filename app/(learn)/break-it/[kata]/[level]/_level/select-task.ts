@@ -1,5 +1,5 @@
-import { catalogue } from '#content/catalogue.ts';
 import { isSolved } from '#content/standing/family-steps.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
 
 /**
@@ -7,7 +7,7 @@ import { selectLearnerWork } from '#server/work/standing/work.ts';
  * the player has passed it.
  */
 export async function selectTask(account: { id: string }, kata: string, from: unknown): Promise<string | null> {
-  const task = catalogue.find(({ slug, variantOf }) => slug === from && variantOf === kata)?.slug ?? kata;
+  const task = publicKatas.all.find(({ slug, variantOf }) => slug === from && variantOf === kata)?.slug ?? kata;
   const { work } = await selectLearnerWork(account);
   return isSolved(work, task) ? null : task;
 }

@@ -4,7 +4,6 @@
  * a Tab, how to leave the editor.
  */
 import type { Ref } from 'react';
-import { lineLimitOf } from '#content/catalogue.ts';
 import type { Kata, LineLimit } from '#content/kata-definition/kata.ts';
 import type { LineCount } from '#content/source/line-count.ts';
 import { limitedFunctionIn } from '#content/source/line-limit.ts';
@@ -21,7 +20,7 @@ interface EditorFootProps {
 
 export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
   const { cursor, types, tab } = solution;
-  const stated = lineLimitOf(kata.slug);
+  const stated = kata.lineLimit;
   const limit = stated && { ...stated, function: limitedFunctionIn(solution.language, stated) };
   const count = useLineCount(limit?.function ?? null, solution.language, solution.source);
   return (

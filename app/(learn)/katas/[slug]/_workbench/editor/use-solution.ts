@@ -1,7 +1,7 @@
 'use client';
 /** Connects the code editor to the draft: typing goes into the draft, and text from elsewhere into the editor. */
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { lineLimitOf } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { limitedFunctionIn } from '#content/source/line-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
@@ -20,7 +20,7 @@ import { useCopiedTexts } from '#ui/exam/use-copied-texts.ts';
 import { usePasteGuard } from './use-paste-guard.ts';
 
 export interface SolutionSettings {
-  kata: { slug: string; languages: readonly Language[] };
+  kata: Pick<Kata, 'slug' | 'own' | 'languages' | 'lineLimit'>;
   /** The work in the page's latest render. */
   rendered: SavedWork;
   /** Only for the languages whose texts have arrived. */
@@ -77,9 +77,10 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, fro
     if (opened.stage === 'unopened') return null;
     // If that language has yet to arrive, the editor waits for it in one that has.
     const opening = [opened.shown ?? first, ...kata.languages].find(materialsOf)!;
-    const limit = lineLimitOf(kata.slug);
+    const limit = kata.lineLimit ?? null;
     return {
-      slug: kata.slug,
+      kata: kata.slug,
+      slug: kata.own?.name ?? kata.slug,
       language: opening,
       materials: materialsOf(opening)!,
       sources: opened.work.sources,

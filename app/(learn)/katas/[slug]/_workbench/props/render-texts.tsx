@@ -2,8 +2,9 @@
 import type { ReactNode } from 'react';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
+import { textMemo } from '#app/(learn)/katas/_prompt/text-memo.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
+import type { KataTexts } from '#content/kata-files/material.ts';
 import { flowingContract } from '#content/source/flowing-contract.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { SeenTexts } from '#server/work/attempt/queries.ts';
@@ -24,7 +25,7 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
     const contract = seen.contracts[first] ?? '';
     const listing = listingOf(first, contract);
     return {
-      rendered: shown && render(textsIn(first, kata.slug, shown), listing),
+      rendered: shown && render(shown.inWordsOf(first), listing, kata.own !== undefined),
       listing,
       contract,
       starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
@@ -40,17 +41,22 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
   );
 }
 
-/** By the contract's text. Contracts are ours and few, so each is reflowed once. */
-const listings = new Map<string, string>();
+const listed = textMemo<ReactNode>();
 
-function listingOf(language: Language, contract: string): ReactNode {
-  const code = listings.get(contract) ?? flowingContract(language, contract);
-  listings.set(contract, code);
-  return <Markdown text={`~~~~${languageTraits[language].grammar}\n${code}\n~~~~`} />;
-}
+const listingOf = (language: Language, contract: string): ReactNode =>
+  listed(`${language} ${contract}`, () => {
+    const code = flowingContract(language, contract);
+    // Longer than any run in an own kata's comments, so that none of them can end the block.
+    const fence = '~'.repeat(Math.max(3, ...(code.match(/~+/g) ?? []).map(({ length }) => length)) + 1);
+    return <Markdown text={`${fence}${languageTraits[language].grammar}\n${code}\n${fence}`} />;
+  });
 
-const render = ({ prompt, hints }: Pick<KataTexts, 'prompt' | 'hints'>, contract: ReactNode): RenderedTexts => ({
-  prompt: promptParts(prompt),
+const render = (
+  { prompt, hints }: Pick<KataTexts, 'prompt' | 'hints'>,
+  contract: ReactNode,
+  untrusted: boolean,
+): RenderedTexts => ({
+  prompt: promptParts(prompt, untrusted),
   contract,
-  hints: hints.map((hint, index) => <Markdown key={index} text={hint} />),
+  hints: hints.map((hint, index) => <Markdown key={index} text={hint} untrusted={untrusted} />),
 });

@@ -1,5 +1,5 @@
 /** What a kata's page shows around its attempt: texts, earlier work and the learner's courses. Server only. */
-import type { Kata } from '#content/kata-definition/kata.ts';
+import { offersSolutions, type Kata } from '#content/kata-definition/kata.ts';
 import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
@@ -45,9 +45,10 @@ export async function selectContext(
   ]);
   const [newest] = attempts;
   // Only now, so that the points are never older than the verdict beside them.
-  const [onward, grades] = await Promise.all([selectOnward(actor, newest), listOwnGrades(actor, kata.slug)]);
+  const [onward, grades] = await Promise.all([selectOnward(actor, kata, newest), listOwnGrades(actor, kata.slug)]);
   const trial = newest?.examKind === 'trial' ? await selectOptionalTried(actor, newest.id) : null;
   const places = await listOwnMemberships(actor.id);
+  const isStaff = kata.own?.access === 'staff';
   return {
     texts,
     answer,
@@ -57,9 +58,9 @@ export async function selectContext(
     onward,
     grades,
     trial,
-    teaches: needsNoPass(places),
-    solutionsOpen: !mustPass(places),
-    canAsk: await canAsk(actor),
+    teaches: kata.own ? isStaff : needsNoPass(places),
+    solutionsOpen: isStaff || (offersSolutions(kata) && !mustPass(places)),
+    canAsk: await canAsk(actor, kata),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Where the workbench leads after a pass, or once an attempt has ended. Server only. */
-import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { stepsReachedBy } from '#content/standing/family-steps.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
@@ -18,12 +18,12 @@ export interface Onward {
   shortfall: string | null;
   /** Null if the next step is on this very page. */
   step: NextBestStep | null;
-  /** Whether a pass has opened the kata's solutions. */
+  /** Whether a pass has opened the page after it, with any solutions that the kata offers. */
   solutions: boolean;
 }
 
 /** Null before the first attempt, and while the newest one is open without a pass: most refreshes need none of this. */
-export async function selectOnward(actor: Actor, newest: AttemptRow | undefined): Promise<Onward | null> {
+export async function selectOnward(actor: Actor, kata: Kata, newest: AttemptRow | undefined): Promise<Onward | null> {
   if (newest === undefined || (newest.state.kind !== 'ended' && newest.passed === null)) return null;
   const [progress, places, hidings] = await Promise.all([
     selectProgress(actor),
@@ -34,7 +34,7 @@ export async function selectOnward(actor: Actor, newest: AttemptRow | undefined)
   const access = accessToSolutions(newest.kata, read, places, hidings);
   const solutions = access.kind === 'shown' && access.pass !== null;
   const step = nextStepOf(progress, solutions ? newest.kata : undefined);
-  const reached = stepsReachedBy(newest.id, read.work, findKata(newest.kata)!, katas);
+  const reached = stepsReachedBy(newest.id, read.work, kata, katas);
   return {
     achieved: reachedSentence(reached, standing.requirements, newest.id),
     shortfall: argumentSentence(standing.requirements, newest.id),

@@ -41,6 +41,8 @@ export interface WorkbenchProps {
   account: string;
   person: Person;
   kata: Kata;
+  /** For the start page. */
+  kataLine: ReactNode;
   /** The attempt that accepts work, if any. */
   attempt: PageAttempt | null;
   /** The editor's initial contents. */

@@ -1,6 +1,7 @@
 /** Public reports of real systems that broke the same rules as the learner. */
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findRule } from '#content/kata-files/material.ts';
 import type { RuleInTheWild } from '#server/work/solution/queries.ts';
+import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import type { Passed } from './load-passed.ts';
 
@@ -22,7 +23,7 @@ export function InTheWild({ wild, pass }: Pick<Passed, 'wild' | 'pass'>) {
 }
 
 async function Rule({ rule, mistakes, pass }: RuleInTheWild & Pick<Passed, 'pass'>) {
-  const title = (await findRule(pass.kata, rule, pass.language))?.title ?? rule;
+  const title = findRule(await readVerdictMaterial(pass.kata), rule, pass.language)?.title ?? rule;
   return (
     <div className="grid gap-x-8 gap-y-1 border-t border-line py-2.5 wide:grid-cols-[18rem_minmax(0,1fr)]">
       <h3 className="text-14">

@@ -64,7 +64,7 @@ export async function loadPassed(
   const pass = passesOf(kata.slug, progress.read.work).at(-1);
   if (pass === undefined) {
     if (seen.kind !== 'shown') return seen;
-    const teaches = needsNoPass(await listOwnMemberships(actor.id));
+    const teaches = kata.own ? kata.own.access === 'staff' : needsNoPass(await listOwnMemberships(actor.id));
     return { kind: 'unpassed', teaches, compared: await compare(actor, kata, seen, progress) };
   }
   const [latest, attempts, sentence, compared] = await Promise.all([

@@ -40,12 +40,12 @@ export function OtherSolutions(props: Compared & SolutionChoice) {
     ...(own !== null
       ? [{ name: 'Yours', language: props.language, lines: ownLines, marked: linesWith(ownLines, other.yours) }]
       : []),
-    { name: other.title, language: other.language, lines: linesOf(other.source), marked: other.marked },
+    { name: other.title, language: other.language, lines: linesOf(visibleText(other.source)), marked: other.marked },
   ];
   // A phone stacks the files, and a learner who asked for a solution should not scroll past their own first.
   if (unpassed) sides.reverse();
   return (
-    <section aria-labelledby="solutions" className="mt-8">
+    <section aria-labelledby="solutions" className="mt-8 wrap-break-word">
       <div className="side-head">
         <h2 id="solutions">{compares ? 'Other ways to write it' : 'Solutions'}</h2>
         <span className="text-12 text-ink-3">All pass the same rules</span>

@@ -1,10 +1,11 @@
 /** The pass in two lines, with its points and the steps that its family has reached. */
 import { Grades } from '#app/(learn)/_course/grades.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import { findRule } from '#content/kata-files/material.ts';
 import { familySteps, stepsReachedBy } from '#content/standing/family-steps.ts';
 import { awaitsWriter } from '#content/standing/standing.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
+import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
@@ -22,11 +23,11 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
   const fresh = stepsReachedBy(pass.attempt.id, read.work, kata, katas);
   const isWhole = typeof compared !== 'string' && !compared.unpassed;
-  const grades = progress.course.grades[kata.slug]!.filter(isWorthShowing);
+  const grades = progress.course.grades[kata.slug]?.filter(isWorthShowing) ?? [];
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
-        <h1>
+        <h1 className="wrap-anywhere">
           {kata.title}, {isWhole ? 'passed' : 'part passed'}
         </h1>
         <p className="mt-1 text-ink-2">
@@ -60,7 +61,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
 }
 
 async function Bonus({ pass, rule, word }: { pass: Passed['pass']; rule: string; word: 'passed' | 'missed' }) {
-  const title = (await findRule(pass.kata, rule, pass.language))?.title ?? rule;
+  const title = findRule(await readVerdictMaterial(pass.kata), rule, pass.language)?.title ?? rule;
   return (
     <>
       Bonus {word}: “<WithCode>{title}</WithCode>”.{' '}
@@ -73,7 +74,7 @@ export function SolutionsHead({ kata, teaches }: { kata: Kata } & Pick<Unpassed,
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
-        <h1>{kata.title}</h1>
+        <h1 className="wrap-anywhere">{kata.title}</h1>
         <p className="mt-1 text-ink-2">
           {teaches
             ? 'You see the solutions because you’re an instructor. Each cohort decides whether its learners need a pass.'

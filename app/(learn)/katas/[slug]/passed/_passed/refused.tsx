@@ -1,6 +1,6 @@
 /** Replaces the solutions while the learner may not see them, or has yet to ask. */
-import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { RefusedSolutions } from '#server/work/solution/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -56,7 +56,7 @@ function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | '
     case 'attempt-open':
       return {
         title: 'Solutions are hidden during an attempt',
-        text: `Your ${modeNames[why.attempt.mode].toLowerCase().replace(' ', '-')} attempt at ${findKata(why.attempt.kata)!.title} is still open. End it to see them.`,
+        text: `Your ${modeNames[why.attempt.mode].toLowerCase().replace(' ', '-')} attempt at ${kata.own ? kata.title : publicKatas.titleOf(why.attempt.kata)} is still open. End it to see them.`,
         act: 'Continue attempt',
         to: `/katas/${why.attempt.kata}`,
       };

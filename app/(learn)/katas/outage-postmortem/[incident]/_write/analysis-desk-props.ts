@@ -17,6 +17,7 @@ export interface AnalysisDeskProps {
   account: string;
   person: Person;
   kata: Kata;
+  kataLine: ReactNode;
   incident: { slug: string; title: string };
   /** Why no new attempt may start. Null if one may. */
   closed: string | null;

@@ -30,8 +30,7 @@ export function StartPage({ page, state }: StartPageProps) {
   return (
     <StartLayout
       person={page.person}
-      kata={kata}
-      href={`/katas/${kata.slug}`}
+      kataLine={page.kataLine}
       title={<bdi className="wrap-anywhere">{page.incident.title}</bdi>}
       notes={
         <>

@@ -4,7 +4,6 @@ import { comparedSide } from '#app/(learn)/attempts/_history/compared-side.tsx';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { Crumbs, learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { comparisonTitle } from '#app/(learn)/submissions/titles.ts';
-import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
@@ -45,7 +44,7 @@ export default async function ComparePage({ params }: { params: Params }) {
         <Crumbs
           crumbs={[
             {
-              title: findKata(right.kata)?.title ?? right.kata,
+              title: right.kataTitle,
               href: `${learner ? learnerHref(learner) : '/attempts'}?kata=${right.kata}`,
             },
             { title: 'Submission', href: `/submissions/${right.id}` },

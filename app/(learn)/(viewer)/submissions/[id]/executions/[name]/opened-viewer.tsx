@@ -13,7 +13,10 @@ import { shownOf } from '#ui/execution/story/execution.ts';
 import { askedEvent } from '#ui/execution/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '#ui/execution/viewer/viewer.tsx';
 
-interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'part' | 'suite' | 'rule' | 'crumbs' | 'ownCode'> {
+interface OpenedViewerProps extends Pick<
+  ViewerProps,
+  'kata' | 'steerable' | 'part' | 'suite' | 'rule' | 'crumbs' | 'ownCode'
+> {
   /** The execution as one string, because React would serialise 50,000 events value by value. */
   json: string;
   /** The author's attempt at this kata, if its clock is running. */

@@ -9,16 +9,18 @@ import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
 import { InSeat } from '#app/(learn)/submissions/in-seat.tsx';
 import { attemptCrumbs, executionTitle } from '#app/(learn)/submissions/titles.ts';
-import { findKata } from '#content/catalogue.ts';
-import { findRule } from '#content/kata-files/read-rules.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { findRule } from '#content/kata-files/material.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { crashName, executionOf, sampleName } from '#contract/verdict/execution.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { mayTakeOver } from '#server/work/submission/policy.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
+import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
 import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
@@ -35,7 +37,13 @@ const executionWords = new Map([
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
   const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
   const submission = await selectOptionalSubmissionName(actor, id);
-  const rule = submission && (await findRule(submission.kata, decodeURIComponent(name), submission.language));
+  const rule =
+    submission &&
+    findRule(
+      await readVerdictMaterial(submission.kata, submission.version),
+      decodeURIComponent(name),
+      submission.language,
+    );
   const execution =
     executionWords.get(name) ?? (rule?.headline ?? rule?.title)?.replaceAll('`', '') ?? decodeURIComponent(name);
   return { title: executionTitle(execution, submission) };
@@ -63,19 +71,20 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
   // A regrade replaces the verdict with its executions, but the submission's page still has their conversations.
   if (submission && !execution && 'comments' in (await searchParams)) redirect(`/submissions/${id}`);
   if (!submission || !verdict || !execution) notFound();
-  const [rule, running, discussion] = await Promise.all([
-    execution.kind === 'violation'
-      ? findRule(submission.kata, execution.violation.invariant, submission.language)
-      : undefined,
-    selectRunning(actor, submission),
+  const kata = await selectKata(actor, submission.kata);
+  const [material, running, discussion] = await Promise.all([
+    readVerdictMaterial(submission.kata, verdict.version),
+    kata && submission.owner === actor.id ? selectRunning(actor, kata) : null,
     selectDiscussion(actor, id),
   ]);
   const { language, source } = submission;
+  const rule = execution.kind === 'violation' && findRule(material, execution.violation.invariant, language);
   return (
     <InSeat seat={actor.seat}>
       <OpenedViewer
         json={JSON.stringify(execution)}
         kata={submission.kata}
+        steerable={kata?.steerable === true}
         part={verdict.part}
         suite={verdict.suite}
         rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
@@ -95,20 +104,14 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
  * instructor.
  */
 function crumbsOf(detail: SubmissionDetail): Crumb[] {
-  const { id, kata, learner } = detail;
-  const title = findKata(kata)?.title ?? kata;
+  const { id, kata, kataTitle: title, learner } = detail;
   const submission = { title: 'Submission', href: `/submissions/${id}` };
   if (!learner) return [{ title, href: `/katas/${kata}` }, submission];
   return [{ title: visibleText(learner.name), href: learnerHref(learner) }, ...attemptCrumbs(detail), submission];
 }
 
-/**
- * Finds the attempt whose clock the viewer's own page shows. Null unless the reader wrote the submission, and is in a
- * timed attempt at its kata.
- */
-async function selectRunning(actor: Actor, submission: SubmissionDetail): Promise<PageAttempt | null> {
-  const kata = findKata(submission.kata);
-  if (!kata || submission.owner !== actor.id) return null;
+/** Finds the attempt whose clock the viewer's own page shows. Null unless the author is in a timed attempt at the kata. */
+async function selectRunning(actor: Actor, kata: Kata): Promise<PageAttempt | null> {
   const attempt = await selectOpenAttempt(actor, kata.slug);
   if (attempt?.state.kind !== 'open' || attempt.deadlineAt === null) return null;
   return { ...pageAttemptOf(kata, attempt), draft: null };

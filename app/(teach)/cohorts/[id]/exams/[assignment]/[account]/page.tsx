@@ -4,6 +4,7 @@ import { notFound, redirect } from 'next/navigation';
 import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
 import { languageTraits } from '#contract/language/languages.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { selectOptionalMarking, selectOptionalMarkingPlace } from '#server/summaries/marking/select-marking.ts';
 import { selectRuleGuide } from '#server/work/attempt/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
@@ -41,7 +42,7 @@ export default async function MarkingPage({ params }: MarkingPageProps) {
       <MarkingFacts marking={marking} />
       <div className="mt-8 grid grid-cols-1 gap-8">
         {code.kind === 'none' && <p className="text-ink-2">No code has been submitted in this attempt.</p>}
-        {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} />}
+        {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} titleOf={(await selectKatas(actor)).titleOf} />}
         {code.kind === 'submitted' && (
           <RuleGuideProvider guide={await selectRuleGuide(actor, place.exam.kata)}>
             <CodeAndVerdict

@@ -27,7 +27,7 @@ export async function ConversationsPanel({ learner, katas }: { learner: LearnerP
       <FoldedLines shownMax={4}>
         {conversations.map(({ id, submission, kata, place, waiting, opening, at }) => (
           <DatedLine key={id} sign={waiting ? waits : rests} at={at}>
-            <Link href={placePath(submission, place)}>On {placeInKata(place, kata)}</Link>
+            <Link href={placePath(submission, place)}>On {placeInKata(place, katas.titleOf(kata))}</Link>
             <bdi className="line-clamp-2 text-12 text-ink-2">
               <WithCode>{opening}</WithCode>
             </bdi>

@@ -68,7 +68,7 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
       </header>
       <AtWorkNow place={place} sheet={sheet} now={time} />
       <div className="learner-main">
-        <HiddenNotes hidings={hidings} />
+        <HiddenNotes hidings={hidings} titleOf={katas.titleOf} />
         {!work && <Sittings sittings={sheet.sittings} own={place.own} />}
         {work?.trouble && (
           <TroubleView

@@ -3,6 +3,7 @@ import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { reviewSigns } from './attempts/row-outcome.tsx';
@@ -15,7 +16,7 @@ export const TextsPanel = ({ writings, titles }: { writings: readonly WritingIte
     <FoldedLines shownMax={6}>
       {writings.map((writing) => (
         <DatedLine key={writing.id} sign={reviewSigns[writing.review.kind]} at={writing.at}>
-          <Link href={`/writings/${writing.id}`}>{writingName(writing, titles)}</Link>
+          <Link href={`/writings/${writing.id}`}>{writingName(writing, publicKatas, titles)}</Link>
           <span className="block text-12 text-ink-2">{reviewWords(writing.review)}</span>
         </DatedLine>
       ))}

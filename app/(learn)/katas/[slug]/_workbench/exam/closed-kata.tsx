@@ -1,0 +1,39 @@
+/** Replaces an own kata's page while it is closed to a learner. It carries their points, and none of the kata or their work. */
+import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
+import { Grades } from '#app/(learn)/_course/grades.tsx';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listOwnGrades } from '#server/work/standing/own-grades.ts';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+
+export async function ClosedKata({ actor, kata }: { actor: Actor; kata: Kata }) {
+  const grades = await listOwnGrades(actor, kata.slug);
+  const isPast = kata.own?.access === 'past';
+  const mayReopen = grades.some(({ exam, state }) => exam?.sat && !exam.awaits && state !== 'met');
+  return (
+    <>
+      <TopBar person={actor} />
+      <KeepFresh />
+      <AfterExam grades={grades} />
+      <main id="main" tabIndex={-1} className="page max-w-[46rem] outline-none" data-closed={isPast ? 'past' : 'sat'}>
+        <h1 className="wrap-anywhere">{kata.title}</h1>
+        <p className="note mt-4 block text-14" role="status">
+          <b>{isPast ? 'Your course no longer sets this kata.' : 'Your exam is submitted.'}</b>{' '}
+          {isPast
+            ? 'Your work on it stays in your history.'
+            : 'This kata opens again, with your code and its verdicts, when everyone has sat the exam.'}{' '}
+          {mayReopen && 'If an outage cost you time, tell your instructor, who can reopen the exam with your work.'}
+        </p>
+        <Grades grades={grades} afterPass />
+        <p className="mt-6">
+          <Link className={buttonClass({ look: 'primary' })} href={isPast ? `/attempts?kata=${kata.slug}` : '/katas'}>
+            {isPast ? 'See your work' : 'Back to the katas'}
+          </Link>
+        </p>
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,51 @@
+/** The line above a start page's title: the kata's number, its family and its sequels. */
+import { Fragment } from 'react';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { numberOf, sequelsOf } from '#content/kata-definition/numbering.ts';
+import { isVariant, kataFamily, onService } from '#content/kata-definition/variants.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { Link } from '#ui/controls/link.tsx';
+
+/** An own kata has no number and no relatives. */
+const ours = publicKatas.all;
+
+/** `linked`: the page lies below the kata's own. */
+export const KataLine = ({ kata, linked = false }: { kata: Kata; linked?: boolean }) => (
+  <p className="text-13 wrap-anywhere text-ink-3">
+    {kata.own ? 'Your course’s kata' : `Kata ${numberOf(kata, ours)}`} ·{' '}
+    {linked ? <Link href={`/katas/${kata.slug}`}>{kata.title}</Link> : kata.title}
+    <Relatives kata={kata} />
+    <Sequels kata={kata} />
+  </p>
+);
+
+/** Links to the rest of the kata's family. */
+function Relatives({ kata }: { kata: Kata }) {
+  const others = kataFamily(kata, ours).filter(({ slug, status }) => slug !== kata.slug && status === 'open');
+  const shown = isVariant(kata) ? others.filter((other) => !isVariant(other)) : others;
+  if (shown.length === 0) return null;
+  return (
+    <span className="print:hidden">
+      {isVariant(kata) ? ' · The same problem as ' : ' · The same problem '}
+      {shown.map((other, index) => (
+        <Fragment key={other.slug}>
+          {index > 0 && ' or '}
+          <Link href={`/katas/${other.slug}`}>{isVariant(other) ? onService(other) : other.title}</Link>
+        </Fragment>
+      ))}
+    </span>
+  );
+}
+
+/** Links a kata and its sequels to each other. */
+function Sequels({ kata }: { kata: Kata }) {
+  const linked = [...ours.filter(({ slug }) => slug === kata.sequelOf), ...sequelsOf(kata, ours)];
+  return linked
+    .filter(({ status }) => status === 'open')
+    .map(({ slug, title }) => (
+      <span key={slug} className="print:hidden">
+        {slug === kata.sequelOf ? ' · The sequel to ' : ' · Sequel: '}
+        <Link href={`/katas/${slug}`}>{title}</Link>
+      </span>
+    ));
+}
