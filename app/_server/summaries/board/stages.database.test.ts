@@ -137,5 +137,5 @@ it('pages name a rule by its title, and exports by its id', async () => {
 it('pages name a stage in the learners’ language', async () => {
   const { results, sheet } = await after([unfinished(2)], 'timed', 'python');
   expect(results.tries!.stages[2]).toBe('concurrent_pairs');
-  expect(sheet.work!.stages).toEqual([{ kata, title: 'concurrent_pairs', number: 3, of: 4 }]);
+  expect(sheet.work!.stages).toEqual([{ kata, kataTitle: 'Clocks', title: 'concurrent_pairs', number: 3, of: 4 }]);
 });
