@@ -15,3 +15,6 @@ export type Uploaded =
   /** Mistakes in the folder or its archive. */
   | { kind: 'problems'; problems: string[] }
   | { kind: 'refused'; message: string };
+
+/** The page on which a cohort's managers look after one of its own katas. */
+export const ownKataAddress = (cohortId: string, slug: string): string => `/cohorts/${cohortId}/katas/${slug}`;
