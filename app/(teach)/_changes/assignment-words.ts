@@ -1,5 +1,4 @@
 /** How the change log names an assignment, and words its terms. Dates are in the cohort's time zone. */
-import { kataTitle } from '#content/catalogue.ts';
 import type { WallDates } from '#content/course/course.ts';
 import { dateNames, fieldOf, termNames, type Field } from '#content/course/terms.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
@@ -8,8 +7,11 @@ import type { ChangeOf } from '#domain/change/changes.ts';
 type Saved = ChangeOf<'assignment-saved'>['detail'];
 type Difference = Saved['terms'][number];
 
-export const assignmentName = ({ kata, title = kataTitle(kata) }: Pick<Saved, 'kata' | 'title'>): string =>
-  title === kataTitle(kata) ? title : `“${title}”`;
+/** An entry's detail with its kata's title, as the reader may know it. */
+export type Titled<Detail> = Detail & { kataTitle: string };
+
+export const assignmentName = ({ kataTitle, title = kataTitle }: Titled<Pick<Saved, 'title'>>): string =>
+  title === kataTitle ? title : `“${title}”`;
 
 export const languagesText = (ids: readonly string[]): string =>
   ids.map((id) => languageTraits[id as Language]?.name ?? id).join(', ') || 'all';
@@ -19,9 +21,9 @@ export const wallText = (wall: string | null): string => wall?.replace('T', ' ')
 export const datesText = (dates: Partial<WallDates>): string =>
   dateNames.flatMap((name) => (dates[name] ? `${name} ${wallText(dates[name])}` : [])).join(', ');
 
-export function savedWords({ isNew, terms, ...about }: Saved): string {
+export function savedWords({ isNew, terms, ...about }: Titled<Saved>): string {
   const name = assignmentName(about);
-  const kata = kataTitle(about.kata);
+  const kata = about.kataTitle;
   const subject = isNew ? `Added ${name === kata ? name : `${name} (${kata})`} to the course` : `Changed ${name}`;
   const listed = terms.filter(({ term }) => !isNew || term !== 'title').map((one) => differenceText(one, isNew));
   return listed.length === 0 ? subject : `${subject}: ${listed.join('; ')}`;

@@ -13,7 +13,7 @@ interface ChangeListProps extends ChangePage {
   withCohort: boolean;
 }
 
-export function ChangeList({ changes, next, path, withCohort }: ChangeListProps) {
+export function ChangeList({ changes, next, kataTitles, path, withCohort }: ChangeListProps) {
   if (changes.length === 0) return <p className="mt-6 text-ink-2">No changes yet.</p>;
   return (
     <>
@@ -26,7 +26,9 @@ export function ChangeList({ changes, next, path, withCohort }: ChangeListProps)
                 {by === null ? 'Command line' : <bdi>{visibleText(by)}</bdi>}
               </th>
               <td className="py-2 align-top wrap-anywhere">
-                {visibleText(changeWords(change))}
+                {visibleText(
+                  changeWords(change, 'kata' in change.detail ? kataTitles.get(change.detail.kata) : undefined),
+                )}
                 {withCohort && cohort && (
                   <span className="block text-12 text-ink-2">
                     <Link href={`/cohorts/${cohort.id}`}>

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { changeWords } from './change-words.ts';
+import type { ChangeOf } from '#domain/change/changes.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { changeWords as wordsWith } from './change-words.ts';
+
+const changeWords = (change: ChangeOf): string =>
+  wordsWith(change, 'kata' in change.detail ? publicKatas.titleOf(change.detail.kata) : undefined);
 
 it('a change names its kata, dates and time', () => {
   const dates = { kata: 'raft-election', opens: '2027-02-15T09:00', due: null };

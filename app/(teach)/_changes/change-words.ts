@@ -1,15 +1,17 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
-import { kataTitle } from '#content/catalogue.ts';
 import { extraWords } from '#contract/teaching/extra-time.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeKind, ChangeOf } from '#domain/change/changes.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
-import { assignmentName, datesText, languagesText, savedWords, wallText } from './assignment-words.ts';
+import { assignmentName, datesText, languagesText, savedWords, wallText, type Titled } from './assignment-words.ts';
 
-type Details = { [Kind in ChangeKind]: ChangeOf<Kind>['detail'] };
+type Details = { [Kind in ChangeKind]: Titled<ChangeOf<Kind>['detail']> };
 
-export const changeWords = <Kind extends ChangeKind>(change: { kind: Kind; detail: Details[Kind] }): string =>
-  wordings[change.kind](change.detail);
+/** `kataTitle` is that of the entry's kata, if it has one. */
+export const changeWords = ({ kind, detail }: ChangeOf, kataTitle = ''): string =>
+  wordsOf(kind, { ...detail, kataTitle } as Details[ChangeKind]);
+
+const wordsOf = <Kind extends ChangeKind>(kind: Kind, detail: Details[Kind]): string => wordings[kind](detail);
 
 const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'account-removed': () => 'Removed the account',
@@ -50,21 +52,27 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'invitation-removed': ({ email }) => `Removed the invitation for ${email}`,
   'notice-posted': ({ text }) => `Posted the notice “${text}”`,
   'notice-removed': () => 'Removed the notice',
-  'rule-note-saved': ({ rule, kata, text }) => `Saved a note on the rule ${rule} of ${kataTitle(kata)}: “${text}”`,
-  'rule-note-removed': ({ rule, kata }) => `Removed the note on the rule ${rule} of ${kataTitle(kata)}`,
+  'rule-note-saved': ({ rule, kataTitle, text }) => `Saved a note on the rule ${rule} of ${kataTitle}: “${text}”`,
+  'rule-note-removed': ({ rule, kataTitle }) => `Removed the note on the rule ${rule} of ${kataTitle}`,
+  'kata-uploaded': ({ title }) => `Uploaded the kata “${title}”`,
+  'kata-solutions-set': ({ title, shown }) => `${shown ? 'Opened' : 'Closed'} the solutions of “${title}” to learners`,
+  'kata-regraded': ({ title }) => `Regraded the kata “${title}”`,
+  'kata-withdrawn': ({ title }) => `Withdrew the kata “${title}”`,
+  'kata-restored': ({ title }) => `Restored the kata “${title}”`,
+  'kata-deleted': ({ title }) => `Deleted the kata “${title}”`,
   'zone-set': ({ from, to }) => `Changed the time zone from ${from} to ${to}`,
   'assignment-saved': savedWords,
   'assignment-removed': (detail) => `Removed ${assignmentName(detail)} from the course`,
   'assignment-restored': (detail) => `Restored ${assignmentName(detail)} to the course`,
-  'dates-set': (detail) => `Set the dates for ${kataTitle(detail.kata)}: ${datesText(detail)}`,
-  'dates-removed': ({ kata }) => `Removed the dates for ${kataTitle(kata)}`,
-  'kata-set': ({ kata }) => `Added ${kataTitle(kata)} to the course`,
-  'kata-unset': ({ kata }) => `Took ${kataTitle(kata)} out of the course`,
-  'kata-locked': ({ kata }) => `Locked ${kataTitle(kata)} until it opens`,
-  'kata-unlocked': ({ kata }) => `Unlocked ${kataTitle(kata)}`,
-  'partial-credit-set': ({ partial, kata }) => `Turned partial credit ${partial ? 'on' : 'off'} for ${kataTitle(kata)}`,
-  'points-set': ({ kata, from, to }) =>
-    `Changed ${kataTitle(kata)} from ${counted(from, 'point')} to ${counted(to, 'point')}`,
+  'dates-set': (detail) => `Set the dates for ${detail.kataTitle}: ${datesText(detail)}`,
+  'dates-removed': ({ kataTitle }) => `Removed the dates for ${kataTitle}`,
+  'kata-set': ({ kataTitle }) => `Added ${kataTitle} to the course`,
+  'kata-unset': ({ kataTitle }) => `Took ${kataTitle} out of the course`,
+  'kata-locked': ({ kataTitle }) => `Locked ${kataTitle} until it opens`,
+  'kata-unlocked': ({ kataTitle }) => `Unlocked ${kataTitle}`,
+  'partial-credit-set': ({ partial, kataTitle }) => `Turned partial credit ${partial ? 'on' : 'off'} for ${kataTitle}`,
+  'points-set': ({ kataTitle, from, to }) =>
+    `Changed ${kataTitle} from ${counted(from, 'point')} to ${counted(to, 'point')}`,
   'languages-set': ({ languages }) => `Set the languages that earn points: ${languagesText(languages)}`,
   'solutions-set': ({ closedUntilPass }) =>
     closedUntilPass ? 'Closed solutions and levels until a pass' : 'Opened solutions and levels before a pass',
@@ -80,22 +88,22 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'extra-time-set': (detail) => `Set extra time: ${extraWords(detail) ?? 'none'}`,
   'grade-adjusted': (detail) => `Adjusted ${adjustmentText(detail)}`,
   'adjustment-undone': (detail) => `Undid an adjustment to ${adjustmentText(detail)}`,
-  'lateness-excused': ({ kata }) => `Excused lateness in ${kataTitle(kata)}`,
+  'lateness-excused': ({ kataTitle }) => `Excused lateness in ${kataTitle}`,
   'excuse-withdrawn': (detail) => `Withdrew the excuse for lateness in ${assignmentName(detail)}`,
   'minutes-granted': (detail) => `Granted ${counted(detail.minutes, 'minute')} for ${assignmentName(detail)}`,
-  'pass-added': ({ kata, outcome }) =>
-    `Added a pass for ${kataTitle(kata)} on a submission that ${outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`,
+  'pass-added': ({ kataTitle, outcome }) =>
+    `Added a pass for ${kataTitle} on a submission that ${outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`,
   'points-regraded': (detail) =>
     `Regraded ${assignmentName(detail)} from ${detail.from} to ${counted(detail.to, 'point')}${detail.adjusted === null ? '' : `, but the adjustment to ${detail.adjusted} stands`}`,
-  'comment-written': ({ kata }) => `Commented on a submission for ${kataTitle(kata)}`,
-  'request-closed': ({ kata }) => `Marked a question on ${kataTitle(kata)} as answered`,
-  'text-reviewed': ({ outcome, kata }) =>
-    `${outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle(kata)}`,
-  'exam-set': ({ kata, minutes, fromMemory, hints }) =>
-    `Made ${kataTitle(kata)} an exam: ${counted(minutes, 'minute')}, ${fromMemory ? 'from memory' : 'timed'}, hints ${hints ? 'on' : 'off'}`,
-  'exam-unset': ({ kata }) => `Made ${kataTitle(kata)} an ordinary kata again`,
-  'room-code-set': ({ kata }) => `Set the room code for ${kataTitle(kata)}`,
-  'room-code-removed': ({ kata }) => `Removed the room code for ${kataTitle(kata)}`,
+  'comment-written': ({ kataTitle }) => `Commented on a submission for ${kataTitle}`,
+  'request-closed': ({ kataTitle }) => `Marked a question on ${kataTitle} as answered`,
+  'text-reviewed': ({ outcome, kataTitle }) =>
+    `${outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle}`,
+  'exam-set': ({ kataTitle, minutes, fromMemory, hints }) =>
+    `Made ${kataTitle} an exam: ${counted(minutes, 'minute')}, ${fromMemory ? 'from memory' : 'timed'}, hints ${hints ? 'on' : 'off'}`,
+  'exam-unset': ({ kataTitle }) => `Made ${kataTitle} an ordinary kata again`,
+  'room-code-set': ({ kataTitle }) => `Set the room code for ${kataTitle}`,
+  'room-code-removed': ({ kataTitle }) => `Removed the room code for ${kataTitle}`,
   'window-set': (detail) => `Set ${windowName(detail)}: ${datesText(detail)}`,
   'window-removed': (detail) => `Removed ${windowName(detail)}`,
   'browser-admitted': (detail) => `Admitted another browser to ${assignmentName(detail)}`,
