@@ -38,6 +38,10 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
         where: { examCohort: demo },
         data: { examCohortId: null, assignment: null, sitting: null, sessionId: null, hintsOff: false },
       });
+      // A demo cohort's own katas go with it, so nothing could judge real people's open attempts at them.
+      await transaction.$executeRaw`
+        update "Attempt" set "endedAt" = greatest(now(), "startedAt"), "end" = 'handed-in' where "endedAt" is null
+          and kata in (select slug from "OwnKata" k join "Cohort" c on c.id = k."cohortId" where c.demo)`;
       await transaction.spotting.deleteMany(owned);
       await transaction.win.deleteMany(owned);
       await transaction.ownIncident.deleteMany(owned);

@@ -1,7 +1,7 @@
 /** Numbers a new assignment. The lowest number is best, because a kata's first has its released columns and addresses. */
 import { isDeepStrictEqual } from 'node:util';
-import { findKata } from '#content/catalogue.ts';
 import { defaultTerms } from '#content/course/terms.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Editing } from './edit-course.ts';
 import type { Entry } from './select-course.ts';
 
@@ -9,7 +9,7 @@ export type Place = Pick<Entry, 'id' | 'kata' | 'number'>;
 
 /** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. */
 const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
-  !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: findKata(kata)!.title });
+  !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: publicKatas.find(kata)?.title });
 
 /** It follows the kata's last, or replaces a blank last one. Its id has no learner's sittings, points or dates. */
 export async function findFreePlace({ transaction, cohort, stored }: Editing, kata: string): Promise<Place> {

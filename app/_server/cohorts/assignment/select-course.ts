@@ -1,12 +1,14 @@
 /** Reads a course as its managers edit it: with the removed assignments and the room codes. */
-import { findKata } from '#content/catalogue.ts';
-import { rowsOf } from '#content/course/course.ts';
+import { definitionOf, rowsOf } from '#content/course/course.ts';
 import { earlierRulesOf, type EarlierRules } from '#content/course/earlier.ts';
 import { termsOf } from '#content/course/stored-terms.ts';
 import { applying, type Terms } from '#content/course/terms.ts';
+import type { OwnKataRow } from '#content/kata-definition/own-kata.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
+import { ownKataColumns } from '#domain/kata/own-rows.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
@@ -35,13 +37,20 @@ export interface EditableCourse {
 
 /** Checks no policy, and throws if the cohort does not exist. */
 export async function readEditable(reading: Prisma.TransactionClient, id: string): Promise<EditableCourse> {
-  const stored = await reading.cohort.findUniqueOrThrow({ where: { id }, include: { assignments: true } });
+  const cohort = await reading.cohort.findUniqueOrThrow({ where: { id }, include: { assignments: true } });
+  const own = cohort.assignments.map(({ kata }) => kata).filter(isOwnKata);
+  const ownKatas =
+    own.length === 0
+      ? []
+      : await reading.$queryRaw<OwnKataRow[]>`
+          select ${ownKataColumns()} from "OwnKata" k where slug = any(${own}::text[]) order by name`;
+  const stored = { ...cohort, ownKatas };
   const entries = rowsOf(stored).map((row) => ({
     id: row.id,
     kata: row.kata,
     number: row.number,
     isSet: row.isSet,
-    terms: applying(termsOf(row, stored), findKata(row.kata)!),
+    terms: applying(termsOf(row, stored), definitionOf(row, stored)),
     earlier: earlierRulesOf(row, stored),
   }));
   const { timeZone, closedUntilPass, incidents } = stored;

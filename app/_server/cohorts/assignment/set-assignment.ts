@@ -1,13 +1,14 @@
 /** Adds an assignment to a course, or changes its terms. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
 import { takesLanguage } from '#content/course/course.ts';
 import { assignmentsMax, faultsOf } from '#content/course/faults.ts';
 import { columnsOf } from '#content/course/stored-terms.ts';
 import { applying, defaultTerms, fieldOf, termNames, termsFrom, termsSchema } from '#content/course/terms.ts';
 import type { TermName, Terms } from '#content/course/terms.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
 import { missing, refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { countWriting } from '../cohort/running-exams.ts';
@@ -39,10 +40,21 @@ export function setAssignment(actor: Actor, given: z.output<typeof assignmentSch
 const differences = (one: Seen, other: Seen): TermName[] =>
   termNames.filter((name) => name in one && !isDeepStrictEqual(one[name], other[name]));
 
+/** One of ours, or a fit one of this cohort's, which nobody can then delete until the transaction ends. */
+async function holdKata({ transaction, cohort }: Editing, kata: string): Promise<Kata | undefined> {
+  if (isOwnKata(kata)) {
+    const held = await transaction.$queryRaw<unknown[]>`
+      select slug from "OwnKata" where slug = ${kata} and "cohortId" = ${cohort}::uuid for key share`;
+    if (held.length === 0) return undefined;
+  }
+  return readKata(transaction, { kata });
+}
+
 async function add(editing: Editing, slug: string, given: Terms): Promise<Saved> {
   const { entries } = editing.stored;
-  const kata = findKata(slug);
+  const kata = await holdKata(editing, slug);
   if (kata?.status !== 'open') return refused(missing.kata);
+  if (kata.own?.withdrawn) return refused('This kata is withdrawn. Restore it first.');
   const terms = applying(given, kata);
   const added = done('Added the assignment.');
   if (entries.some((one) => one.isSet && one.kata === slug && isDeepStrictEqual(one.terms, terms))) return added;
@@ -61,7 +73,7 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
   const { entries } = editing.stored;
   const entry = entries.find((one) => one.id === id && one.isSet);
   if (entry === undefined) return noAssignment;
-  const kata = findKata(entry.kata)!;
+  const kata = (await readKata(editing.transaction, entry))!;
   const current = entry.terms;
   const mine = applying(given, kata);
   const changed = differences(seen, mine);

@@ -1,9 +1,10 @@
 /** Finds the work that cannot earn its partial credit until `regrade` supplies its stages. Checks no policy. */
-import { catalogue } from '#content/catalogue.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { database } from '#server/database.ts';
 
-const todaysStages = JSON.stringify(Object.fromEntries(catalogue.map(({ slug, stages }) => [slug, stages])));
+/** An own kata's stages stay once a learner has begun it, so its verdicts never lack them. */
+const todaysStages = JSON.stringify(Object.fromEntries(publicKatas.all.map(({ slug, stages }) => [slug, stages])));
 
 /**
  * By kata: how many of the cohort's graded learners have a timed failure whose verdict lacks today's stages. The note

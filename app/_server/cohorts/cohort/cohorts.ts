@@ -1,10 +1,10 @@
 /** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
-import { catalogue } from '#content/catalogue.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { dropFinalGrades, keepFinalGrades } from '#domain/grade/final-grades.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
@@ -17,7 +17,9 @@ import { countWriting } from './running-exams.ts';
 
 export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
-const standardCourse = catalogue.filter(({ required }) => required).map(({ slug, title }) => ({ kata: slug, title }));
+const standardCourse = publicKatas.all
+  .filter(({ required }) => required)
+  .map(({ slug, title }) => ({ kata: slug, title }));
 
 /** Creates a cohort with the standard course. */
 export const makeCohort = (actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> =>

@@ -1,18 +1,30 @@
 /** Copies a cohort's course for another term. Nothing about its people goes along. */
-import { findKata } from '#content/catalogue.ts';
 import { isFirstOfKata, rowsOf, type StoredCourse } from '#content/course/course.ts';
 import { columnsOf, termsOf } from '#content/course/stored-terms.ts';
 import { defaultTerms, fieldOf, termNames, termsFrom, type Terms } from '#content/course/terms.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { wallSchema } from '#contract/teaching/wall-schema.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Cohort, OwnIncident, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { copyOwnKatas } from '../kata/copy-katas.ts';
 import { createCohort, type CohortDone } from './cohorts.ts';
 import { refusalToLead } from './managed.ts';
+
+/** Selects the own katas that a copy leaves behind, although they may have assignments. */
+const withdrawnKatas = { where: { withdrawnAt: { not: null } }, select: { slug: true } } as const;
+
+type Source = Omit<StoredCourse, 'ownKatas'> & { ownKatas: { slug: string }[] };
+
+const courseToCopy = ({ ownKatas, ...stored }: Source): StoredCourse => ({
+  ...stored,
+  assignments: stored.assignments.filter(({ kata }) => !ownKatas.some(({ slug }) => slug === kata)),
+});
 
 /** A course's dates as days, such as `2027-02-12`, in order. Removed assignments have none. */
 const daysOf = (stored: StoredCourse): string[] =>
@@ -37,7 +49,7 @@ const copiedRows = (stored: StoredCourse, days: number) =>
     const terms = termsOf(row, stored);
     // Without a row, a required kata would count as set.
     if (!isSet)
-      return isFirstOfKata(row) && findKata(kata)!.required ? { kata, number, isSet, title: terms.title } : [];
+      return isFirstOfKata(row) && publicKatas.find(kata)?.required ? { kata, number, isSet, title: terms.title } : [];
     const copied = termsFrom((name) => {
       const { input, secret } = fieldOf(name);
       if (secret) return defaultTerms[name];
@@ -60,12 +72,14 @@ export async function copyCohort(
     where: { id: source },
     include: {
       assignments: true,
+      ownKatas: withdrawnKatas,
       ruleNotes: { omit: { cohortId: true } },
       // A withdrawn incident stays only for the sake of its analyses, and the copy has none.
       ownIncidents: { where: { withdrawnAt: null }, orderBy: { id: 'asc' } },
     },
   });
-  const dates = daysOf(from);
+  const course = courseToCopy(from);
+  const dates = daysOf(course);
   if (dates.length > 0 && firstDay === undefined) return refused('Choose the day of the course’s first date.');
   const days = dates.length > 0 ? daysBetween(dates[0]!, firstDay!) : 0;
   if (!dates.every((day) => wallSchema.safeParse(shifted(`${day}T00:00`, days)).success))
@@ -74,15 +88,16 @@ export async function copyCohort(
   const { timeZone, closedUntilPass, personalIncidents } = from;
   return createCohort(actor, { name, from: from.name }, async (transaction, cohort) => {
     const { id } = await transaction.cohort.create({
-      data: {
-        ...cohort,
-        timeZone,
-        closedUntilPass,
-        personalIncidents,
-        assignments: { createMany: { data: copiedRows(from, days) } },
-        ruleNotes: { createMany: { data: from.ruleNotes } },
-      },
+      data: { ...cohort, timeZone, closedUntilPass, personalIncidents },
     });
+    const slugs = await copyOwnKatas(transaction, source, id);
+    const moved = <Row extends { kata: string }>(rows: Row[]) =>
+      rows.flatMap((row) => {
+        const kata = isOwnKata(row.kata) ? slugs.get(row.kata) : row.kata;
+        return kata === undefined ? [] : [{ ...row, cohortId: id, kata }];
+      });
+    await transaction.assignment.createMany({ data: moved(copiedRows(course, days)) });
+    await transaction.ruleNote.createMany({ data: moved(from.ruleNotes) });
     await copyIncidents(transaction, from, id);
     return { id };
   });
@@ -115,12 +130,12 @@ export interface CopySource {
 export async function listCopySources(ids: string[]): Promise<CopySource[]> {
   const cohorts = await database().cohort.findMany({
     where: { id: { in: ids } },
-    include: { assignments: true },
+    include: { assignments: true, ownKatas: withdrawnKatas },
     orderBy: [{ name: 'asc' }, { id: 'asc' }],
   });
   const today = now().toISOString().slice(0, 10);
   return cohorts.map(({ id, name, ...stored }) => {
-    const dates = daysOf(stored);
+    const dates = daysOf(courseToCopy(stored));
     if (dates[0] === undefined) return { id, name, dates: null };
     const days = daysBetween(dates[0], dates.at(-1)!);
     const weeks = Math.floor(Math.max(days, daysBetween(dates[0], today)) / 7) + 1;

@@ -1,0 +1,30 @@
+/** Takes a cohort's own katas along to its copy. Checks no policy. */
+import { now } from '#domain/clock.ts';
+import { newOwnSlug } from '#domain/kata/add-version.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+
+/**
+ * Copies those that are fit and not withdrawn, each with its newest version as version 1. A suite's failure stays
+ * behind, because it may quote a learner's program. Returns the new slugs by the old.
+ */
+export async function copyOwnKatas(
+  transaction: Prisma.TransactionClient,
+  from: string,
+  to: string,
+): Promise<Map<string, string>> {
+  const taken = await transaction.$queryRaw<{ slug: string }[]>`
+    select slug from "OwnKata" where "cohortId" = ${from}::uuid and version is not null and "withdrawnAt" is null
+    for key share`;
+  const slugs = new Map(taken.map(({ slug }) => [slug, newOwnSlug()]));
+  const at = now();
+  await transaction.$executeRaw`
+    with source as (
+      select k.*, copy, v.files from unnest(${[...slugs.keys()]}::text[], ${[...slugs.values()]}::text[]) as pair(slug, copy)
+      join "OwnKata" k using (slug) join "KataVersion" v on v.kata = k.slug and v.number = k.version
+    ), katas as (
+      insert into "OwnKata" (slug, "cohortId", name, version, listing, "showsSolutions", "createdAt")
+      select copy, ${to}::uuid, name, 1, listing, "showsSolutions", ${at}::timestamptz from source)
+    insert into "KataVersion" (kata, number, contract, files, "createdAt")
+    select copy, 1, 1, files, ${at}::timestamptz from source`;
+  return slugs;
+}
