@@ -25,6 +25,7 @@ const subjects: [string, string][] = [
   ['/cohorts/[id]/course', `Course · ${cohortName}`],
   ['/cohorts/[id]/exams/[assignment]/', cohortName],
   ['/cohorts/[id]/exams/', `Exam room · ${cohortName}`],
+  ['/cohorts/[id]/katas/', `Zebra census · ${cohortName}`],
   ['/cohorts/[id]/learners/', `${ownerName} · ${cohortName}`],
   ['/cohorts/[id]/rules/', `${ruleTitle} · ${cohortName}`],
   ['/cohorts/', cohortName],
@@ -144,7 +145,7 @@ test.describe('one person in every role', () => {
           // The root is a second address for the katas.
           if (answer === 'opens' && address.startsWith('/') && address !== '/') opened.set(address, html);
           if (answer !== 'not-found' && answer !== 'sign-in') return;
-          const secrets = [cohortName, 'Attempt 1', ...(role === 'owner' ? [] : [ownerName])];
+          const secrets = [cohortName, 'Zebra', 'Attempt 1', ...(role === 'owner' ? [] : [ownerName])];
           for (const secret of secrets) if (html.includes(secret)) leaks.push(`${address}: ${secret}`);
         }),
       );

@@ -125,6 +125,11 @@ export const serverActions = {
   'incident/chooseIncidents': doneBy(leaders),
   'incident/saveOwnIncident': doneBy(leaders),
   'incident/withdrawIncidentByForm': formOf(leaders),
+  'kata/showKataSolutions': doneBy(leaders),
+  'kata/startKataRegrade': doneBy(leaders),
+  'kata/applyKataRegrade': doneBy(leaders),
+  'kata/withdrawKataByForm': formOf(leaders),
+  'kata/deleteKataByForm': formOf(leaders),
 
   // Learners' time and grades: mayManageCohort (cohort/policy.ts).
   'extra-time/setExtraTimeByForm': formOf(managers),

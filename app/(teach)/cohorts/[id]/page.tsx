@@ -24,6 +24,7 @@ import { FinalGrades } from '../_cohort/final-grades.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
 import { Page } from '../_cohort/subpage.tsx';
+import { SuiteWarning } from '../_katas/suite-warning.tsx';
 import './cohort.css';
 
 export const generateMetadata = cohortTitle();
@@ -50,6 +51,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
   return (
     <Page actor={actor}>
       <CohortHead cohort={cohort} notice={notice} waiting={waiting} hasFinalGrades={final?.kind === 'found'} />
+      {!cohort.archived && <SuiteWarning actor={actor} cohort={id} />}
       <ExamLines cohort={id} exams={exams} nowMs={nowMs} />
       {notice && (
         <div className="mb-5">

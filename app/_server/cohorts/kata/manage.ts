@@ -24,29 +24,31 @@ export type Managed = { kind: 'done'; message: string } | Refused;
 export const done = (message: string): Managed => ({ kind: 'done', message });
 export const isArchived = refused('This cohort is archived. Restore it first.');
 
+type Row = Omit<OwnKata, 'listing'> & { listing: Listing };
+
 interface Managing {
   transaction: Prisma.TransactionClient;
-  row: OwnKata;
+  row: Row;
   /** How the log names it. */
   about: { kata: string; title: string };
   log(change: ChangeOf): Promise<void>;
 }
 
 /** Runs `change` if the actor leads the kata's open cohort. New attempts, assignments and versions wait meanwhile. */
-export async function manageKata(
+export async function manageKata<Answer>(
   actor: Actor,
   { cohort, kata }: NamedKata,
-  change: (managing: Managing) => Promise<Managed>,
-): Promise<Managed> {
+  change: (managing: Managing) => Promise<Answer>,
+): Promise<Answer | Refused> {
   const refusal = await refusalToLead(actor, cohort);
   if (refusal) return refusal;
-  return holdCohort(cohort, 'grades', async (transaction, isOpen) => {
+  return holdCohort<Answer | Refused>(cohort, 'grades', async (transaction, isOpen) => {
     if (!isOpen) return isArchived;
-    const [row] = await transaction.$queryRaw<OwnKata[]>`
+    const [row] = await transaction.$queryRaw<Row[]>`
       select * from "OwnKata" where slug = ${kata} and "cohortId" = ${cohort}::uuid for update`;
     if (row === undefined) return refused(missing.kata);
     const log = (entry: ChangeOf) => keepChange(transaction, { ...entry, by: actor.id, cohort });
-    return change({ transaction, row, about: { kata, title: (row.listing as Listing).title }, log });
+    return change({ transaction, row, about: { kata, title: row.listing.title }, log });
   });
 }
 

@@ -91,6 +91,7 @@ const changesNobodyElse: readonly string[] = [
   'cohort/joinCohortByForm',
   'gradebook/checkArchiving',
   'gradebook/checkGradebook',
+  'kata/startKataRegrade',
   'mail/sendTestByForm',
   'other-window/loadWindows',
   'review/saveRemark',

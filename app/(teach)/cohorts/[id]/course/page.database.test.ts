@@ -17,7 +17,7 @@ it('the course lists its assignments by date, and opens the form for an instruct
   const read = () => readPage(CoursePage, instructor, { params: { id: cohort }, href: '/?edit=raft-election--2' });
 
   const page = await read();
-  expect(page.each('h2')).toEqual(['4 assignments, 43 points', 'Edit assignment', 'Settings']);
+  expect(page.each('h2')).toEqual(['4 assignments, 43 points', 'Edit assignment', 'Own katas', 'Settings']);
   expect(page.each('h3').slice(0, 3)).toEqual(['Outage postmortem', 'Midterm', 'Raft leader election']);
   expect(page.targetsOf('Try it')).toEqual([`/katas/raft-election?exam=${cohort}&assignment=raft-election--2`]);
   expect(page.each('label')).toEqual(expect.arrayContaining(['Title', 'Opens', 'Closes', 'Minutes', 'Room code']));

@@ -1,18 +1,21 @@
-/** A cohort's course: its assignments and its settings. */
+/** A cohort's course: its assignments, its own katas and its settings. */
 import { notFound } from 'next/navigation';
-import { catalogue } from '#content/catalogue.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
+import { listOwnKatas } from '#server/cohorts/kata/select-managed.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { Subpage } from '../../_cohort/subpage.tsx';
+import { OwnKatas } from '../../_katas/own-katas.tsx';
+import { SuiteWarning } from '../../_katas/suite-warning.tsx';
 import { AssignmentLinks } from './_course/assignment-links.tsx';
 import { Assignments } from './_course/assignments.tsx';
 import { listedKata } from './_course/listed-kata.ts';
 import { Settings } from './_course/settings.tsx';
 
 interface CoursePageProps extends CohortPageProps {
-  /** `edit`: the assignment whose form opens at once. */
-  searchParams: Promise<{ edit?: string | string[] }>;
+  /** `edit`: the assignment whose form opens at once. `set`: the kata for which a new one's does. */
+  searchParams: Promise<{ edit?: string | string[]; set?: string | string[] }>;
 }
 
 export const generateMetadata = cohortTitle('Course');
@@ -22,6 +25,9 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
   const course = await selectOptionalCourse(actor, (await params).id);
   if (course === null) notFound();
   const { cohort, entries } = course;
+  const { edit = '', set = '' } = await searchParams;
+  const own = await listOwnKatas(actor, cohort);
+  const katas = [...publicKatas.all, ...own.flatMap(({ definition }) => definition ?? [])];
   const editable = cohort.leads && !cohort.archived;
   const links = (cohort.archived ? [] : entries)
     .filter(({ isSet }) => isSet)
@@ -35,13 +41,16 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
             : 'As an assistant, you can read this course but not change it.'}
         </p>
       )}
+      <SuiteWarning actor={actor} cohort={cohort.id} />
       <Assignments
         course={course}
-        katas={catalogue.map(listedKata)}
+        katas={katas.map(listedKata)}
         links={Object.fromEntries(links)}
         editable={editable}
-        edit={String((await searchParams).edit ?? '')}
+        edit={String(edit)}
+        toSet={String(set)}
       />
+      <OwnKatas cohort={cohort.id} katas={own} editable={editable} />
       <Settings course={course} editable={editable} />
     </Subpage>
   );

@@ -4,12 +4,14 @@ import { stories } from '#content/spotting/stories/stories.ts';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { currentTerms as terms } from '#contract/teaching/terms.ts';
+import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import * as assignment from '#server/cohorts/assignment/actions.ts';
 import * as cohort from '#server/cohorts/cohort/actions.ts';
 import { findAppointeeByEmail } from '#server/cohorts/cohort/actions.ts';
 import * as extraTime from '#server/cohorts/extra-time/actions.ts';
 import * as incidents from '#server/cohorts/incident/actions.ts';
+import * as katas from '#server/cohorts/kata/actions.ts';
 import * as roster from '#server/cohorts/roster/actions.ts';
 import * as invited from '#server/cohorts/roster/join-actions.ts';
 import { database } from '#server/database.ts';
@@ -60,6 +62,12 @@ const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const remarks = [{ line: 'one-vote', text: 'Well put.' }];
 const acceptance = { outcome: 'accepted', marks: allMet, remarks, reasons: '', seen: null, revision: 0 };
 const [story] = stories;
+
+/** A scene may serve several calls, and a cohort's katas need different names. */
+const someOwnKata = async ({ cohort: id }: Scene) => ({
+  cohort: id,
+  kata: await addOwnKata(database(), id, zebraFolder({ slug: `zebras-${randomUUID().slice(0, 8)}` })),
+});
 
 /** One valid call per action. */
 export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise<unknown>> = {
@@ -211,6 +219,12 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     const { id } = await database().ownIncident.create({ data: { cohortId, ...ownIncident, createdAt: new Date() } });
     return post(incidents.withdrawIncidentByForm, { incident: id, withdrawn: 'yes' });
   },
+  'kata/showKataSolutions': async (scene) => katas.showKataSolutions({ ...(await someOwnKata(scene)), shown: true }),
+  'kata/startKataRegrade': async (scene) => katas.startKataRegrade(await someOwnKata(scene)),
+  'kata/applyKataRegrade': async (scene) => katas.applyKataRegrade(await someOwnKata(scene)),
+  'kata/withdrawKataByForm': async (scene) =>
+    post(katas.withdrawKataByForm, { ...(await someOwnKata(scene)), withdrawn: 'yes' }),
+  'kata/deleteKataByForm': async (scene) => post(katas.deleteKataByForm, await someOwnKata(scene)),
   'extra-time/setExtraTimeByForm': ({ cohort: id, owner }) =>
     post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
   'adjustment/loadChoices': ({ cohort: id, owner }) => adjustment.loadChoices({ cohort: id, account: owner }),

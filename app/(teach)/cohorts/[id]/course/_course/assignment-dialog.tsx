@@ -22,18 +22,29 @@ interface AssignmentDialogProps {
   katas: readonly ListedKata[];
   /** Undefined for a new assignment. */
   entry: Entry | undefined;
+  /** The slug of the kata that a new assignment starts with. */
+  firstKata?: string;
   /** Without an outcome, nothing was saved. */
   onClose(outcome?: { message: string }): void;
 }
 
-export function AssignmentDialog({ course, katas, entry, onClose }: AssignmentDialogProps) {
+const optionsOf = (katas: readonly ListedKata[]) =>
+  katas.map(({ slug, title }) => (
+    <option key={slug} value={slug}>
+      {title}
+    </option>
+  ));
+
+export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: AssignmentDialogProps) {
   const id = useId();
   const cohort = course.cohort.id;
-  const { kata, draft, terms, faults, change, choose } = useDraft(course, katas, entry);
+  const { kata, draft, terms, faults, change, choose } = useDraft(course, katas, entry, firstKata);
   const { save, pending, refusal, previewDialog } = useSaving(onClose);
   /** Faults wait for the first try, because most fields are invalid while they are being typed. */
   const [tried, setTried] = useState(false);
   const languages = course.languages.filter(({ language }) => kata.languages.includes(language));
+  const offered = katas.filter(({ canBeSet }) => canBeSet);
+  const own = offered.filter(({ isOwn }) => isOwn);
 
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -60,13 +71,8 @@ export function AssignmentDialog({ course, katas, entry, onClose }: AssignmentDi
                   Kata
                 </label>
                 <Select id={id} box="max-w-full" className="min-w-0" value={kata.slug} onChoose={choose}>
-                  {katas
-                    .filter(({ status }) => status === 'open')
-                    .map(({ slug, title }) => (
-                      <option key={slug} value={slug}>
-                        {title}
-                      </option>
-                    ))}
+                  {optionsOf(offered.filter(({ isOwn }) => !isOwn))}
+                  {own.length > 0 && <optgroup label="Own katas">{optionsOf(own)}</optgroup>}
                 </Select>
               </div>
             )}

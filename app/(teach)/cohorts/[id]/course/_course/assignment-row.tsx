@@ -6,20 +6,21 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import type { Entry } from '#server/cohorts/assignment/select-course.ts';
+import type { ListedKata } from './listed-kata.ts';
 
 interface AssignmentRowProps {
   entry: Entry;
-  kataTitle: string;
+  kata: ListedKata;
   /** In the cohort's zone. */
   today: string;
   /** Its links and buttons. */
   children: ReactNode;
 }
 
-export function AssignmentRow({ entry: { id, terms, earlier }, kataTitle, today, children }: AssignmentRowProps) {
+export function AssignmentRow({ entry: { id, terms, earlier }, kata, today, children }: AssignmentRowProps) {
   const heading = useId();
   const facts = [
-    terms.title !== kataTitle && kataTitle,
+    terms.title !== kata.title && kata.title,
     counted(terms.points, 'point'),
     terms.examMinutes !== null && counted(terms.examMinutes, 'minute'),
     terms.languages.map((one) => languageTraits[one].name).join(', '),
@@ -37,6 +38,7 @@ export function AssignmentRow({ entry: { id, terms, earlier }, kataTitle, today,
             <bdi>{visibleText(terms.title)}</bdi>
           </h3>
           {terms.supervised && <span className="tag tag-ai">Supervised</span>}
+          {kata.withdrawn && <span className="tag tag-ochre">Kata withdrawn</span>}
         </div>
         <p className="text-ink-2">{facts.filter(Boolean).join(' · ')}</p>
       </div>

@@ -22,17 +22,20 @@ interface AssignmentsProps {
   editable: boolean;
   /** The id of the assignment whose form is open at first. */
   edit: string;
+  /** The slug of the kata for which a new assignment's form is open at first. */
+  toSet: string;
 }
 
 /** As on the board, one that is never due comes last. */
 const dateOf = ({ terms: { due, closes } }: Entry): string => due ?? closes ?? '9999';
 
-export function Assignments({ course, katas, links, editable, edit }: AssignmentsProps) {
+export function Assignments({ course, katas, links, editable, edit, toSet }: AssignmentsProps) {
   const set = course.entries.filter(({ isSet }) => isSet).toSorted((a, b) => dateOf(a).localeCompare(dateOf(b)));
   const removed = course.entries.filter(({ isSet }) => !isSet);
-  const [open, setOpen] = useState<{ id?: string } | null>(
-    editable && set.some(({ id }) => id === edit) ? { id: edit } : null,
-  );
+  const [open, setOpen] = useState<{ id?: string; kata?: string } | null>(() => {
+    if (editable && set.some(({ id }) => id === edit)) return { id: edit };
+    return editable && katas.some(({ slug, canBeSet }) => canBeSet && slug === toSet) ? { kata: toSet } : null;
+  });
   const [told, setTold] = useState<{ message: string } | null>(null);
   const restoring = useSaving(setTold);
   const show = (id?: string) => {
@@ -51,7 +54,7 @@ export function Assignments({ course, katas, links, editable, edit }: Assignment
   const total = set.reduce((sum, { terms }) => sum + terms.points, 0);
   const rowOf = (entry: Entry) => ({
     entry,
-    kataTitle: katas.find(({ slug }) => slug === entry.kata)!.title,
+    kata: katas.find(({ slug }) => slug === entry.kata)!,
     today: wallAt(course.nowMs, course.zone),
   });
   return (
@@ -103,6 +106,7 @@ export function Assignments({ course, katas, links, editable, edit }: Assignment
           course={course}
           katas={katas}
           entry={course.entries.find(({ id }) => id === open.id)}
+          firstKata={open.kata}
           onClose={close}
         />
       )}

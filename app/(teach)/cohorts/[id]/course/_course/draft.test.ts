@@ -76,3 +76,8 @@ it('a close that the instructor chose keeps its time, and stays on the day of th
   expect(closeAfterTyping('2027-03-01T17:00', 'examMinutes', '90')).toBe('2027-03-01T17:00');
   expect(closeAfterTyping('2027-03-01T17:00', 'opens', 'T14:00', '2027-05-04T14:00')).toBe('2027-05-04T17:00');
 });
+
+it.each(['Lab 3', 'Lab 3 2'])('an exam does not keep the title “%s”, which names an own kata', (title) => {
+  const surroundings = { kataTitle: 'Lab 3', titles: [], zone, nowMs: 0 };
+  expect(examSuggestions(draftOf({ ...defaultTerms, title }), surroundings).title).toBe('Exam');
+});

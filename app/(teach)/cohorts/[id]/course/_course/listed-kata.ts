@@ -1,11 +1,23 @@
 /** What the course's page needs to know about a kata. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 
-export const listedKata = ({ slug, title, shortTitle, status, languages, stages, fromMemory, explanation }: Kata) => ({
+export const listedKata = ({
   slug,
   title,
   shortTitle,
   status,
+  languages,
+  stages,
+  fromMemory,
+  explanation,
+  own,
+}: Kata) => ({
+  slug,
+  title,
+  shortTitle,
+  isOwn: own !== undefined,
+  withdrawn: own?.withdrawn ?? false,
+  canBeSet: status === 'open' && !own?.withdrawn,
   languages,
   stages,
   fromMemory,

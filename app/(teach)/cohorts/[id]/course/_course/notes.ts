@@ -31,6 +31,11 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
     earlierNote(terms, editing),
     ...dateNames.map((name) => oddHourNote(terms[name], name, course.zone)),
     ...(terms.supervised ? [...secrecyNotes(terms, editing), ...examNotes(terms, editing)] : []),
+    kata.isOwn &&
+      !terms.supervised &&
+      (terms.opens
+        ? 'Until it opens, learners see only this title.'
+        : 'Without an opening, learners see this kata as soon as it is set.'),
     (isMoved || isTurned) &&
       others &&
       `${isTurned ? 'Changing “Supervised” deletes' : 'This doesn’t move'} its other dates, which ${counted(others, 'learner or section has', 'learners or sections have')}.`,
@@ -82,7 +87,9 @@ function examNotes(terms: Terms, editing: Editing): Note[] {
   const today = wallAt(course.nowMs, course.zone);
   const isMoved = !entry?.terms.supervised || opens !== entry.terms.opens || closes !== entry.terms.closes;
   return [
-    !entry?.terms.supervised && 'Until the exam opens, a learner who passes this kata can read its solutions.',
+    !entry?.terms.supervised &&
+      !kata.isOwn &&
+      'Until the exam opens, a learner who passes this kata can read its solutions.',
     examFromMemory &&
       kata.fromMemory &&
       `From memory, this kata examines ${kata.fromMemory.asks}${partial ? ', so its points are all or nothing' : ''}.`,

@@ -22,6 +22,13 @@ export function freeTitle(wanted: string, titles: readonly string[], number = 1)
   return isTaken(title, titles) ? freeTitle(wanted, titles, number + 1) : title;
 }
 
+/** Without the numbers that `freeTitle` adds. An own kata's title may itself end in one, and have any spacing. */
+const stemOf = (title: string): string =>
+  title
+    .replaceAll(/\s+/g, ' ')
+    .replace(/[ \d]+$/, '')
+    .trim();
+
 const wallOf = (draft: Draft, name: DateName) => (valueOf(draft, name) ?? '') as string;
 
 /** Fields are empty or invalid between two keys, and the close must still follow afterwards. */
@@ -32,7 +39,7 @@ const suggestedClose = (draft: Draft, zone: string): string =>
 
 /** What ticking Supervised changes. An exam opens in the morning of the day on which it closes, or else tomorrow. */
 export function examSuggestions(draft: Draft, { kataTitle, titles, zone, nowMs }: Surroundings): Partial<Draft> {
-  const isUntitled = draft.title.replace(/ \d+$/, '') === kataTitle;
+  const isUntitled = stemOf(draft.title) === stemOf(kataTitle);
   const exam = { ...draft, examMinutes: draft.examMinutes || usualMinutes };
   const closes = wallOf(draft, 'closes') || wallOf(draft, 'due');
   const morning = wallOf({ ...draft, opens: (closes || wallAt(nowMs + dayMs, zone)).slice(0, 10) }, 'opens');

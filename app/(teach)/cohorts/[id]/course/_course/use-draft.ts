@@ -8,15 +8,21 @@ import { draftOf, readDraft, type Draft } from './draft.ts';
 import type { ListedKata } from './listed-kata.ts';
 import { examSuggestions, freeTitle, withClose } from './suggestions.ts';
 
-/** Without an `entry`, the assignment is new. */
-export function useDraft({ entries, zone, nowMs }: ManagedCourse, katas: readonly ListedKata[], entry?: Entry) {
-  const [slug, setSlug] = useState(entry?.kata ?? katas[0]!.slug);
+/** Without an `entry`, the assignment is new, and starts with `firstKata`. */
+export function useDraft(
+  { entries, zone, nowMs }: ManagedCourse,
+  katas: readonly ListedKata[],
+  entry?: Entry,
+  firstKata = katas[0]!.slug,
+) {
+  const [slug, setSlug] = useState(entry?.kata ?? firstKata);
   const [edits, setEdits] = useState<Partial<Draft>>({});
   /** What ticking Supervised filled in, and the edits before that. */
   const [filled, setFilled] = useState<{ suggested: Partial<Draft>; before: Partial<Draft> } | null>(null);
   useWarningOnUnload(Object.keys(edits).length > 0);
 
-  const kata = katas.find((one) => one.slug === slug)!;
+  // A colleague may delete an own kata while this form is open.
+  const kata = katas.find((one) => one.slug === slug) ?? katas[0]!;
   const titles = entries.filter((one) => one.isSet && one.id !== entry?.id).map(({ terms }) => terms.title);
   // If an addition's answer is lost, the next try must have the same title, or it would add another.
   const [firstTitles] = useState(titles);

@@ -1,0 +1,32 @@
+/** How a version's suite failed on somebody's code, and what mends it. */
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { SuiteFailure } from '#server/cohorts/kata/select-failures.ts';
+
+/** `address` is the kata's page. */
+export function FailureNote({ version, isNewest, failure, waiting, address }: SuiteFailure & { address: string }) {
+  return (
+    <div className="note note-ochre mt-4 grid gap-1 wrap-anywhere">
+      <p className="font-medium">
+        In version {version}, suite.ts failed{failure.line !== undefined && ` at line ${failure.line}`}:
+      </p>
+      <p dir="ltr" translate="no" className="font-mono whitespace-pre-wrap">
+        {visibleText(failure.message)}
+      </p>
+      <p>
+        {waiting > 0 && `${counted(waiting, 'submission waits', 'submissions wait')} for a verdict. `}
+        {isNewest ? (
+          'Upload a mended suite.ts with the same kata.json, and it judges any waiting work by itself.'
+        ) : (
+          <>
+            This work was written for an earlier contract, so later versions can’t judge it.{' '}
+            <a href={`${address}/folder.zip?version=${version}`} download className="underline">
+              Download version {version}
+            </a>
+            , mend its suite.ts and upload it. Then upload your newest folder again.
+          </>
+        )}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,121 @@
+import { expect, it, vi } from 'vitest';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { addOwnKata, addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { editorOf } from '#server/cohorts/assignment/testing/editor.ts';
+import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
+import { withdrawKata } from '#server/cohorts/kata/manage.ts';
+import { finishRegrade, startRegrade } from '#server/cohorts/kata/regrade.ts';
+import { uploadKata } from '#server/cohorts/kata/upload.ts';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { SuiteWarning } from '../../../_katas/suite-warning.tsx';
+import CoursePage from '../../course/page.tsx';
+import OwnKataPage from './page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+async function someKata() {
+  const learner = await someActor();
+  const { cohort, instructor } = await someCohort(learner);
+  const kata = await addOwnKata(database(), cohort);
+  return {
+    ...editorOf(cohort, instructor),
+    kata,
+    learner,
+    named: { cohort, kata },
+    page: (own = kata, reader = instructor) => readPage(OwnKataPage, reader, { params: { id: cohort, own } }),
+    course: (href = '/') => readPage(CoursePage, instructor, { params: { id: cohort }, href }),
+    submit: async (verdict: Verdict) => judged(await pastAttempt(learner, { kata, contract: 1 }), 5, verdict),
+  };
+}
+
+it('an instructor follows a check, and reads its report as plain text', async () => {
+  const { cohort, instructor, page } = await someKata();
+  const { slug } = (await uploadKata(instructor, cohort, zebraFolder({ slug: 'new', title: '<i>New</i>' }))) as {
+    slug: string;
+  };
+  const after = async (data: Prisma.KataTaskUpdateManyMutationInput) => {
+    await database().kataTask.updateMany({ where: { kata: slug }, data });
+    return page(slug);
+  };
+  expect((await page(slug)).text).toContain('Waiting for its check');
+  expect((await after({ state: 'running', stepsDone: 2, steps: 7 })).text).toMatch(/Being checked.*2 of 7 done/);
+  const lines = [{ mark: 'bad', text: 'It fails: <script>\u202e', details: ['Add a rule.'] }];
+  const unfit = await after({ state: 'done', outcome: 'unfit', lines });
+  expect(unfit.each('h1')).toEqual(['<i>New</i>']);
+  expect(unfit.text).toMatch(/Not fit to set.*It fails: <script>⟨U\+202E⟩ Add a rule\./);
+  expect(unfit.text).not.toMatch(/Try it|Set it|Download|Withdraw/);
+  expect(unfit.each('button')).toContain('Delete');
+});
+
+it('a fit kata leads to the course’s form, which no longer offers it once it is withdrawn', async () => {
+  const { cohort, instructor, kata, named, page, course, add } = await someKata();
+  const fit = await page();
+  expect(fit.targetsOf('Try it')).toEqual([`/katas/${kata}`]);
+  const [href] = fit.targetsOf('Set it');
+  const form = await course(href);
+  expect(form.html).toContain(`<option value="${kata}" selected="">Zebra census`);
+  expect(form.targetsOf('Zebra census')).toEqual([`/cohorts/${cohort}/katas/${kata}`]);
+
+  await add(kata, { title: 'Week 1' });
+  await withdrawKata(instructor, { ...named, withdrawn: true });
+  const withdrawn = await course(href);
+  expect(withdrawn.text).toMatch(/Week 1 Kata withdrawn/);
+  expect(withdrawn.each('option')).not.toContain('Zebra census');
+  expect((await page()).each('button')).toContain('Restore');
+  expect((await page()).text).not.toMatch(/Set it|Delete/);
+});
+
+it('an assistant reads and downloads a kata but changes nothing, and a learner finds no page', async () => {
+  const { cohort, kata, learner, page } = await someKata();
+  await expect(page(kata, learner)).rejects.toMatchObject({ digest: expect.stringContaining('404') });
+  await database().membership.updateMany({
+    where: { cohortId: cohort, role: 'instructor' },
+    data: { assistant: true },
+  });
+  const { text } = await page();
+  expect(text).toContain('Download the folder');
+  expect(text).not.toMatch(/Set it|Upload|Withdraw|Delete|Regrade/);
+});
+
+it('instructors hear of a failed suite until a version with its contract mends it', async () => {
+  const { cohort, instructor, kata, page, course, submit } = await someKata();
+  await submit({ ...pass, kind: 'internal-error', id: 'x' });
+  await database().kataVersion.updateMany({ where: { kata }, data: { failure: { message: 'No reply.', line: 12 } } });
+  expect((await page()).text).toContain('In version 1, suite.ts failed at line 12: No reply. 1 submission waits');
+  expect((await course()).text).toContain('suite has failed');
+  const room = await readPage(() => SuiteWarning({ actor: instructor, cohort, projected: true }), instructor);
+  expect(room.targets).toEqual([`/cohorts/${cohort}/katas/${kata}`]);
+  expect(room.html).not.toMatch(secretWord);
+
+  await addOwnVersion(database(), kata, zebraFolder({ nodes: { min: 7, max: 7 } }));
+  expect((await page()).text).toMatch(/earlier contract.*Download version 1/);
+  await addOwnVersion(database(), kata, zebraFolder({ title: 'Mended' }));
+  expect((await course()).text).not.toContain('suite has failed');
+});
+
+it('an instructor regrades what an older version judged, and sees who gains before applying it', async () => {
+  const { instructor, learner, kata, named, page, add, submit } = await someKata();
+  await add(kata, { title: 'Week 1', points: 10 });
+  const id = await submit({ ...failure, version: 1 });
+  expect((await page()).text).not.toContain('Regrade');
+  await addOwnVersion(database(), kata, zebraFolder({ title: 'Mended' }));
+  expect((await page()).each('button')).toContain('Regrade');
+
+  await startRegrade(instructor, named);
+  expect((await page()).text).toContain('No verdict changes yet');
+  expect(await finishRegrade(instructor, named)).toMatchObject({ kind: 'refused' });
+  const result = { suite: 'version 2', outcome: 'passed', pass: { ...pass, version: 2 }, at: new Date() };
+  await database().regrade.create({ data: { submissionId: id, ...result } });
+  await database().kataTask.updateMany({ where: { kata }, data: { state: 'done', outcome: 'judged' } });
+  const preview = await page();
+  expect(preview.text).toMatch(/1 submission would pass.*Week 1: from 0 to 10/);
+  expect(preview.text).toContain(learner.name);
+
+  expect(await finishRegrade(instructor, named)).toEqual({ kind: 'done', message: 'Replaced 1 verdict.' });
+  expect((await page()).text).toContain('No further verdict would change');
+});

@@ -1,0 +1,21 @@
+/** The folders that a cohort's managers may download. They hold suites and solutions. */
+import { readFolder } from '#content/folder-files/read-folder.ts';
+import { templateIn } from '#content/folder-files/template.ts';
+import { readVersionFiles } from '#domain/kata/read-version.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
+import { writeArchive } from './packing/write-archive.ts';
+import { selectOptionalManagedKata } from './select-managed.ts';
+
+/** The counter. Null unless the actor manages the cohort. */
+export const selectOptionalTemplate = async (actor: Actor, cohortId: string) =>
+  (await selectManagedCohort(actor, cohortId)) && writeArchive(readFolder(templateIn(process.cwd())));
+
+/** `version` may be any string, and null asks for the newest. Null unless the actor manages the kata, and it has that one. */
+export async function selectOptionalFolder(actor: Actor, cohortId: string, slug: string, version: string | null) {
+  const newest = (await selectOptionalManagedKata(actor, cohortId, slug))?.version ?? 0;
+  const number = Number(version ?? newest);
+  if (!Number.isInteger(number) || number < 1 || number > newest) return null;
+  return writeArchive(await readVersionFiles(database(), slug, number));
+}
