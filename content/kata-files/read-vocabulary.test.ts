@@ -67,12 +67,11 @@ describe.each(
 });
 
 test.each(folderKatas)('the fine print of $slug loses its JavaScript terms, and no marker', (kata) => {
-  const prompt = folderPrompt(findDescription(kata.slug)!, '');
-  // The rules' titles are the author's.
-  const ours = prompt.slice(prompt.lastIndexOf('<!-- rules:'));
+  const material = folderMaterial({ description: findDescription(kata.slug)!, prompt: '', hints: [] });
   for (const language of furtherLanguagesOf(kata)) {
     const worded = textsIn(language, material).prompt;
     expect(rulesIn(worded)).toEqual(rulesIn(material.texts.prompt));
+    // The rules' titles are the author's.
     expect(worded.slice(worded.lastIndexOf('<!-- rules:')).match(javaScript), language).toBeNull();
   }
 });

@@ -1,0 +1,180 @@
+/** What a learner gets of their cohort's own kata before it opens, and between their exam's end and everybody's. */
+import { expect, it, vi } from 'vitest';
+import SettingsPage from '#app/(account)/settings/page.tsx';
+import ExamPage from '#app/exam/page.tsx';
+import { withClock } from '#domain/clock.ts';
+import { secretWord } from '#domain/kata/testing/own-kata.ts';
+import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { exportOwnData } from '#server/summaries/own-data/download.ts';
+import { sessionFor, withServerDatabase } from '#server/testing/database.ts';
+import { examMinute } from '#server/testing/exam.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import { judged } from '#server/testing/stored-work.ts';
+import { attemptNow } from '#server/work/attempt/events.ts';
+import { start } from '#server/work/attempt/start.ts';
+import { answerDraftSave, answerDraftText } from '#server/work/draft/requests.ts';
+import { browserOf, refusal } from '#server/work/exam/testing/candidate.ts';
+import { homework, ownClass, title, zebraFailure } from '#server/work/exam/testing/own-class.ts';
+import { answerInspection } from '#server/work/inspection/request.ts';
+import { learnerIn } from '#server/work/review/testing/classroom.ts';
+import { jobEvents } from '#server/work/submission/events.ts';
+import { answerSubmissionList, answerSubmit } from '#server/work/submission/requests.ts';
+import { loadHome } from '../(home)/_home/load-home.ts';
+import HomePage from '../(home)/katas/page.tsx';
+import AttemptPage from '../attempts/[id]/page.tsx';
+import HistoryPage, { generateMetadata as historyTitle } from '../attempts/page.tsx';
+import SharedPage from '../shared/[cohort]/page.tsx';
+import StandingPage from '../standing/page.tsx';
+import SubmissionPage from '../submissions/[id]/page.tsx';
+import KataPage, { generateMetadata as kataTitle } from './[slug]/page.tsx';
+import PassedPage, { generateMetadata as passedTitle } from './[slug]/passed/page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+/** The markup and the props of a page, or else where it leads. */
+async function read(page: (props: never) => unknown, reader: Actor, params = {}, href = '/'): Promise<string> {
+  let props = '';
+  const noting = async (given: never) => {
+    const made = await page(given);
+    props = JSON.stringify(made, (key, value: unknown) => (key === 'type' || key[0] === '_' ? undefined : value));
+    // A page's metadata is no element.
+    return (Object.hasOwn(made as object, 'props') ? made : null) as never;
+  };
+  return readPage(noting, reader, { params, href }).then(
+    ({ html }) => html + props,
+    (error: { digest?: string }) => error.digest ?? Promise.reject(error),
+  );
+}
+
+const headers = { 'sec-fetch-site': 'same-origin', 'content-type': 'application/json' };
+const posting = (body: object) =>
+  new Request('http://127.0.0.1/', { method: 'POST', headers, body: JSON.stringify(body) });
+const said = async (answer: Promise<Response>) => `${(await answer).status} ${await (await answer).text()}`;
+
+async function download(learner: Actor): Promise<string> {
+  const data = await exportOwnData(learner);
+  return data.kind === 'file' ? new Response(data.body).text() : data.message;
+}
+
+/** Everything that takes a kata's slug. */
+async function askAbout(learner: Actor, slug: string): Promise<unknown[]> {
+  const session = sessionFor(learner);
+  const code = { kata: slug, language: 'go', source: 'code', base: 0, tab: learner.id };
+  return [
+    await read(KataPage, learner, { slug }),
+    await read(kataTitle, learner, { slug }),
+    await read(PassedPage, learner, { slug }, '/?solutions=show'),
+    await read(passedTitle, learner, { slug }),
+    await read(HistoryPage, learner, {}, `/?kata=${slug}`),
+    await read(historyTitle, learner, {}, `/?kata=${slug}`),
+    await start(learner, { kata: slug, mode: 'timed' }),
+    await said(answerSubmit(session, 'submission', posting(code))),
+    await said(answerSubmit(session, 'run', posting(code))),
+    await said(answerInspection(session, posting(code))),
+    await said(answerDraftSave(session, { attempt: 'practice' }, posting(code))),
+    await said(answerSubmissionList(session, slug)),
+  ];
+}
+
+it.each([
+  ['before its homework opens', homework, -30],
+  ['before its exam’s window', {}, -30],
+  ['until they start its exam', {}, 5],
+])('a learner finds no trace of an own kata %s', async (_when, terms, minute) => {
+  const { learner, cohort, slug } = await ownClass(terms);
+  const own = { cohortId: cohort, accountId: learner.id, assignment: slug };
+  await database().excuse.create({ data: { ...own, excusedAt: examMinute(-99) } });
+  await withClock(examMinute(minute), async () => {
+    expect(await askAbout(learner, slug)).toEqual(await askAbout(learner, 'own-000000000000'));
+    const home = await read(HomePage, learner);
+    expect(home).toContain(title);
+    const all = JSON.stringify([
+      [home, await loadHome(learner), await listOpenKatas(learner), await download(learner)],
+      [await read(ExamPage, learner), await read(HistoryPage, learner), await read(StandingPage, learner)],
+      [await read(SharedPage, learner, { cohort }), await read(SettingsPage, learner)],
+    ]);
+    expect(all).not.toMatch(secretWord);
+    expect(all).not.toContain(slug);
+  });
+});
+
+it('home shows the dates and points of homework that has yet to open, and then its kata', async () => {
+  const { learner, slug } = await ownClass(homework);
+  const homeAt = (minute: number) => withClock(examMinute(minute), () => readPage(HomePage, learner));
+  expect((await homeAt(-30)).text).toMatch(/Week six 40 points to earn Opens .*10:00.* due /);
+  const { text, targets } = await homeAt(0);
+  expect(text).toContain('Next: Zebra census');
+  expect(targets).toContain(`/katas/${slug}`);
+});
+
+/** The learner finishes at minute 10, with a failed submission. */
+async function finished() {
+  const some = await ownClass();
+  const { id } = await some.ada.sit(1);
+  await some.ada.save(2, id, 0, '// stripes');
+  const attempt = await database().attempt.findUniqueOrThrow({ where: { id } });
+  const submission = await judged(attempt, 3, zebraFailure, { source: Buffer.from('// stripes') });
+  expect(JSON.stringify(await some.ada.finish(10, id))).not.toContain('stripes');
+  const isClosedAt = async (minute: number) =>
+    (await withClock(examMinute(minute), () => read(KataPage, some.learner, { slug: some.slug }))).includes(
+      'data-closed',
+    );
+  return { ...some, id, submission, isClosedAt };
+}
+
+it('a learner who has finished keeps their points, and nothing else of the kata, until the window closes', async () => {
+  const { learner, slug, cohort, id, submission, ada, isClosedAt } = await finished();
+  const session = sessionFor(learner);
+  await withClock(examMinute(11), async () => {
+    const { text } = await readPage(KataPage, learner, { params: { slug } });
+    expect(text).toMatch(/Your exam is submitted.*when everyone has sat the exam.*0 of 40 points/);
+    const file = await download(learner);
+    expect(JSON.parse(file)).toMatchObject({ withheld: [expect.any(String)], drafts: [], attempts: [{ id }] });
+    const all = JSON.stringify([
+      [await askAbout(learner, slug), await read(HomePage, learner), await loadHome(learner), file],
+      [await read(AttemptPage, learner, { id }), await read(SubmissionPage, learner, { id: submission })],
+      [await read(SharedPage, learner, { cohort }), await said(answerDraftText(session, id, posting({})))],
+      await said(jobEvents(session, 'submission', submission, posting({}))),
+    ]);
+    expect(all).not.toMatch(/stripes|ranger|zebra(:| broke|s agree)|Go to the exam|;\/exam;/i);
+    // Its desk must hear of the end, and its note of a reopening.
+    expect(await (await attemptNow(session, id)).json()).toMatchObject({ state: { kind: 'ended' } });
+  });
+  expect(await database().attempt.count({ where: { kata: slug } })).toBe(1);
+  expect(await ada.submit(12, undefined)).toMatchObject(refusal('closed until everyone has sat'));
+  expect([await isClosedAt(59), await isClosedAt(60)]).toEqual([true, false]);
+  const after = await withClock(examMinute(60), () =>
+    readPage(SubmissionPage, learner, { params: { id: submission } }),
+  );
+  expect(after.text).toContain('stripes');
+});
+
+it('the kata stays closed for others’ extra time, windows and sittings, even after leaving the cohort', async () => {
+  const { learner, slug, cohort, isClosedAt } = await finished();
+  const other = await learnerIn(cohort);
+  const theirs = { cohortId: cohort, accountId: other.id };
+  await database().membership.updateMany({ where: theirs, data: { extraMinutes: 15 } });
+  expect([await isClosedAt(74), await isClosedAt(75)]).toEqual([true, false]);
+
+  const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00' };
+  await database().otherWindow.create({ data: { ...theirs, assignment: slug, ...window } });
+  expect([await isClosedAt(100), await isClosedAt(195)]).toEqual([true, false]);
+
+  await database().membership.updateMany({ where: { accountId: learner.id }, data: { leftAt: examMinute(20) } });
+  const { id } = await browserOf(other, cohort, slug, title).sit(170);
+  const pageAt = (minute: number) => withClock(examMinute(minute), () => read(KataPage, learner, { slug }));
+  expect(await pageAt(200)).toContain('Your exam is submitted');
+  await database().attempt.update({ where: { id }, data: { endedAt: examMinute(200), end: 'expired' } });
+  expect(await pageAt(201)).toContain('Your course no longer sets this kata');
+});
+
+it('an exam takes the work that arrived in time, although its end has closed the kata since', async () => {
+  const { ada } = await ownClass();
+  const { id, deadlineAt } = await ada.sit(0);
+  await database().attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
+  expect(await ada.save(29, id, 0, 'last words')).toMatchObject({ status: 200 });
+  expect(await ada.submit(29, id, 'other words')).toMatchObject({ status: 202, attempt: id });
+});
