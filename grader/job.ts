@@ -92,7 +92,7 @@ export const asReport: Format<RunReport> = {
 const refusalUnitsMax = 500;
 
 /** How a suite failed may give its rules away. */
-const toLearners: KataFailure = { message: 'This kata’s own suite failed. Your code is not at fault.' };
+export const neutralFailure: KataFailure = { message: 'This kata’s own suite failed. Your code is not at fault.' };
 
 /** Takes a job to its result. Rejects only for an unplayable replay; our own failures are logged under an id. */
 export async function carryOut<Result>(
@@ -126,7 +126,9 @@ export async function carryOut<Result>(
   } catch (error) {
     if (error instanceof CannotReplay) throw error;
     if (error instanceof BrokenKata)
-      return context.forAuthor ? fail([], error.failure) : fail([`${request.kata.slug}: ${error.message}`], toLearners);
+      return context.forAuthor
+        ? fail([], error.failure)
+        : fail([`${request.kata.slug}: ${error.message}`], neutralFailure);
     return fail([String(error instanceof Error ? error.stack : error)]);
   }
 }

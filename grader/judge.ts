@@ -26,6 +26,9 @@ import { describeWalls, type Wall } from './sandbox/trials/walls.ts';
 export { billed } from './sandbox/processes/processor-time.ts';
 export type { Wall } from './sandbox/trials/walls.ts';
 
+/** What the judge does for any kata. */
+export type KataJudge = Pick<Judge, 'grade' | 'run' | 'inspect'>;
+
 export interface Judge {
   /**
    * Starts the sandbox processes and loads every kata's suite, so that the first submission is judged as fast as the
@@ -41,6 +44,11 @@ export interface Judge {
   run(request: RunRequest): Promise<RunReport>;
   /** Compiles and formats a source, and runs none of it. Rejects if we fail, or if the language's engine cannot. */
   inspect(request: RunRequest): Promise<Inspection>;
+  /**
+   * The same processes, for a kata that the judge was not created with. It judges `kata` whichever a request names, and
+   * is `forAuthor`. Keep `kata` for further jobs, because its suite is admitted once per object.
+   */
+  on(kata: JudgedKata): KataJudge;
   /**
    * Tests the walls between a submission and this machine. It creates the file that a child tries to reach in `folder`.
    */
@@ -84,10 +92,10 @@ export function createJudge(options: JudgeOptions): Judge {
   const lanes = children + spares;
   const parser = options.parser ?? createParser(undefined, lanes);
 
-  const kataOf = ({ kata: slug, part }: Pick<RunRequest, 'kata' | 'part'>): JudgedKata => {
+  const kataOf = (slug: string): JudgedKata => {
     const kata = katas.find((one) => one.slug === slug);
     if (!kata) throw new RangeError(`There is no kata ${JSON.stringify(slug)} to judge`);
-    return narrowedTo(part, kata);
+    return kata;
   };
   const checkers = new Map<string, Promise<StaticChecker>>();
   const checkerOf = memoise(async (file) => createStaticChecker(file, undefined, lanes), checkers);
@@ -108,6 +116,9 @@ export function createJudge(options: JudgeOptions): Judge {
   };
 
   return {
+    ...judgeOf(kataOf, context),
+    on: (kata) => judgeOf(() => kata, { ...context, forAuthor: true }),
+
     async warm() {
       pool.wake();
       await pool.warm(await Promise.all(katas.map(async (kata) => (await scriptOf(kata)).script)));
@@ -118,28 +129,6 @@ export function createJudge(options: JudgeOptions): Judge {
       await warmPython(katas, context);
       await parser.wake();
       await stopBundling();
-    },
-
-    async grade(request, onProgress) {
-      const kata = kataOf(request);
-      const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
-      const job = { kind: 'grade', schedules, budgeted: request.schedules === undefined, replay } as const;
-      const verdict = await carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
-      return inLanguage(verdict, kata.wordings?.[request.language]);
-    },
-
-    async run(request) {
-      const kata = kataOf(request);
-      const report = await carryOut({ ...request, kata, job: { kind: 'run' } }, asReport, context);
-      return inLanguage(report, kata.wordings?.[request.language]);
-    },
-
-    async inspect({ language, source, ...request }) {
-      const kata = kataOf(request);
-      const { inspect } = context.engineOf(language);
-      if (!inspect) throw new RangeError(`The judge does not inspect ${language}`);
-      const { exports } = await pool.describe((await scriptOf(kata)).script);
-      return inspectionSchema.parse(await inspect({ kata, language, source, exports }));
     },
 
     async walls(folder) {
@@ -157,6 +146,32 @@ export function createJudge(options: JudgeOptions): Judge {
       await Promise.all([...checkers.values()].map(async (checker) => (await checker).close()));
       await parser.stop();
       await stopBundling();
+    },
+  };
+}
+
+function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext): KataJudge {
+  return {
+    async grade(request, onProgress) {
+      const kata = narrowedTo(request.part, kataOf(request.kata));
+      const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
+      const job = { kind: 'grade', schedules, budgeted: request.schedules === undefined, replay } as const;
+      const verdict = await carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
+      return inLanguage(verdict, kata.wordings?.[request.language]);
+    },
+
+    async run(request) {
+      const kata = narrowedTo(request.part, kataOf(request.kata));
+      const report = await carryOut({ ...request, kata, job: { kind: 'run' } }, asReport, context);
+      return inLanguage(report, kata.wordings?.[request.language]);
+    },
+
+    async inspect({ language, source, ...request }) {
+      const kata = narrowedTo(request.part, kataOf(request.kata));
+      const { inspect } = context.engineOf(language);
+      if (!inspect) throw new RangeError(`The judge does not inspect ${language}`);
+      const { exports } = await context.pool.describe((await context.scriptOf(kata)).script);
+      return inspectionSchema.parse(await inspect({ kata, language, source, exports }));
     },
   };
 }

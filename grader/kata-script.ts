@@ -2,20 +2,14 @@
  * Makes the script that judges a kata. Our own suites are bundled. A folder's is admitted like a submission instead:
  * the confined parser reprints it, so it can neither import a file nor break out of its wrapper.
  */
+import { createHash } from 'node:crypto';
 import type { CrashSite } from '#contract/judge/judge-session.ts';
 import type { FolderKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { KataFailure } from '#contract/verdict/verdict.ts';
-import {
-  bundleFolderJudge,
-  bundleJudge,
-  bundleKit,
-  bundleOwnRealm,
-  hashOf,
-  type JudgeScript,
-} from './sandbox/bundle.ts';
+import { bundleFolderJudge, bundleJudge, bundleKit, bundleOwnRealm, type JudgeScript } from './sandbox/bundle.ts';
 import type { SourcePositions } from './sandbox/engine.ts';
 import { misparsed, neutralise } from './sandbox/javascript/engine.ts';
 import type { Parser } from './sandbox/javascript/parser.ts';
@@ -57,8 +51,11 @@ export async function kataScriptOf(kata: JudgedKata, parser: Parser): Promise<Ka
     admitSuite(folder.suite, parser),
   ]);
   const code = `(${judge})(${JSON.stringify(folder.description)})`;
+  const digest = createHash('sha256')
+    .update(code + ownRealm + kit + authors)
+    .digest('hex');
   const made: KataScript = {
-    script: { code, ownRealm, suite: { kit, code: authors }, hash: hashOf(code + ownRealm + kit + authors) },
+    script: { code, ownRealm, suite: { kit, code: authors }, hash: digest.slice(0, 12), digest },
     blame: ({ error, line, column = 1 }) =>
       new BrokenKata(error, line === undefined ? undefined : positions.original(line, column)?.line),
   };

@@ -37,6 +37,8 @@ export interface JudgeScript {
   suite?: AdmittedSuite;
   /** The suite's version: the first 12 hex digits of the SHA-256 of all this. */
   hash: string;
+  /** For a folder kata: the whole digest. Its author could search for a suite with another kata's 12 digits. */
+  digest?: string;
 }
 
 const sandboxFolder = dirname(fileURLToPath(import.meta.url));

@@ -1,3 +1,5 @@
+import { executionCpuMs } from '#contract/judge/execution-cpu.ts';
+
 /**
  * What one submission may use. The parent process enforces all of it from outside; nothing here relies on isolated-vm's
  * own limits.
@@ -28,7 +30,7 @@ export interface Limits {
 }
 
 export const defaultLimits: Limits = {
-  cpuMs: 5_000,
+  cpuMs: executionCpuMs,
   idleMs: 30_000,
   memoryMib: 256,
   consoleKib: 256,
@@ -74,3 +76,6 @@ export const submissionsPerIsolate = 20;
  * so with fewer its warm isolates would go before they had paid for their warming.
  */
 export const jobsPerChild = 300;
+
+/** Suites after which a sandbox process is replaced. It keeps each, and instructors can upload any number. */
+export const scriptsPerChild = 100;

@@ -1,7 +1,14 @@
 /** A pool of warm sandbox processes. Each judges one submission at a time, and is replaced after anything unusual. */
 import type { JudgeScript } from '../bundle.ts';
 import type { ChildRequest, JudgeRequest, ProbeFacts } from '../child-protocol.ts';
-import { defaultLimits, jobsPerChild, submissionsPerIsolate, warmLimits, type Limits } from '../limits.ts';
+import {
+  defaultLimits,
+  jobsPerChild,
+  scriptsPerChild,
+  submissionsPerIsolate,
+  warmLimits,
+  type Limits,
+} from '../limits.ts';
 import type { Broken, Exhausted, Outcome } from '../outcome.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';
 import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess } from './sandbox-process.ts';
@@ -27,6 +34,9 @@ interface Slot {
   loaded: Map<string, SuiteDescription>;
   judged: number;
 }
+
+/** What the pool and its processes know a script by. */
+const keyOf = ({ digest, hash }: JudgeScript): string => digest ?? hash;
 
 const emptySlot = (): Slot => ({ process: undefined, loaded: new Map(), judged: 0 });
 
@@ -82,16 +92,17 @@ export function createPool(
     slot: Slot,
     script: JudgeScript,
   ): Promise<{ process: SandboxProcess; description: SuiteDescription }> => {
+    if (slot.loaded.size >= scriptsPerChild && !slot.loaded.has(keyOf(script))) await replace(slot);
     if (closed) throw new Error('The judge is closed');
     slot.process ??= start();
     const process = await slot.process;
-    const known = slot.loaded.get(script.hash);
+    const known = slot.loaded.get(keyOf(script));
     if (known) return { process, description: known };
-    const loaded = await process.exchange({ kind: 'load', ...script }, defaultLimits);
+    const loaded = await process.exchange({ kind: 'load', ...script, hash: keyOf(script) }, defaultLimits);
     if (loaded.kind !== 'replied' || loaded.reply.kind !== 'loaded')
       throw new Error(`The suite did not load: ${JSON.stringify(loaded)}`);
-    slot.loaded.set(script.hash, loaded.reply.description);
-    descriptions.set(script.hash, loaded.reply.description);
+    slot.loaded.set(keyOf(script), loaded.reply.description);
+    descriptions.set(keyOf(script), loaded.reply.description);
     return { process, description: loaded.reply.description };
   };
 
@@ -134,11 +145,11 @@ export function createPool(
     request: PoolRequest,
     onProgress: OnProgress,
   ): Promise<Outcome | undefined> => {
-    if (submissionsMax === 0 || request.job.kind !== 'grade' || !descriptions.get(script.hash)?.reusable)
+    if (submissionsMax === 0 || request.job.kind !== 'grade' || !descriptions.get(keyOf(script))?.reusable)
       return undefined;
     if (request.program.kind !== 'module') return undefined;
     const limits = warmLimits(request.limits);
-    const warmRequest = { ...request, kind: 'judge-warm', hash: script.hash, limits, submissionsMax } as const;
+    const warmRequest = { ...request, kind: 'judge-warm', hash: keyOf(script), limits, submissionsMax } as const;
     const tried = await send(slot, script, warmRequest, limits, onProgress);
     return tried.kind === 'replied' && !tried.swollen && tried.reply.kind === 'judged-warm'
       ? tried.reply.outcome
@@ -151,7 +162,7 @@ export function createPool(
     request: PoolRequest,
     exhausted: Exhausted,
   ): Promise<Outcome> => {
-    const found = await send(slot, script, { kind: 'find-endless', hash: script.hash, ...request }, request.limits);
+    const found = await send(slot, script, { kind: 'find-endless', hash: keyOf(script), ...request }, request.limits);
     const endless = found.kind === 'replied' && found.reply.kind === 'found' ? found.reply.endless : undefined;
     return endless && 'error' in endless ? endless : { ...exhausted, endless };
   };
@@ -171,7 +182,7 @@ export function createPool(
     const told = await send(
       slot,
       script,
-      { kind: 'judge', hash: script.hash, ...request, tellsTurns: true },
+      { kind: 'judge', hash: keyOf(script), ...request, tellsTurns: true },
       request.limits,
     );
     if (told.kind !== 'suite-exhausted') return outcome;
@@ -187,7 +198,7 @@ export function createPool(
       await Promise.all(kept.map(() => inSlot((slot) => preload(slot, scripts))));
     },
     async describe(script) {
-      const known = descriptions.get(script.hash);
+      const known = descriptions.get(keyOf(script));
       if (known) return known;
       return inSlot(async (slot) => {
         try {
@@ -203,7 +214,7 @@ export function createPool(
         const onProgress = risingOnly(report);
         const warm = await judgeWarm(slot, script, request, onProgress);
         if (warm) return warm;
-        const fresh = { kind: 'judge', hash: script.hash, ...request } as const;
+        const fresh = { kind: 'judge', hash: keyOf(script), ...request } as const;
         const notes: string[] = [];
         // A job that ends for an unknown reason gets one more try, in a fresh process.
         while (notes.length < 2) {
@@ -220,7 +231,7 @@ export function createPool(
       }),
     probe: (script, folder) =>
       inSlot(async (slot) => {
-        const exchanged = await send(slot, script, { kind: 'probe', hash: script.hash, folder }, defaultLimits);
+        const exchanged = await send(slot, script, { kind: 'probe', hash: keyOf(script), folder }, defaultLimits);
         if (exchanged.kind !== 'replied' || exchanged.reply.kind !== 'probed')
           throw new Error(`The sandbox cannot be probed: ${JSON.stringify(exchanged)}`);
         return exchanged.reply.facts;

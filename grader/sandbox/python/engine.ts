@@ -3,7 +3,7 @@
  * Pyodide (Mozilla Public License 2.0) with CPython (Python Software Foundation License); the repository holds neither.
  */
 import { createHash } from 'node:crypto';
-import type { JudgedKata } from '#contract/judge/judged-kata.ts';
+import type { JudgedKata, PythonKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
 import type { Engine, SourcePositions } from '../engine.ts';
 import { hostedCpuFactor } from '../limits.ts';
@@ -15,19 +15,24 @@ import { ensureImages, imageFilesOf } from './image/images.ts';
 export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
   const offering = katas.flatMap(({ python }) => (python ? [python] : []));
   const built = memoise(() => ensureImages(offering));
-  const prepared = memoise(async (slug) => {
-    const kata = katas.find((one) => one.slug === slug)?.python;
-    if (!kata) throw new Error(`${slug} has no driver for Python`);
-    const [transport] = await Promise.all([bundleExpression('./python/transport/index.ts'), built('all')]);
+  const prepare = async (kata: PythonKata) => {
+    const images = offering.some(({ module }) => module === kata.module) ? built('all') : ensureImages([kata]);
+    const [transport] = await Promise.all([bundleExpression('./python/transport/index.ts'), images]);
     const { hash, ...files } = imageFilesOf(kata);
     return { transport, ...files, version: createHash('sha256').update(`${hash}\n${transport}`).digest('hex') };
-  });
+  };
+  // By image. Katas in folders share one, which holds nothing of theirs: each job brings its kata's binding.
+  const made = new Map<string, ReturnType<typeof prepare>>();
+  const prepared = ({ slug, python }: JudgedKata): ReturnType<typeof prepare> => {
+    if (!python) throw new Error(`${slug} has no driver for Python`);
+    return memoise(() => prepare(python), made)(python.module);
+  };
   return {
     cpuFactor: hostedCpuFactor,
-    versionFor: async ({ slug }) => (await prepared(slug)).version,
+    versionFor: async (kata) => (await prepared(kata)).version,
     explain: explainRefusal,
     async admit({ kata, source }) {
-      const { transport, module, image } = await prepared(kata.slug);
+      const { transport, module, image } = await prepared(kata);
       const own = kata.python?.own ? [kata.python.own.module, kata.python.own.binding] : [];
       const program = { kind: 'hosted', transport, module, image, source, own } as const;
       return { kind: 'admitted', program, positions: ownPositions(source) };
