@@ -14,6 +14,10 @@ export const printable = (text: string, unitsMax: number): string =>
     .replace(/[\u0001-\u0008\u000b-\u001f]/g, (control) => String.fromCharCode(0x2400 + control.charCodeAt(0)))
     .replace(/[\u007f-\u009f\u200e\u200f\u061c\u202a-\u202e\u2066-\u2069]/g, '\ufffd');
 
+/** What somebody wrote, as one harmless line. */
+export const printableLine = (text: string, unitsMax = 2_000): string =>
+  printable(text, unitsMax).replaceAll('\n', ' ');
+
 /**
  * Values nested deeper than this are dropped. Ours are ten deep, but a submission's could overflow any reader's stack.
  */

@@ -1,4 +1,5 @@
 /** `npm run kata -- new FOLDER`, `check FOLDER` and `push FOLDER`: the commands for a kata's author. */
+import { usualSeeds } from '#content/folder-files/check/check-kata.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
@@ -14,8 +15,6 @@ import { refuseTokenAmong } from './submit/read-site.ts';
 import { processTerminal } from './submit/terminal.ts';
 
 const usage = `Usage: ${commandLine('kata', 'new FOLDER')}, ${commandLine('kata', 'check FOLDER')} [--seeds N], or ${commandLine('kata', 'push FOLDER')} [--cohort COHORT].`;
-
-const usualSeeds = 3;
 
 async function main(args: string[]): Promise<number> {
   refuseTokenAmong(args);

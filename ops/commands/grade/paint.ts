@@ -1,6 +1,6 @@
 /** Text for a terminal: our colours, and nothing that a learner's program could use to drive it. */
 import { styleText } from 'node:util';
-import { printable } from '#contract/text/sanitise.ts';
+import { printableLine } from '#contract/text/sanitise.ts';
 
 export type Paint = (style: 'bold' | 'dim' | 'green' | 'red' | 'yellow', text: string) => string;
 
@@ -10,4 +10,4 @@ export const painter =
     colours ? styleText(style, text, { validateStream: false }) : text;
 
 /** What a learner wrote, as one harmless line. */
-export const shown = (text: string): string => printable(text, 2_000).replaceAll('\n', ' ');
+export const shown = (text: string): string => printableLine(text);

@@ -1,4 +1,6 @@
 /** `kata check FOLDER`: reads the folder, refreshes its generated files, and prints each finding as it comes. */
+import { checkKata, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
+import { uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { parseFolder, parseJudgedParts, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import type { Program } from '#content/folder-files/parse-mutants.ts';
 import { judgedFolder } from '#content/kata-files/judged-folder.ts';
@@ -13,8 +15,7 @@ import { painter, shown } from '../grade/paint.ts';
 import { prepareLanguage } from '../grade/prepare-language.ts';
 import { whyUnreadable } from '../grade/read-source.ts';
 import { showStatus } from '../grade/status-line.ts';
-import { checkKata, type Report } from './check-kata.ts';
-import { closingLines, findingLines, unfitLine } from './check-text.ts';
+import { closingLines, findingLines, paintedLines, unfitLine } from './check-text.ts';
 import { writeGenerated } from './write-generated.ts';
 
 const paint = painter(process.stdout.isTTY && !process.env.NO_COLOR);
@@ -63,17 +64,15 @@ function refresh(folder: string, description: Description, mutants?: readonly Pr
 const programsIn = ({ solutions, mutants }: WholeKata): Program[] => [...solutions, ...mutants];
 
 /** Leaves out the programs in Go if the machine has no Go, unless that leaves no solution. */
-export async function withoutUnjudgeable(kata: WholeKata, say = print, prepare = prepareLanguage): Promise<WholeKata> {
-  const isGo = ({ language }: Program) => language === 'go';
-  const inGo = programsIn(kata).filter(isGo);
+export async function withoutUnjudgeable(whole: WholeKata, say = print, prepare = prepareLanguage): Promise<WholeKata> {
+  const { kata, left } = withoutGo(whole);
   try {
-    if (inGo.length > 0) await prepare('go', warn);
-    return kata;
+    if (left.length > 0) await prepare('go', warn);
+    return whole;
   } catch (error) {
-    if (!(error instanceof UsageError) || kata.solutions.every(isGo)) throw error;
-    say(`${paint('yellow', '◌')} Not checked: ${shown(inGo.map(({ file }) => file).join(', '))}. ${error.message}`);
-    const others = <One extends Program>(programs: One[]) => programs.filter((program) => !isGo(program));
-    return { ...kata, solutions: others(kata.solutions), mutants: others(kata.mutants) };
+    if (!(error instanceof UsageError) || kata.solutions.length === 0) throw error;
+    say(...paintedLines(uncheckedLine(left, error.message), '', paint));
+    return kata;
   }
 }
 

@@ -6,7 +6,7 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { painter } from '../grade/paint.ts';
 import { withoutUnjudgeable } from './check-folder.ts';
-import { checkKata } from './check-kata.ts';
+import { checkKata } from '#content/folder-files/check/check-kata.ts';
 import { closingLines, findingLines } from './check-text.ts';
 import { template } from './new-kata.ts';
 

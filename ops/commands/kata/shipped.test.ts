@@ -12,7 +12,7 @@ import { createJudge, type Judge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
 import { painter } from '../grade/paint.ts';
 import { prepareLanguage } from '../grade/prepare-language.ts';
-import { programsOf, tryProgram } from './check-kata.ts';
+import { programsOf, tryProgram } from '#content/folder-files/check/check-kata.ts';
 import { findingLines } from './check-text.ts';
 import { template } from './new-kata.ts';
 import { typeProblemsIn } from './testing/type-problems.ts';

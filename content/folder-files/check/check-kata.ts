@@ -1,10 +1,17 @@
 /** Finds out whether a kata is fit to set, by judging its solutions, its starter and its mutants. */
-import { starterOf } from '#content/families/folder/contracts/index.ts';
-import type { WholeKata } from '#content/folder-files/parse-folder.ts';
-import type { Mutant, Program } from '#content/folder-files/parse-mutants.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
-import type { Judge } from '#grader/judge.ts';
+import { starterOf } from '../../families/folder/contracts/index.ts';
+import type { WholeKata } from '../parse-folder.ts';
+import type { Mutant, Program } from '../parse-mutants.ts';
+
+interface Grading {
+  grade(request: GradeRequest): Promise<Verdict>;
+}
+
+/** How many seeds a check plays, unless its author asks for another number. */
+export const usualSeeds = 3;
 
 export type Role = 'solution' | 'starter' | 'mutant';
 
@@ -34,7 +41,7 @@ export interface CheckOptions {
 }
 
 /** `judge` must know the kata, and be `forAuthor`. */
-export async function checkKata(kata: WholeKata, judge: Pick<Judge, 'grade'>, options: CheckOptions): Promise<Report> {
+export async function checkKata(kata: WholeKata, judge: Grading, options: CheckOptions): Promise<Report> {
   const findings: Finding[] = [];
   for (const [role, program] of programsOf(kata)) {
     const finding = await tryProgram(kata.description.slug, role, program, judge, options);
@@ -59,7 +66,7 @@ export async function tryProgram(
   kata: string,
   role: Role,
   program: Finding['program'],
-  judge: Pick<Judge, 'grade'>,
+  judge: Grading,
   { seeds, onTrial }: CheckOptions,
 ): Promise<Finding> {
   const finding: Finding = { role, program, verdicts: [], wrong: [] };
@@ -81,6 +88,16 @@ export const programsOf = ({ description, solutions, mutants }: WholeKata): (rea
   ['starter', { file: 'starter.ts', language: 'typescript', source: starterOf(description, 'typescript') }],
   ...mutants.map((mutant) => ['mutant', mutant] as const),
 ];
+
+/** For a machine without Go. `left` names the programs that the kata loses, which may be all its solutions. */
+export function withoutGo(whole: WholeKata): { kata: WholeKata; left: string[] } {
+  const isGo = ({ language }: Program): boolean => language === 'go';
+  const others = <One extends Program>(programs: One[]): One[] => programs.filter((program) => !isGo(program));
+  return {
+    kata: { ...whole, solutions: others(whole.solutions), mutants: others(whole.mutants) },
+    left: [...whole.solutions, ...whole.mutants].filter(isGo).map(({ file }) => file),
+  };
+}
 
 function isRight({ role, program: { killedBy } }: Finding, verdict: Verdict): boolean {
   if (role === 'solution') return verdict.kind === 'passed';

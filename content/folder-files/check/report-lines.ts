@@ -1,0 +1,76 @@
+/** A check's findings in words, for the command and for the site. Pure. */
+import type { ReportLine } from '#contract/folder/task.ts';
+import { counted } from '#contract/text/counted.ts';
+import { printableLine } from '#contract/text/sanitise.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { mishapWords } from '../../words/mishap.ts';
+import { brokenRules, type Finding, type Report, type Role } from './check-kata.ts';
+
+const homes: Record<Role, string> = { solution: 'solutions', starter: 'generated', mutant: 'generated/mutants' };
+
+/** If something went wrong, it also says what, and how to see it again. */
+export function findingLine(finding: Finding): ReportLine {
+  const { role, program, wrong } = finding;
+  const name = role === 'starter' ? 'The starter' : `The ${role} ${printableLine(program.name ?? program.file)}`;
+  const verdict = wrong.at(-1);
+  if (!verdict) return { mark: 'good', text: `${name} ${success(finding)}`, details: [] };
+  const [text, ...details] =
+    verdict.kind === 'internal-error' ? errorLines(name, verdict) : failureLines(name, finding, verdict);
+  return { mark: 'bad', text: text!, details, repeat: { file: `${homes[role]}/${program.file}`, seed: verdict.seed } };
+}
+
+function success({ role, program, verdicts }: Finding): string {
+  const [first] = verdicts;
+  const seeds = counted(verdicts.length, 'seed');
+  if (role === 'starter') return 'earns no stage.';
+  if (role === 'mutant') return `${program.killedBy ? `breaks ${program.killedBy}` : 'dies'} with ${seeds}.`;
+  const cost = first?.kind === 'passed' && first.cost;
+  const price = cost ? ` It sends ${+cost.messagesPerOperation.toFixed(1)} messages per operation.` : '';
+  return `passes with ${seeds}.${price}`;
+}
+
+function errorLines(name: string, { kataError, id }: Extract<Verdict, { kind: 'internal-error' }>): string[] {
+  if (!kataError) return [`${name} has no verdict, because the judge failed. Reference: ${id}.`];
+  return [`suite.ts fails${kataError.line ? ` at line ${kataError.line}` : ''}: ${printableLine(kataError.message)}`];
+}
+
+function failureLines(name: string, { role, program, verdicts, wrong }: Finding, verdict: Verdict): string[] {
+  if (role === 'solution') return [`${name} does not pass with seed ${verdict.seed}.`, whatHappened(verdict)];
+  if (verdict.kind === 'rejected' || verdict.kind === 'exhausted')
+    return [`${name} cannot be judged.`, whatHappened(verdict)];
+  if (role === 'starter')
+    return [
+      `${name} ${verdict.kind === 'passed' ? 'passes' : 'earns a stage'}, although it does nothing.`,
+      'Add an `eventually` rule that demands progress, such as `answered`.',
+    ];
+  const kills = verdicts.length - wrong.length;
+  const none = verdicts.length === 1 ? 'with no seed' : `with none of ${verdicts.length} seeds`;
+  const often = kills === 0 ? none : `with only ${kills} of ${verdicts.length} seeds`;
+  return [
+    `${name} ${program.killedBy ? `breaks ${program.killedBy}` : 'dies'} ${often}.`,
+    verdict.kind === 'passed'
+      ? `It passes with seed ${verdict.seed}. Add --schedules 10000 below to see if the harm is merely rare. If not, the bug needs another fault, request or rule.`
+      : `With seed ${verdict.seed}, it ${verdict.kind === 'crashed' ? 'crashes' : `breaks ${brokenRules(verdict).join(' and ')}`} instead. ${whatHappened(verdict)}`,
+  ];
+}
+
+/** The broken rule's sentence, or else what ended the program. */
+function whatHappened(verdict: Verdict): string {
+  const lead = leadOf(verdict);
+  if (lead) return `${lead.invariant}${lead.line ? `, at line ${lead.line}` : ''}: ${printableLine(lead.message)}`;
+  if (isUnfinished(verdict)) return `Unfinished: ${notStartedSentence(stagesOf(verdict))}`;
+  const isMishap = verdict.kind === 'crashed' || verdict.kind === 'exhausted' || verdict.kind === 'rejected';
+  return isMishap ? mishapWords(verdict).join('') : 'Failed.';
+}
+
+export const noteLine = (text: string): ReportLine => ({ mark: 'note', text, details: [] });
+
+/** What follows the findings. */
+export const closingNotes = ({ unbrokenRules }: Report): ReportLine[] =>
+  unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`));
+
+export const uncheckedLine = (files: readonly string[], why: string): ReportLine =>
+  noteLine(`Not checked: ${printableLine(files.join(', '))}. ${why}`);
