@@ -53,7 +53,7 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
       import('#grader/judge.ts'),
       import('#domain/seed-key.ts'),
       import('./regrade/regrade.ts'),
-      import('./regrade/apply.ts'),
+      import('#domain/regrade/apply.ts'),
       import('./regrade/report.ts'),
     ]);
   const judge = createJudge({ katas: suiteFiles(), children: 1, log, seedKey: () => readSeedKey(database) });

@@ -4,7 +4,7 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { spareSavesMax } from '#domain/attempt/spare-drafts.ts';
-import { applyVerdicts } from '#ops/commands/regrade/apply.ts';
+import { applyVerdicts } from '#domain/regrade/apply.ts';
 import { findGains } from '#ops/commands/regrade/regrade.ts';
 import { database } from '#server/database.ts';
 import { holding } from '#server/summaries/gradebook/testing/exam-term.ts';

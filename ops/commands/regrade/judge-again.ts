@@ -2,14 +2,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { lackedByAll } from '#contract/job/turns.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
-import { languageSchema } from '#contract/language/languages.ts';
-import { decodeText } from '#contract/text/codec.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { judgeOnceMore } from '#domain/regrade/judge-once-more.ts';
 import type { Judge } from '#grader/judge.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { lineSql } from '#prisma/queue/reads.ts';
-import { gainOf, type Result } from './gain.ts';
 import type { StoredFailure } from './stored-failures.ts';
-import { resultIn } from './waiting.ts';
 
 export interface Regrading {
   database: PrismaClient;
@@ -18,13 +16,14 @@ export interface Regrading {
   signal: AbortSignal;
 }
 
+const suiteOf = (verdict: Verdict): string | null => (verdict.kind === 'internal-error' ? null : verdict.suite);
+
 /** The hash of today's suite for a kata or its part in one language, or null if the judge fails. */
 export async function suiteOfToday(
   judge: Pick<Judge, 'grade'>,
   asked: Pick<GradeRequest, 'kata' | 'part' | 'language'>,
 ): Promise<string | null> {
-  const verdict = await judge.grade({ ...asked, source: '' });
-  return verdict.kind === 'internal-error' ? null : verdict.suite;
+  return suiteOf(await judge.grade({ ...asked, source: '' }));
 }
 
 /**
@@ -36,31 +35,11 @@ export async function judgeAgain(
   { database, judge, signal }: Regrading,
   onJudged: (submission: string, outcome: string) => void,
 ): Promise<void> {
-  for (const { id, kata, part } of failures) {
+  for (const failure of failures) {
     await untilNobodyWaits(database, signal);
     if (signal.aborted) return;
-    const [row] = await database.$queryRaw<{ language: string; source: Uint8Array; stored: Result }[]>`
-      select language, source, ${resultIn('verdict')} as stored from "Submission" where id = ${id}::uuid and state = 'done'`;
-    // Since it was listed, its account has been erased or a worker has taken it.
-    if (row === undefined) continue;
-    const { language, source, stored } = row;
-    const request = {
-      kata,
-      part: part ?? undefined,
-      language: languageSchema.parse(language),
-      source: decodeText(source),
-    };
-    const verdict = await judge.grade(request);
-    if (verdict.kind !== 'internal-error') {
-      const pass = gainOf(kata, stored, verdict) ? (verdict as Prisma.InputJsonObject) : Prisma.DbNull;
-      const data = { suite: verdict.suite, at: new Date(), outcome: verdict.kind, stagesCompared: true, pass };
-      await database.regrade.upsert({
-        where: { submissionId: id },
-        create: { submissionId: id, ...data },
-        update: data,
-      });
-    }
-    onJudged(id, verdict.kind);
+    const verdict = await judgeOnceMore(failure, { database, judge, suiteOf });
+    if (verdict) onJudged(failure.id, verdict.kind);
   }
 }
 

@@ -16,7 +16,7 @@ import { after, started, startedAt, submitted } from '#server/testing/attempt.ts
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { applyVerdicts } from './apply.ts';
+import { applyVerdicts } from '#domain/regrade/apply.ts';
 import { findGains } from './regrade.ts';
 import { changedBy, type Report } from './report.ts';
 
@@ -104,7 +104,7 @@ async function pointsIn(id: string): Promise<number> {
 
 async function logOf(id: string): Promise<string[]> {
   const { page } = (await selectOptionalCohortChanges(await someActor(true), id))!;
-  return page.changes.map(changeWords);
+  return page.changes.map((change) => changeWords(change, title));
 }
 
 const pageOf = async (id: string): Promise<string> =>

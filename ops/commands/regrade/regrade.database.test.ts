@@ -21,7 +21,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { applyVerdicts } from './apply.ts';
+import { applyVerdicts } from '#domain/regrade/apply.ts';
 import { someoneWaits } from './judge-again.ts';
 import { findGains } from './regrade.ts';
 import { changedBy, type Report } from './report.ts';

@@ -5,12 +5,12 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import type { Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import type { Gain } from './gain.ts';
+import type { Gain } from '#domain/regrade/gain.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
-import { pointEffects, readGraded } from './point-effects.ts';
+import { pointEffects, readGraded } from '#domain/regrade/point-effects.ts';
 import type { Report } from './report.ts';
 import { listLeft, listRejudged, type Scope, type TodaysSuite } from './stored-failures.ts';
-import { readWaiting } from './waiting.ts';
+import { readWaiting } from '#domain/regrade/waiting.ts';
 
 export interface Asked {
   database: PrismaClient;

@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { PointEffect } from './point-effects.ts';
+import type { PointEffect } from '#domain/regrade/point-effects.ts';
 import type { StoredFailure, Worth } from './stored-failures.ts';
 
 export interface Report {

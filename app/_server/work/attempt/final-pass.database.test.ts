@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { withClock } from '#domain/clock.ts';
-import { applyVerdicts } from '#ops/commands/regrade/apply.ts';
+import { applyVerdicts } from '#domain/regrade/apply.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '#server/database.ts';

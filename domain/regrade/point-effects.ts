@@ -3,11 +3,11 @@ import type { Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { gradesOf, type Grade } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
-import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
-import { readEnrolments } from '#domain/grade/read-enrolments.ts';
-import { readWork } from '#domain/grade/read-work.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import { now } from '../clock.ts';
+import { readCourse } from '../grade/read-course.ts';
+import { readEnrolments } from '../grade/read-enrolments.ts';
+import { readWork } from '../grade/read-work.ts';
+import { readVersions } from '../grade/rows-by-learner.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Waiting } from './waiting.ts';
 

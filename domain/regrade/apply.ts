@@ -5,9 +5,9 @@
 import { OperatorError } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { uuids } from '#domain/bulk-sql.ts';
-import { keepChange, keepChanges } from '#domain/change/keep-change.ts';
-import { tell } from '#domain/queue.ts';
+import { uuids } from '../bulk-sql.ts';
+import { keepChange, keepChanges } from '../change/keep-change.ts';
+import { tell } from '../queue.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { eachWhenFree, givingWay } from '#prisma/give-way.ts';
 import type { Gain } from './gain.ts';
@@ -21,16 +21,20 @@ const timeouts = { maxWait: 30_000, timeout: minuteMs };
 
 /**
  * Counts what it replaced. Each learner and kata has its own transaction, so locks are brief, and a grade changes at
- * once with its entry in the log.
+ * once with its entry in the log. That names the account `by` as its author, or else the command.
  */
-export async function applyVerdicts(database: PrismaClient, ids: readonly string[]): Promise<Record<Gain, number>> {
+export async function applyVerdicts(
+  database: PrismaClient,
+  ids: readonly string[],
+  by: string | null = null,
+): Promise<Record<Gain, number>> {
   const counts = { pass: 0, settled: 0, stages: 0 };
   const all = await readWaiting(database, ids);
   const groups = Map.groupBy(all, ({ accountId, submission }) => `${accountId} ${submission.kata}`);
   const apply = async (own: readonly Waiting[]): Promise<void> => {
     const graded = await readGraded(database, own);
     const applied = await database.$transaction(
-      (transaction) => givingWay(transaction, () => applyOwn(transaction, own, graded)),
+      (transaction) => givingWay(transaction, () => applyOwn(transaction, own, graded, by)),
       timeouts,
     );
     for (const { gain } of applied) counts[gain] += 1;
@@ -43,7 +47,12 @@ export async function applyVerdicts(database: PrismaClient, ids: readonly string
   return counts;
 }
 
-async function applyOwn(transaction: Transaction, own: readonly Waiting[], graded: readonly Graded[]) {
+async function applyOwn(
+  transaction: Transaction,
+  own: readonly Waiting[],
+  graded: readonly Graded[],
+  by: string | null,
+) {
   const ids = own.map(({ submission }) => submission.id);
   const passing = own.filter(({ gain }) => gain === 'pass').map(({ submission }) => submission.attempt.id);
   // The log needs these two locks anyway. Archiving and erasure start with them, so we do too.
@@ -60,10 +69,10 @@ async function applyOwn(transaction: Transaction, own: readonly Waiting[], grade
   for (const one of waiting) {
     if (one.gain === 'stages') await keepDiscussedExecutions(transaction, one.submission.id);
     await replaceVerdict(transaction, one.submission.id);
-    if (one.gain === 'pass') await notePass(transaction, one);
+    if (one.gain === 'pass') await notePass(transaction, one, by);
   }
   const stillOpen = graded.filter(({ cohort }) => open.some(({ id }) => id === cohort.id));
-  await logPoints(transaction, pointEffects(stillOpen, waiting));
+  await logPoints(transaction, pointEffects(stillOpen, waiting), by);
   return waiting;
 }
 
@@ -94,23 +103,27 @@ async function replaceVerdict(transaction: Transaction, id: string): Promise<voi
   await tell(transaction, { kind: 'submission', id });
 }
 
-async function notePass(transaction: Transaction, { accountId, was, keepsAttempt, submission }: Waiting) {
+async function notePass(
+  transaction: Transaction,
+  { accountId, was, keepsAttempt, submission }: Waiting,
+  by: string | null,
+) {
   const { id, kata, attempt } = submission;
   if (keepsAttempt) {
     await transaction.attempt.update({ where: { id: attempt.id }, data: { end: 'handed_in' } });
     await transaction.regrade.update({ where: { submissionId: id }, data: { earlierEnd: 'abandoned' } });
   }
   const detail = { kata, submission: id, outcome: was };
-  await keepChange(transaction, { kind: 'pass-added', detail, by: null, about: accountId });
+  await keepChange(transaction, { kind: 'pass-added', detail, by, about: accountId });
 }
 
-const logPoints = (transaction: Transaction, effects: readonly PointEffect[]): Promise<void> =>
+const logPoints = (transaction: Transaction, effects: readonly PointEffect[], by: string | null): Promise<void> =>
   keepChanges(
     transaction,
     effects.map(({ cohort, learner, kata, title, earned, adjusted, to }) => ({
       kind: 'points-regraded',
       detail: { kata, title, ...earned, adjusted: adjusted ? to : null },
-      by: null,
+      by,
       cohort: cohort.id,
       about: learner.id,
     })),

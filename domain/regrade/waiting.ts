@@ -1,11 +1,10 @@
-/** The new verdicts that wait in `Regrade` for `--apply`. It reads no trace. */
-import { findKata } from '#content/catalogue.ts';
+/** The new verdicts that wait in `Regrade` to be applied. It reads no trace. */
 import { heldStages } from '#content/course/shares.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
-import { ms, type Reading, uuids } from '#domain/bulk-sql.ts';
-import { passItem } from '#domain/grade/read-work.ts';
-import { attemptColumns, type PassRow } from '#domain/grade/work-rows.ts';
+import { ms, type Reading, uuids } from '../bulk-sql.ts';
+import { passItem } from '../grade/read-work.ts';
+import { attemptColumns, type PassRow } from '../grade/work-rows.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { type Gain, gainOf, type Result } from './gain.ts';
 
@@ -45,7 +44,7 @@ export async function readWaiting(reading: Reading, ids: readonly string[]): Pro
     if (gain === null) return [];
     const keepsAttempt = gain === 'pass' && isMisled;
     const item = passItem(keepsAttempt ? { ...row, end: 'handed-in' } : row);
-    const held = heldStages(findKata(row.kata), stagesOf(today));
+    const held = heldStages(row.kata, stagesOf(today));
     const submission = gain === 'pass' ? item : { ...item, outcome: today.kind, held };
     return { accountId: row.accountId, gain, was: stored.kind, keepsAttempt, submission };
   });

@@ -1,5 +1,4 @@
 /** Whether today's verdict should replace a stored one. Pure. */
-import { findKata } from '#content/catalogue.ts';
 import { heldStages } from '#content/course/shares.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
@@ -15,9 +14,8 @@ export interface Result {
 export type Gain = 'pass' | 'settled' | 'stages';
 
 /** Null if the stored verdict stays. It always does if today's could earn fewer points. */
-export function gainOf(slug: string, stored: Result, today: Result): Gain | null {
+export function gainOf(kata: string, stored: Result, today: Result): Gain | null {
   if (stored.kind === 'passed' || today.kind === 'internal-error') return null;
-  const kata = findKata(slug);
   const sharesIn = (result: Result): number => (result.part ? 0 : heldStages(kata, stagesOf(result)));
   if (today.kind === 'passed') return today.part && sharesIn(stored) > 0 ? null : 'pass';
   if (stored.kind === 'internal-error') return 'settled';
