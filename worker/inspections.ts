@@ -2,17 +2,19 @@
  * Inspects sources for editors (contract/language/inspecting.ts), oldest first. It begins one only while a slot is
  * idle, and takes no slot, so no submission or run ever waits for it.
  */
-import { findKata } from '#content/catalogue.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { inspectionSchema } from '#contract/language/inspection.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import { ownJudgeFor } from './katas/own-judge.ts';
 
 export interface InspectionContext {
   database: PrismaClient;
-  judge: Pick<Judge, 'inspect'>;
+  judge: Pick<Judge, 'inspect' | 'on'>;
   /** The optional languages that this worker has now. */
   languages(): readonly Language[];
   /** How many sources it may have in hand now. */
@@ -106,11 +108,13 @@ async function take({ database, languages }: InspectionContext): Promise<(Taken 
   return taken;
 }
 
-async function answer(taken: Taken, { database, judge }: InspectionContext, note: (error: unknown) => void) {
+async function answer(taken: Taken, context: InspectionContext, note: (error: unknown) => void) {
+  const { database } = context;
   const { accountId, id, kata } = taken;
   const inspect = async (): Promise<string> => {
-    const part = taken.fromMemory ? findKata(kata)?.fromMemory?.part : undefined;
+    const part = taken.fromMemory ? publicKatas.find(kata)?.fromMemory?.part : undefined;
     const request = { kata, part, language: languageSchema.parse(taken.language), source: decodeText(taken.source) };
+    const judge = isOwnKata(kata) ? await ownJudgeFor({ kind: 'inspection', id, kata }, context) : context.judge;
     // As JSON's text, U+0000 and lone surrogates are escapes, which PostgreSQL accepts.
     return JSON.stringify(inspectionSchema.parse(await judge.inspect(request)));
   };

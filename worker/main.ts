@@ -14,6 +14,7 @@ import { PgBoss } from 'pg-boss';
 import { z } from 'zod';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { readAddedLanguages } from '#contract/command/added-languages.ts';
+import { kataTaskWaits } from '#contract/folder/task.ts';
 import { jobChannel, jobKinds, type Job } from '#contract/job/queue.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import { describeError } from '#contract/log/log-text.ts';
@@ -31,6 +32,7 @@ import { extraSlots, startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { judgeJob } from './jobs/judge-job.ts';
 import { buryDeadLetters, rejudgeDue, sendLost } from './jobs/lost-jobs.ts';
+import { startTasks } from './katas/tasks.ts';
 import { backoff } from './outage/backoff.ts';
 import { createCalmLog } from './outage/calm-log.ts';
 import { createHeartbeat } from './status/heartbeat.ts';
@@ -60,6 +62,8 @@ const abandonedMs = 2000;
 const rejudgeMs = 15_000;
 /** How often the worker looks for jobs that the queue failed to deliver. */
 const netMs = minuteMs;
+/** The same for katas' tasks, and for those whose worker has died. */
+const tasksMs = 15_000;
 const sweepMs = 600_000;
 
 const settings = environment.parse(process.env);
@@ -87,7 +91,9 @@ const seedKey = Promise.withResolvers<Uint8Array>();
 const stopping = new AbortController();
 /** Stopping kills sandboxes in the middle of a job, which is not a failure. */
 const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(line)));
-const judge = createJudge({ katas, children, spares: extraSlots, log: judgeLog, seedKey: () => seedKey.promise });
+/** One more than jobs can fill, so that a kata's check or regrade keeps none from a sandbox process. */
+const spares = extraSlots + 1;
+const judge = createJudge({ katas, children, spares, log: judgeLog, seedKey: () => seedKey.promise });
 const boss = new PgBoss({
   ...poolOptions(databaseUrl, 'worker'),
   max: queuePoolSize(children),
@@ -106,6 +112,7 @@ let slots: JobSlots | undefined;
 // At most half of the slots' cores, so that a job that arrives meanwhile finds one.
 const room = (): number => Math.min(slots?.idleCount() ?? 0, Math.ceil(children / 2));
 const inspections = startInspections({ database, judge, languages, room, log: judgeLog });
+const tasks = startTasks({ database, judge, languages, log: judgeLog });
 
 async function findLost(): Promise<void> {
   const count = await sendLost(context);
@@ -162,14 +169,17 @@ async function start(): Promise<void> {
   const hear = (news: string): void => {
     const kind = jobKindIn(news);
     if (news === inspectionWaits) inspections.lookNow();
+    else if (news === kataTaskWaits) tasks.lookNow();
     else if (kind !== undefined) lookNow(kind);
   };
-  const catchUp = (): void => [inspections.lookNow, lookNow].forEach((look) => look());
+  const catchUp = (): void => [inspections.lookNow, tasks.lookNow, lookNow].forEach((look) => look());
   await retrying(() => boss.getDb().listen!(jobChannel, hear, catchUp));
   every(beatMs, () => heartbeat.beat());
   every(abandonedMs, () => store.handBackAbandoned());
   every(netMs, findLost);
   every(rejudgeMs, () => rejudgeDue(context));
+  every(tasksMs, async () => tasks.lookNow());
+  tasks.lookNow();
   every(netMs, () => sweepInspections(database));
   every(sweepMs, () => store.sweep());
   await store.sweep();
@@ -185,7 +195,7 @@ async function stop(why: string): Promise<void> {
   timers.forEach(clearInterval);
   // An editor asks again by itself, so no inspection is worth waiting for.
   void inspections.stop();
-  await slots?.stop(graceMs);
+  await Promise.all([tasks.stop(), slots?.stop(graceMs)]);
   await boss.stop({ graceful: true, timeout: 1000 });
   await judge.close();
   await store.handBack(workerId);

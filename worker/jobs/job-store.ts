@@ -2,7 +2,6 @@
  * A worker's reads and writes of submissions and runs. A job's start, progress and end are one statement each, with
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
-import { findKata } from '#content/catalogue.ts';
 import { pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews } from '#contract/job/queue.ts';
 import { lackedWith } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -11,10 +10,12 @@ import { hourMs } from '#contract/time-units.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { sweepSpareDrafts } from '#domain/attempt/spare-drafts.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { lineSql, unfinishedJobs } from '#prisma/queue/reads.ts';
 import { completingJob, lockingJob, startingJob } from '#prisma/queue/writes.ts';
+import { unlessMended } from '../katas/unless-mended.ts';
 
 export interface JobInput extends Job {
   kata: string;
@@ -85,7 +86,7 @@ const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.
       'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
 
 function inputOf(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
-  const part = fromMemory ? findKata(kata)?.fromMemory?.part : undefined;
+  const part = fromMemory ? publicKatas.find(kata)?.fromMemory?.part : undefined;
   return {
     kind,
     id,
@@ -223,7 +224,15 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
         returning ${telling({ kind, id, progress: { schedules, of } })}, ${withoutFlush}`;
     },
 
-    finish: async (finished, cpuMs = 0) => (await database.$executeRaw(finishing(finished, Math.round(cpuMs)))) > 0,
+    async finish(finished, cpuMs = 0) {
+      const statement = finishing(finished, Math.round(cpuMs));
+      const failed = finished.kind === 'submission' && finished.verdict.kind === 'internal-error' && finished.verdict;
+      const count =
+        failed && failed.version !== undefined
+          ? await unlessMended(database, statement, { id: finished.id, kata: failed.kata, version: failed.version })
+          : await database.$executeRaw(statement);
+      return count > 0;
+    },
 
     handBack: (workerId, job) =>
       database.$transaction(async (transaction) => {

@@ -71,7 +71,7 @@ const verdict = (over: Partial<Verdict> = {}): Verdict =>
     ...over,
   }) as Verdict;
 
-const judgeThat = (grade: () => Promise<Verdict>) => ({ grade, run: () => Promise.reject(new Error('not asked for')) });
+const judgeThat = (grade: () => Promise<Verdict>) => ({ grade, run: vi.fn(), on: vi.fn() });
 
 beforeEach(async () => {
   await database.submission.deleteMany();

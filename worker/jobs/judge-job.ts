@@ -1,5 +1,6 @@
 /** Judges a job that this worker has taken, and writes its progress and outcome. */
 import pRetry from 'p-retry';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Job } from '#contract/job/queue.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
@@ -10,13 +11,14 @@ import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import { ownJudgeFor } from '../katas/own-judge.ts';
 import { backoff } from '../outage/backoff.ts';
 import { fallBack } from './fall-back.ts';
 import type { Finished, JobInput, JobStore } from './job-store.ts';
 import { playAgain } from './play-again.ts';
 
 export interface JobRunner {
-  judge: Pick<Judge, 'grade' | 'run'>;
+  judge: Pick<Judge, 'grade' | 'run' | 'on'>;
   database: PrismaClient;
   store: JobStore;
   workerId: string;
@@ -35,11 +37,12 @@ const databaseAwayMs = minuteMs;
  * error is recorded at once. Like any internal error, it does not count, and is judged again later.
  */
 export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> {
-  const { judge, store, workerId, log, tell = log } = runner;
+  const { database, store, workerId, log, tell = log } = runner;
   const startedAt = performance.now();
   try {
     const { kata, part, source } = job;
     const request = { kata, part, language: languageSchema.parse(job.language), source };
+    const judge = isOwnKata(kata) ? await ownJudgeFor(job, runner) : runner.judge;
     const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, store));
     const judged = finished.kind === 'submission' && { ...finished, request };
     const patiently = <T>(write: () => Promise<T>): Promise<T> =>
@@ -48,12 +51,13 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
         maxRetryTime: databaseAwayMs,
       });
     // Before the verdict, so that the grade never looks final in between, and a worker's death loses nothing.
-    const searchMs = judged ? await patiently(() => fallBack(judged, runner)) : 0;
+    const searchMs = judged ? await patiently(() => fallBack(judged, { database, judge })) : 0;
     const written = await patiently(() => store.finish(finished, cpuMs + searchMs));
     // The attempt may have ended while the verdict was being written.
-    if (judged) await patiently(() => fallBack(judged, runner));
+    if (judged) await patiently(() => fallBack(judged, { database, judge }));
     const outcome = finished.kind === 'submission' ? finished.verdict : finished.report;
-    if (written && outcome.kind === 'internal-error')
+    // An own kata's instructors are told instead, because the operator cannot mend it.
+    if (written && outcome.kind === 'internal-error' && !isOwnKata(kata))
       log(`ALERT internal-error ${outcome.id}: the suite of ${kata} failed on ${nameOf(job)}. Its author must mend it`);
     tell(
       written
@@ -73,7 +77,7 @@ export const nameOf = ({ kind, id }: Job): string => `${kind} ${id}`;
 async function outcomeOf(
   job: JobInput,
   request: GradeRequest,
-  judge: JobRunner['judge'],
+  judge: Pick<Judge, 'grade' | 'run'>,
   store: JobStore,
 ): Promise<Finished> {
   if (job.kind === 'run') {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { passedWith } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -120,7 +120,7 @@ it('a replay stays a replay after a failed try and the loss of its job', async (
     await boss.deleteAllJobs(jobQueue);
     await sendLost({ database, boss, now: () => new Date(3_600_000) });
     const turn = await takeTurn('anybody', { database, workerId });
-    const judge = { grade, run: () => Promise.reject(new Error('not asked for')) };
+    const judge = { grade, run: vi.fn(), on: vi.fn() };
     await judgeJob(turn!.input!, { judge, database, store, workerId, log: () => {} });
   };
   await expect(tryWith(() => Promise.reject(new Error('ours')))).rejects.toThrow('ours');

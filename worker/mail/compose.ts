@@ -1,12 +1,24 @@
 /** Turns a row into a letter, by the database as it is now: much can change while a mail waits. */
-import { findKata } from '#content/catalogue.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { makeMailedPasswordLink } from '#domain/account/password-link.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import type { Mail, PrismaClient } from '#prisma/generated/client.ts';
-import type { Letter, Letters } from './letters.ts';
+import { asText, type Letter, type Letters } from './letters.ts';
 
-const titleOf = (kata: string): string => findKata(kata)?.title ?? kata;
+/** A mail is easily passed on, so an own kata that is set as an exam goes by the exam's title, which is no secret. */
+async function titleOf(database: PrismaClient, kata: string): Promise<string> {
+  const own = isOwnKata(kata) && (await readKata(database, { kata }));
+  if (!own) return publicKatas.titleOf(kata);
+  const exam = await database.assignment.findFirst({
+    where: { cohortId: own.own!.cohort, kata, examMinutes: { not: null } },
+    select: { title: true },
+    orderBy: { number: 'asc' },
+  });
+  return asText(exam ? (exam.title ?? 'Your exam') : own.title);
+}
 
 /** Creates the letter's link, if it has a secret one. Returns null if the mail is no longer due. */
 export async function compose(database: PrismaClient, letters: Letters, mail: Mail): Promise<Letter | null> {
@@ -34,7 +46,7 @@ export async function compose(database: PrismaClient, letters: Letters, mail: Ma
     }
     case 'review': {
       const writing = await database.writing.findUnique({ where: { id: mail.writingId! }, omit: { text: true } });
-      return wantsNotices && writing ? letters.review(account.name, titleOf(writing.kata), writing) : null;
+      return wantsNotices && writing ? letters.review(account.name, publicKatas.titleOf(writing.kata), writing) : null;
     }
     case 'answer': {
       const sharing = { accountId: account.id, leftAt: null, sharesSince: { not: null } };
@@ -43,7 +55,8 @@ export async function compose(database: PrismaClient, letters: Letters, mail: Ma
         where: { id: mail.submissionId!, conversations: { some: unread } },
         select: { id: true, kata: true },
       });
-      return wantsNotices && submission ? letters.answer(account.name, titleOf(submission.kata), submission.id) : null;
+      if (!wantsNotices || !submission) return null;
+      return letters.answer(account.name, await titleOf(database, submission.kata), submission.id);
     }
   }
 }

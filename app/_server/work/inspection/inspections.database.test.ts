@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { jobChannel } from '#contract/job/queue.ts';
 import type { RunRequest } from '#contract/judge/request.ts';
 import { inspectionsPerMinute, inspectionWaits } from '#contract/language/inspecting.ts';
@@ -36,7 +36,7 @@ async function working(
   over: Partial<InspectionContext> = {},
 ) {
   const asked: RunRequest[] = [];
-  const judge = { inspect: async (request: RunRequest) => (asked.push(request), inspect(request)) };
+  const judge = { inspect: async (request: RunRequest) => (asked.push(request), inspect(request)), on: vi.fn() };
   const inspections = startInspections({
     database: database(),
     judge,

@@ -1,0 +1,82 @@
+/** The real judge checks uploads. @slow */
+import { beforeEach, expect, test } from 'vitest';
+import type { FolderFiles } from '#content/folder-files/layout.ts';
+import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
+import { database } from '#server/database.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
+import { checkUpload } from './check-upload.ts';
+import { regradeKata } from './regrade-kata.ts';
+import { judged, ownCourse, queued, sent, taskWorker, withRule } from './testing/own-course.ts';
+
+withServerDatabase();
+beforeEach(() => database().kataTask.deleteMany());
+
+const withOneSolution = (files: FolderFiles): FolderFiles =>
+  new Map([...files].filter(([path]) => !['mutants.json', 'solutions/acknowledged.js'].includes(path)));
+const versionsOf = (kata: string) => database().kataVersion.count({ where: { kata } });
+
+async function checked(kata: string, files: FolderFiles, ...worker: Parameters<typeof taskWorker>) {
+  const task = await queued(kata, files);
+  taskWorker(...worker);
+  return task.reaches('done');
+}
+
+test('the counter is fit, and becomes the newest version @full', async () => {
+  const { kata } = await ownCourse();
+  const { lines, steps, ...task } = await checked(kata, zebraFolder(), { judge });
+  expect(task).toMatchObject({ outcome: 'fit', files: null, stepsDone: steps, tries: 1 });
+  expect(lines.map(({ mark }) => mark)).toEqual(Array(steps).fill('good'));
+  expect(lines[1]!.text).toMatch(/^The solution gossip\.ts passes with 3 seeds\./);
+  expect(await versionsOf(kata)).toBe(2);
+});
+
+const hostile: Record<string, [FolderFiles, RegExp]> = {
+  loops: [withRule('for (;;);'), /line 12: The rule `never-too-high` did not finish/],
+  'throws what jsonb refuses': [
+    withRule(String.raw`throw new Error('a\0\ud800'.repeat(9999));`),
+    /line 12: .*Error: a/,
+  ],
+  'forges a verdict': [withRule("return { kind: 'passed', violations: [] };"), /It returned an object/],
+  'imports a module': [withRule('readFileSync;', "import { readFileSync } from 'node:fs';"), /may import only/],
+  'hoards memory': [withRule('for (const all = []; ; ) all.push(new Array(1e6).fill(1));'), /memory|did not finish/],
+  'takes all memory at once @full': [
+    withRule('new Array(3e7).fill(0.5).concat(new Array(3e7).fill(0.5));'),
+    /memory|did not finish/,
+  ],
+};
+
+for (const [name, [files, message]] of Object.entries(hostile))
+  test(`an upload is unfit, and the judge stays well, if its suite ${name}`, async () => {
+    const { kata, learner } = await ownCourse();
+    const { outcome, lines } = await checked(kata, files);
+    expect(outcome).toBe('unfit');
+    expect(lines).toMatchObject([{ mark: 'bad', text: expect.stringMatching(message) }]);
+    expect(lines[0]!.repeat).toEqual({ file: 'solutions/acknowledged.js', seed: 1 });
+    expect(await judged(await sent((await learner()).attempt))).toMatchObject({ kind: 'passed', version: 1 });
+  });
+
+test('a check ends when it has used its CPU time', async () => {
+  const { kata } = await ownCourse();
+  const { outcome, lines } = await checked(kata, zebraFolder(), {}, { check: checkUpload(-1), regrade: regradeKata() });
+  expect([outcome, lines.at(-1)!.text]).toEqual(['unfit', expect.stringContaining('minutes of CPU time')]);
+});
+
+test('a version that would move points is unfit', async () => {
+  const { kata, learner } = await ownCourse();
+  await learner();
+  const { outcome, lines } = await checked(kata, withOneSolution(zebraFolder({ minutes: 30 })));
+  expect([outcome, lines.at(-1)!.text]).toEqual(['unfit', expect.stringContaining('limit of 20 minutes')]);
+  expect(await versionsOf(kata)).toBe(1);
+});
+
+test('the report notes a new contract, and the programs in Go that a worker leaves out', async () => {
+  const { kata } = await ownCourse();
+  const files = zebraFolder({ nodes: { min: 2, max: 3 } }, { 'solutions/gossip.go': 'package solution' });
+  const { outcome, lines } = await checked(kata, withOneSolution(files));
+  expect(outcome).toBe('fit');
+  expect([lines[0], lines.at(-1)]).toMatchObject([
+    { mark: 'note', text: expect.stringContaining('Not checked: gossip.go.') },
+    { mark: 'note', text: expect.stringContaining('keep the earlier version') },
+  ]);
+});

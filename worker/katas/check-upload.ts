@@ -1,0 +1,100 @@
+/** `kata check` for an upload. One that is fit becomes its kata's newest version. */
+import { checkKata, programsOf, usualSeeds, withoutGo } from '#content/folder-files/check/check-kata.ts';
+import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
+import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
+import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
+import { judgedFolder } from '#content/kata-files/judged-folder.ts';
+import type { ReportLine } from '#contract/folder/task.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import { minuteMs } from '#contract/time-units.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { addVersion } from '#domain/kata/add-version.ts';
+import { decodeFiles } from '#domain/kata/stored-files.ts';
+import { billed } from '#grader/judge.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import type { Ending } from './task-store.ts';
+import type { TaskWork, Working } from './task-work.ts';
+
+const problemLine = (problem: string): ReportLine => {
+  const [text, ...details] = problem.split('\n');
+  return { mark: 'bad', text: text!, details };
+};
+
+/** No judgement begins once the check has used `cpuMsMax`. */
+export const checkUpload =
+  (cpuMsMax = 10 * minuteMs): TaskWork =>
+  async (task, working) => {
+    const files = decodeFiles(task.files!);
+    const lines: ReportLine[] = [];
+    try {
+      const kata = judgeablePart(parseFolder(files), working, lines);
+      const isFit = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
+      if (isFit) return (transaction) => accept(transaction, task.kata, files, lines);
+    } catch (error) {
+      if (!(error instanceof FolderError)) throw error;
+      lines.push(...error.problems.map(problemLine));
+    }
+    return () => ({ outcome: 'unfit', lines });
+  };
+
+function judgeablePart(whole: WholeKata, { languages }: Working, lines: ReportLine[]): WholeKata {
+  const { kata, left } = withoutGo(whole);
+  if (left.length === 0 || languages().includes('go')) return whole;
+  const why = 'The judge that took this check has no Go.';
+  if (kata.solutions.length === 0) throw new FolderError(`${why} Add a solution in another language.`);
+  lines.push(uncheckedLine(left, why));
+  return kata;
+}
+
+/** Adds its findings to `lines` as they come. */
+async function judgePrograms(
+  kata: WholeKata,
+  { judge, takeTurn, cpuMsMax }: Working & { cpuMsMax: number },
+  lines: ReportLine[],
+): Promise<boolean> {
+  const ofKata = judge.on(judgedFolder(kata.description, kata.suite));
+  const steps = programsOf(kata).length;
+  let stepsDone = 0;
+  let usedMs = 0;
+
+  async function grade(request: GradeRequest): Promise<Verdict> {
+    if (usedMs > cpuMsMax)
+      throw new FolderError(
+        `The check has used its ${cpuMsMax / minuteMs} minutes of CPU time. Keep fewer solutions and mutants, or make them faster.`,
+      );
+    await takeTurn({ stepsDone, steps, lines });
+    const { result, cpuMs } = await billed(() => ofKata.grade(request));
+    usedMs += cpuMs;
+    if (result.kind === 'internal-error' && !result.kataError) throw new Error(`the judge failed with ${result.id}`);
+    return result;
+  }
+
+  const report = await checkKata(
+    kata,
+    { grade },
+    {
+      seeds: usualSeeds,
+      onFinding(finding) {
+        stepsDone += 1;
+        lines.push(findingLine(finding));
+      },
+    },
+  );
+  lines.push(...closingNotes(report));
+  return report.outcome === 'fit';
+}
+
+const newContract = noteLine(
+  'This version changes what programs must do. Attempts that have already begun keep the earlier version.',
+);
+
+async function accept(
+  transaction: Prisma.TransactionClient,
+  kata: string,
+  files: FolderFiles,
+  lines: readonly ReportLine[],
+): Promise<Ending> {
+  const added = await addVersion(transaction, kata, files);
+  if (added.kind === 'refused') return { outcome: 'unfit', lines: [...lines, problemLine(added.message)] };
+  return { outcome: 'fit', lines: added.changesContract ? [...lines, newContract] : lines };
+}

@@ -1,0 +1,58 @@
+/** From a new version to new points, with the real judge. @slow */
+import { expect, test } from 'vitest';
+import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { applyRegrade, previewRegrade } from '#domain/regrade/own-kata.ts';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { checkUpload } from './check-upload.ts';
+import { regradeKata } from './regrade-kata.ts';
+import { judged, ownCourse, queued, sent, taskWorker, withRule } from './testing/own-course.ts';
+
+withServerDatabase();
+
+const tooStrict = withRule("return 'Never.';");
+const nothing = { pass: 0, settled: 0, stages: 0 };
+
+/** Two learners have sent right solutions, which the first version has failed. */
+async function wronged() {
+  const course = await ownCourse(tooStrict);
+  const learners = [await course.learner(), await course.learner()];
+  for (const { attempt } of learners) await judged(await sent(attempt));
+  return { ...course, points: () => Promise.all(learners.map((learner) => learner.points())) };
+}
+
+/** The worker hands the task back after each submission. */
+async function regraded(kata: string) {
+  const task = await queued(kata);
+  const { stop } = taskWorker({}, { check: checkUpload(), regrade: regradeKata(0) });
+  return task.reaches('done').finally(stop);
+}
+
+test('a new version changes no points until an instructor applies its regrade', async () => {
+  const { kata, cohort, points } = await wronged();
+  await addOwnVersion(database(), kata, zebraFolder());
+  expect(await regraded(kata)).toMatchObject({ outcome: 'judged', stepsDone: 2, steps: 2, tries: 1, lines: [] });
+  const gain = { from: 0, to: 10 };
+  expect(await previewRegrade(database(), kata)).toMatchObject({ counts: { pass: 2 }, points: [gain, gain] });
+  expect(await points()).toEqual([0, 0]);
+
+  const instructor = await someActor();
+  expect(await applyRegrade(database(), kata, instructor.id)).toEqual({ ...nothing, pass: 2 });
+  expect(await points()).toEqual([10, 10]);
+  const where = { cohortId: cohort, kind: 'points-regraded', byId: instructor.id };
+  expect(await database().change.count({ where })).toBe(2);
+
+  await addOwnVersion(database(), kata, tooStrict);
+  expect(await regraded(kata)).toMatchObject({ steps: 0 });
+  expect(await points()).toEqual([10, 10]);
+});
+
+test('a regrade drops the results of a version that has been replaced, and reports a failing suite', async () => {
+  const { kata } = await wronged();
+  await addOwnVersion(database(), kata, zebraFolder());
+  await regraded(kata);
+  await addOwnVersion(database(), kata, withRule('throw new Error();'));
+  expect(await previewRegrade(database(), kata)).toEqual({ counts: nothing, points: [] });
+  expect(await applyRegrade(database(), kata, (await someActor()).id)).toEqual(nothing);
+  expect((await regraded(kata)).lines).toMatchObject([{ text: expect.stringContaining('failed on 2 submissions') }]);
+});

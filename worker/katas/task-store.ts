@@ -1,0 +1,107 @@
+/** A worker's reads and writes of `KataTask` rows. Each write names its try, so a worker that lost a task changes nothing. */
+import type { ReportLine, TaskOutcome } from '#contract/folder/task.ts';
+import { printable, wellFormed } from '#contract/text/sanitise.ts';
+import { tell } from '#domain/queue.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { givingWay, whenFree } from '#prisma/give-way.ts';
+
+export interface Task {
+  id: string;
+  kata: string;
+  kind: 'check' | 'regrade';
+  files: Uint8Array | null;
+  stepsDone: number;
+  /** Including this one. */
+  tries: number;
+}
+
+export interface Progress {
+  stepsDone: number;
+  steps: number;
+  lines: readonly ReportLine[];
+}
+
+export interface Ending {
+  outcome: TaskOutcome;
+  lines: readonly ReportLine[];
+}
+
+/** If a worker dies, another takes its task after this long. */
+export const leaseMs = 30_000;
+
+const fromNow = (ms: number): Prisma.Sql => Prisma.sql`now() + ${ms}::int * interval '1 ms'`;
+const isHeld = ({ id, tries }: Task): Prisma.Sql =>
+  Prisma.sql`id = ${id}::uuid and tries = ${tries}::int and state = 'running'`;
+
+/**
+ * The cohort that has waited longest goes first. A task that has been worked on keeps that time in `heldUntil`, which
+ * sends all of its cohort's tasks to the back.
+ */
+export async function takeTask(database: PrismaClient): Promise<Task | undefined> {
+  const [task] = await database.$queryRaw<Task[]>`
+    with chosen as materialized (
+      select t.id from "KataTask" t join "OwnKata" k on k.slug = t.kata
+      where t.state <> 'done' and (t."heldUntil" is null or t."heldUntil" <= ${fromNow(1)})
+      order by greatest(t."createdAt", (
+        select max(other."heldUntil") from "KataTask" other join "OwnKata" own on own.slug = other.kata
+        where own."cohortId" = k."cohortId")), t."heldUntil" nulls first, t."createdAt"
+      limit 1 for update of t skip locked)
+    update "KataTask" set state = 'running', tries = tries + 1, "heldUntil" = ${fromNow(leaseMs)}
+    where id = (select id from chosen)
+    returning id, kata, kind::text, files, "stepsDone", tries`;
+  return task;
+}
+
+/** Renews the lease. False if the task has been replaced, deleted or given to another worker. */
+export async function holdTask(database: PrismaClient, task: Task, progress?: Progress): Promise<boolean> {
+  const noted = progress
+    ? Prisma.sql`, "stepsDone" = ${progress.stepsDone}::int, steps = ${progress.steps}::int, lines = ${stored(progress.lines)}`
+    : Prisma.empty;
+  const count = await database.$executeRaw`
+    update "KataTask" set "heldUntil" = ${fromNow(leaseMs)} ${noted} where ${isHeld(task)}`;
+  return count > 0;
+}
+
+/** Returns the task to the queue, without using up a try. */
+export const handBackTask = (database: PrismaClient, task: Task): Promise<number> =>
+  database.$executeRaw`
+    update "KataTask" set state = 'queued', tries = tries - 1, "heldUntil" = now() where ${isHeld(task)}`;
+
+/** Uses up the try. The next waits a moment, because a shortage of memory or processes may soon be over. */
+export const failTask = (database: PrismaClient, task: Task): Promise<number> =>
+  database.$executeRaw`update "KataTask" set state = 'queued', "heldUntil" = ${fromNow(5000)} where ${isHeld(task)}`;
+
+export type Concluding = (transaction: Prisma.TransactionClient) => Ending | Promise<Ending>;
+
+/** Ends the task, unless it is no longer ours. `conclude` runs in the same transaction, and perhaps more than once. */
+export async function finishTask(database: PrismaClient, task: Task, conclude: Concluding): Promise<void> {
+  const finish = async (transaction: Prisma.TransactionClient): Promise<void> => {
+    // The kata before its task, as in an upload or a deletion.
+    const [kata] = await transaction.$queryRaw<{ cohortId: string }[]>`
+      select "cohortId" from "OwnKata" where slug = ${task.kata} for update`;
+    const held = await transaction.$executeRaw`select from "KataTask" where ${isHeld(task)} for update`;
+    if (kata === undefined || held === 0) return;
+    const { outcome, lines } = await conclude(transaction);
+    await transaction.$executeRaw`
+      update "KataTask" set state = 'done', outcome = ${outcome}, lines = ${stored(lines)}, files = null,
+        "stepsDone" = steps, "heldUntil" = now() where id = ${task.id}::uuid`;
+    await tell(transaction, { kind: 'cohort', id: kata.cohortId });
+  };
+  await whenFree(() => database.$transaction((transaction) => givingWay(transaction, () => finish(transaction))));
+}
+
+/** More than a check of the largest folder has. */
+const linesMax = 100;
+const detailsMax = 10;
+const unitsMax = 2500;
+
+/** The texts quote the kata's author, and jsonb refuses U+0000 and lone surrogates. */
+function stored(lines: readonly ReportLine[]): Prisma.Sql {
+  const safe = lines.slice(0, linesMax).map(({ mark, text, details, repeat }) => ({
+    mark,
+    text: printable(text, unitsMax),
+    details: details.slice(0, detailsMax).map((detail) => printable(detail, unitsMax)),
+    repeat: repeat && { ...repeat, file: wellFormed(repeat.file, unitsMax) },
+  }));
+  return Prisma.sql`${JSON.stringify(safe)}::jsonb`;
+}

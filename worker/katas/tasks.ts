@@ -1,0 +1,108 @@
+/** Checks and regrades cohorts' own katas, one task at a time, and behind learners' jobs. */
+import { setTimeout as pause } from 'node:timers/promises';
+import { lackedByAll } from '#contract/job/turns.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { lineSql } from '#prisma/queue/reads.ts';
+import { checkUpload } from './check-upload.ts';
+import { regradeKata } from './regrade-kata.ts';
+import {
+  failTask,
+  finishTask,
+  handBackTask,
+  holdTask,
+  leaseMs,
+  type Progress,
+  takeTask,
+  type Task,
+} from './task-store.ts';
+import type { TaskContext, TaskWork, Working } from './task-work.ts';
+
+export interface Tasks {
+  /** Says that a task may be waiting. */
+  lookNow(): void;
+  /** Takes no more, and hands back the one in hand without waiting for its judgement. Never rejects. */
+  stop(): Promise<void>;
+}
+
+const triesMax = 3;
+/** How often to look at the queue while it holds learners' jobs. */
+const lookMs = 500;
+
+const usualWork: Record<Task['kind'], TaskWork> = { check: checkUpload(), regrade: regradeKata() };
+
+/** It takes nothing until the first `lookNow`. */
+export function startTasks(context: TaskContext, work = usualWork): Tasks {
+  const { database } = context;
+  const stopping = new AbortController();
+  const note = (error: unknown): void =>
+    context.log(`worker: kata task: ${error instanceof Error ? error.message : String(error)}`);
+  let mayWait = false;
+  let isBusy = false;
+  let inHand: Promise<Task | undefined> | undefined;
+
+  async function run(): Promise<void> {
+    while (mayWait && !stopping.signal.aborted) {
+      // Before the statement, because news that arrives during it may be of a row that it cannot see.
+      mayWait = false;
+      const task = await (inHand = takeTask(database));
+      if (task === undefined) continue;
+      mayWait = true;
+      await seeThrough(task, work[task.kind], context, stopping.signal).catch(note);
+      inHand = undefined;
+    }
+  }
+
+  function lookNow(): void {
+    mayWait = true;
+    if (isBusy) return;
+    isBusy = true;
+    void run()
+      .catch(note)
+      .finally(() => (isBusy = false));
+  }
+
+  return {
+    lookNow,
+    async stop() {
+      stopping.abort();
+      await inHand?.then((task) => task && handBackTask(database, task)).catch(note);
+    },
+  };
+}
+
+async function seeThrough(task: Task, work: TaskWork, context: TaskContext, stopping: AbortSignal): Promise<void> {
+  const { database } = context;
+  const giveUp = (): Promise<void> => finishTask(database, task, () => ({ outcome: 'judge-failed', lines: [] }));
+  // Its last worker died.
+  if (task.tries > triesMax) return giveUp();
+
+  const lost = new AbortController();
+  const signal = AbortSignal.any([stopping, lost.signal]);
+  const hold = async (progress?: Progress): Promise<void> => {
+    if (signal.aborted || !(await holdTask(database, task, progress))) lost.abort();
+  };
+  const takeTurn: Working['takeTurn'] = async (progress) => {
+    await hold(progress);
+    while (!signal.aborted && (await learnerWaits(database))) await pause(lookMs);
+    signal.throwIfAborted();
+  };
+  const renewing = setInterval(() => void hold().catch(() => undefined), leaseMs / 6).unref();
+  try {
+    const conclude = await work(task, { ...context, takeTurn });
+    signal.throwIfAborted();
+    await (conclude === 'unfinished' ? handBackTask(database, task) : finishTask(database, task, conclude));
+  } catch (error) {
+    if (signal.aborted) return;
+    await (task.tries < triesMax ? failTask(database, task) : giveUp());
+    throw new Error(`try ${task.tries} of the ${task.kind} of ${task.kata} failed: ${String(error)}`, { cause: error });
+  } finally {
+    clearInterval(renewing);
+  }
+}
+
+/** Jobs that are being judged do not count, or a large site would never find a moment. Nor do those that no worker can take. */
+async function learnerWaits(database: PrismaClient): Promise<boolean> {
+  const [row] = await database.$queryRaw<{ waits: boolean }[]>`
+    select exists (select from (${Prisma.raw(lineSql(lackedByAll))}) as line where not "inHand" and lacks is null) as waits`;
+  return row!.waits;
+}
