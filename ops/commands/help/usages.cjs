@@ -186,6 +186,7 @@ const forContributors = {
   },
   'bench:steps': { does: 'measures counterexamples, games and runs in the browser', options: json },
   'bench:turns': { does: 'measures the wait for a verdict while another learner floods the judge', options: json },
+  'bench:own-katas': { does: 'measures what cohorts’ own katas cost, beside ours', options: json },
   'bench:load': {
     does: 'measures a class at work, on a temporary installation',
     options: {
