@@ -2,9 +2,8 @@
  * Every kata that we ship, in learning order. This is a list rather than a directory scan, because adding a kata is a
  * decision. The site also has cohorts' own katas, so it looks all of them up in app/_server/cohorts/kata instead.
  */
-import type { ConceptId } from './concepts/concept.ts';
 import { folderKata } from './kata-definition/folder-kata.ts';
-import type { ExplanationTask, Kata, LineLimit } from './kata-definition/kata.ts';
+import type { Kata } from './kata-definition/kata.ts';
 import { inLearningOrder } from './kata-definition/numbering.ts';
 import { kata as electionOnEtcd } from './katas/election-on-etcd/kata.ts';
 import { kata as electionOnZooKeeper } from './katas/election-on-zookeeper/kata.ts';
@@ -44,22 +43,3 @@ export const bespokeKatas = judgedKatas.filter(({ inFolder }) => !inFolder);
 export const optionalKatas = judgedKatas.filter(({ required }) => !required);
 
 export const findKata = (slug: string): Kata | undefined => catalogue.find((kata) => kata.slug === slug);
-
-/** The slug stands in if the kata has left the catalogue. */
-export const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;
-
-/** The kata that a new learner starts with, unless their cohort has another one due first. */
-export const firstKata: Kata = catalogue.find(({ status }) => status === 'open')!;
-
-/** The open katas that list this concept, in learning order. */
-export const katasDrilling = (id: ConceptId): Kata[] =>
-  catalogue.filter((kata) => kata.status === 'open' && kata.concepts.includes(id));
-
-/** Undefined unless the kata is open and asks for an explanation. */
-export function findExplanationTask(slug: string): ExplanationTask | undefined {
-  const kata = findKata(slug);
-  return kata?.status === 'open' ? kata.explanation : undefined;
-}
-
-/** Null if the kata limits no function's length. */
-export const lineLimitOf = (kata: string): LineLimit | null => findKata(kata)?.lineLimit ?? null;

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { katasDrilling } from '../catalogue.ts';
+import { catalogue } from '../catalogue.ts';
 import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
 import { conceptId, conceptIds, isConceptId } from './concept.ts';
 import { conceptOf, concepts } from './concepts.ts';
@@ -54,7 +54,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
   });
 
   test('the concept is drilled by a kata of the catalogue', () => {
-    expect(katasDrilling(id)).not.toEqual([]);
+    expect(catalogue.filter((kata) => kata.status === 'open' && kata.concepts.includes(id))).not.toEqual([]);
   });
 
   test('the concept lists at most four incidents, and each one’s answer key names it', () => {

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
-import { catalogue, findExplanationTask } from '../catalogue.ts';
+import { catalogue, findKata } from '../catalogue.ts';
 import { requiredKatas } from '../standing/required-katas.ts';
 import { checkArgument } from './argument.ts';
 import { checkSentence } from './explanations.ts';
 
 it('every required kata asks for an explanation', () => {
-  for (const slug of requiredKatas) expect(findExplanationTask(slug), slug).toBeDefined();
-  expect(findExplanationTask('nothing')).toBeUndefined();
+  for (const slug of requiredKatas) expect(findKata(slug)?.explanation, slug).toBeDefined();
 });
 
 it('each audience starts in lower case, because it follows a colon', () => {

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { catalogue, findExplanationTask, findKata } from '../catalogue.ts';
+import { catalogue, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { accepted, analysis, argument, attempt, explanation, submission } from '../testing/work-items.ts';
 import { requiredKatas } from './required-katas.ts';
@@ -21,7 +21,7 @@ async function standardWith(added: Kata) {
   vi.resetModules();
   const katas = [added, ...catalogue];
   const find = (slug: string) => katas.find((kata) => kata.slug === slug);
-  vi.doMock('../catalogue.ts', () => ({ catalogue: katas, findKata: find, findExplanationTask }));
+  vi.doMock('../catalogue.ts', () => ({ catalogue: katas, findKata: find }));
   return import('./standard.ts');
 }
 

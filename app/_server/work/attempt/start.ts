@@ -5,6 +5,7 @@ import { modes } from '#contract/attempt/attempt.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayAnalyse, selectOptionalShown } from '#server/cohorts/incident/for-learner.ts';
 import { pairIncident } from '#server/cohorts/incident/pair.ts';
@@ -15,7 +16,6 @@ import { missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { isProse } from '../draft/queries.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { examRefusal } from './exam-refusals.ts';
 import { lockNewest, openAttempt } from './open.ts';
@@ -102,6 +102,7 @@ export async function startByForm(actor: Caller, data: FormData): Promise<StartP
 
 /** `StartPosted`'s path. It names the language only for a coding kata. */
 export function begunPath({ kata, incident }: AttemptDetail, language: Language | undefined): string {
+  const isProse = publicKatas.find(kata)?.languages.length === 0;
   const page = incident === null ? `/katas/${kata}` : `/katas/${kata}/${incident}`;
-  return `${page}${language && !isProse(kata) ? `?language=${language}` : ''}#begun`;
+  return `${page}${language && !isProse ? `?language=${language}` : ''}#begun`;
 }
