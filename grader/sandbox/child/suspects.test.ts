@@ -2,7 +2,10 @@ import type ivm from 'isolated-vm';
 import { expect, test } from 'vitest';
 import { innermostOf } from './suspects.ts';
 
-const [engine, handler, loop, helper] = [1, 2, 3, 4];
+const engine = 1;
+const handler = 2;
+const loop = 3;
+const helper = 4;
 /** Each function calls the next. */
 const nodes = ['(program)', 'handler', 'loop', 'helper'].map((functionName, index) => ({
   id: index + 1,
