@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { findKata } from '../catalogue.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { heldStages } from './shares.ts';
 

@@ -130,7 +130,8 @@ test('an editor’s inspection gets the contract of its attempt @go @full', asyn
 
 test('a backup with an own kata restores elsewhere, and judges it', async () => {
   const job = await sent((await (await ownCourse()).learner()).attempt);
-  const [file, elsewhere] = [join(scratchFolder(), 'backup'), await scratchDatabase('empty')];
+  const file = join(scratchFolder(), 'backup');
+  const elsewhere = await scratchDatabase('empty');
   await writeBackup({ databaseUrl: process.env['DATABASE_URL']!, file, authSecret: null, now: new Date(0) });
   await restoreBackup(elsewhere, file);
   const restored = createPrisma(elsewhere);

@@ -82,7 +82,8 @@ test('a worker drops a task that has been replaced', async () => {
 });
 
 test('cohorts take turns', async () => {
-  const [busy, other] = [await ownCourse(), await ownCourse()];
+  const busy = await ownCourse();
+  const other = await ownCourse();
   for (const files of [zebraFolder(), undefined]) await queued(busy.kata, files);
   await queued(other.kata);
   await database().$executeRaw`update "KataTask" set "createdAt" = "createdAt" - interval '1 minute'`;

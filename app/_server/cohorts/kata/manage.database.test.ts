@@ -55,7 +55,8 @@ it('an instructor deletes a kata once nothing sets it, and the log still names i
 });
 
 it('an attempt or an adjusted grade keeps a kata from deletion', async () => {
-  const [tried, adjusted] = [await someKata(), await someKata()];
+  const tried = await someKata();
+  const adjusted = await someKata();
   const { id: accountId } = await someActor();
   await someAttempt(database(), accountId, { kata: tried.kata, contract: 1 });
   const grade = { points: 1, outOf: 1, reason: 'Ill.', fraction: 0, createdAt: new Date() };

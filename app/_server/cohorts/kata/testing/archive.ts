@@ -38,7 +38,8 @@ export function zipOf(entries: readonly Packed[], streamed = false): Buffer {
     const name = Buffer.from(path);
     const bytes = Buffer.from(data);
     const packed = method === 8 ? deflateRawSync(bytes) : bytes;
-    const [crc, size] = [crc32(bytes), claims ?? bytes.length];
+    const crc = crc32(bytes);
+    const size = claims ?? bytes.length;
     const head = fields([2, 45], [2, flags | (streamed ? 8 : 0)], [2, method], [4, 0]);
     const sizes = fields([4, crc], [4, streamed ? unknown : packed.length], [4, streamed ? unknown : size]);
     const extra = streamed ? fields([2, 1], [2, 16], [8, size], [8, packed.length]) : fields();

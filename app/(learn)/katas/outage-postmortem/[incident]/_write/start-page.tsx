@@ -25,7 +25,7 @@ interface StartPageProps {
 }
 
 export function StartPage({ page, state }: StartPageProps) {
-  const { kata, hints } = page;
+  const { hints } = page;
   const start = useAnalysisStart(page, state);
   return (
     <StartLayout
