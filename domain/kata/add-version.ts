@@ -29,16 +29,13 @@ export async function addVersion(
   const message = await whyPointsWouldMove(transaction, kata, description);
   if (message !== null) return { kind: 'refused', message };
 
-  const newestOfEach = await transaction.$queryRaw<{ number: number; contract: number; files: Uint8Array }[]>`
-    select number, contract, files from "KataVersion" where kata = ${kata}
+  const newestOfEach = await transaction.$queryRaw<Serving[]>`
+    select number, contract, files, failure is not null as "hasFailed" from "KataVersion" where kata = ${kata}
       and number in (select max(number) from "KataVersion" where kata = ${kata} group by contract)
     order by number desc`;
   const [newest] = newestOfEach;
-  const kept = newestOfEach.find((one) =>
-    keepsContract(parseJudgedParts(decodeFiles(one.files)).description, description),
-  );
   const number = (newest?.number ?? 0) + 1;
-  const contract = kept?.contract ?? number;
+  const contract = contractToJoin(newestOfEach, description) ?? number;
   const at = now();
   await transaction.kataVersion.create({ data: { kata, number, contract, files: encodeFiles(files), createdAt: at } });
   await transaction.ownKata.update({
@@ -50,6 +47,27 @@ export async function addVersion(
     data: { rejudgeAt: at, rejudgings: 0 },
   });
   return { kind: 'added', number, changesContract: newest !== undefined && contract !== newest.contract };
+}
+
+/** A contract's newest version. */
+interface Serving {
+  number: number;
+  contract: number;
+  files: Uint8Array;
+  hasFailed: boolean;
+}
+
+/**
+ * An upload keeps every contract that asks more of a program, so it joins the one that it was most likely written for:
+ * one that is just like it, or else one that needs mending, or else the newest, which comes first in `serving`.
+ */
+function contractToJoin(serving: readonly Serving[], next: Description): number | undefined {
+  const kept = serving
+    .map((one) => ({ ...one, description: parseJudgedParts(decodeFiles(one.files)).description }))
+    .filter(({ description }) => keepsContract(description, next));
+  const alike = kept.filter(({ description }) => keepsContract(next, description));
+  const closest = alike.length > 0 ? alike : kept;
+  return (closest.find(({ hasFailed }) => hasFailed) ?? closest[0])?.contract;
 }
 
 const stageIdsOf = (faults: readonly string[]): string =>
