@@ -8,6 +8,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readFigures, type Figures } from './figures.ts';
+import { readVerdicts } from './verdict-figures.ts';
 
 withServerDatabase();
 const backups = (process.env['BACKUP_DIR'] = mkdtempSync(join(tmpdir(), 'quorum-dojo-figures-')));
@@ -112,4 +113,19 @@ it('cohorts’ own katas share one figure, which names none of them', async () =
   }
   const { katas } = (await read()).recent;
   expect(katas.filter(({ kata }) => kata !== work.kata)).toMatchObject([{ kata: 'own-katas', jobs: 2 }]);
+});
+
+it.each([
+  ['own-0123456789ab', { kataError: { message: 'It threw.' } }, 0],
+  ['own-0123456789ab', {}, 2],
+  ['grow-only-counter', { kataError: { message: 'It threw.' } }, 2],
+])('the operator hears of every internal error but an own kata’s failing suite: %s, %j', async (kata, more, added) => {
+  const { id: accountId } = await someActor();
+  const { id: attemptId } = await someAttempt(database(), accountId);
+  const before = (await readVerdicts()).internalErrors;
+  const result = { kind: 'internal-error', ...more };
+  const row = { ...work, kata, accountId, state: 'done' } as const;
+  await database().submission.create({ data: { ...row, attemptId, verdict: result, judgedAt: ago(0) } });
+  await database().run.create({ data: { ...row, report: result } });
+  expect((await readVerdicts()).internalErrors).toBe(before + added);
 });
