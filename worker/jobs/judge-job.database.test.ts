@@ -144,6 +144,14 @@ describe('an outcome', () => {
     expect((await row(job)).verdict).toMatchObject({ kind: 'internal-error', id: job.id, kata: 'logical-clocks' });
     expect(alerts).toEqual([expect.stringContaining(`ALERT internal-error ${job.id}`)]);
   });
+
+  it('the alert about an own kata points to its instructors’ Regrade', async () => {
+    const job = await submitted();
+    await database.submission.update({ where: { id: job.id }, data: { kata: 'own-0123456789ab' } });
+    const alert = vi.fn();
+    await bury(job, someWorker().store, alert);
+    expect(alert.mock.calls).toEqual([[expect.stringMatching(/instructors can choose Regrade on the kata’s page\.$/)]]);
+  });
 });
 
 describe('the part that is judged', () => {

@@ -1,6 +1,7 @@
 /** The queue's safety nets: for a row that lost its job, and a job that fails on every try. */
 import { fromPrisma, type PgBoss, type SendOptions } from 'pg-boss';
 import { commandLine } from '#contract/command/command-line.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { deadJobQueue, jobQueue, jobSchema, type Job } from '#contract/job/queue.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
@@ -79,7 +80,10 @@ export async function bury(job: Job, store: JobStore, alert: (line: string) => v
   );
   if (!written) return;
   const failure = `ALERT internal-error ${job.id}: gave up judging ${nameOf(job)} (${task.kata}): every try failed to finish`;
-  const remedy = `Workers try again for about a day after the first failure. To judge it yourself: ${commandLine('regrade', '--apply')}`;
+  const byHand = isOwnKata(task.kata)
+    ? 'After that, its instructors can choose Regrade on the kata’s page.'
+    : `To judge it yourself: ${commandLine('regrade', '--apply')}`;
+  const remedy = `Workers try again for about a day after the first failure. ${byHand}`;
   alert(job.kind === 'submission' ? `${failure}. ${remedy}` : failure);
 }
 

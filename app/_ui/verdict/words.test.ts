@@ -31,6 +31,16 @@ describe('a verdict’s words', () => {
     expect(new Set(kinds.map(headingOf)).size).toBe(kinds.length);
   });
 
+  it('an internal error names whoever can put it right', () => {
+    const ours = { ...common, kind: 'internal-error', id: '7f3a' } as const;
+    const own = { ...ours, kata: 'own-0123456789ab' };
+    expect(explainEnding(ours)).toContain('ask the operator to run “regrade --apply”');
+    expect(explainEnding(own)).toContain('ask your instructor to regrade');
+    expect(explainEnding({ ...own, kataError: { message: '' } })).toMatch(
+      /have been told.*judged once the kata is mended/,
+    );
+  });
+
   it('a verdict names an exceeded limit with its unit', () => {
     expect(explainEnding(exhausted('time', 2000))).toContain('2,000 ms');
     expect(explainEnding(exhausted('memory', 64))).toContain('64 MiB');

@@ -5,6 +5,7 @@ import { wordsOfKata } from '#content/find-words.ts';
 import { textIn } from '#content/words/reading.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { counted } from '#contract/text/counted.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
@@ -50,13 +51,23 @@ export function explainEnding(ended: Ending): string {
       // A compiler's message has no full stop.
       return `${visibleText(ended.message).replace(/(?<![.?!…])$/, '.')} Nothing was judged.`;
     case 'internal-error':
-      if (ended.kataError)
-        return 'The kata’s own checks failed, not your code. Tell your instructor, so that its author can mend it.';
-      // Only a submission's verdict names a suite. A run is not tried again.
-      return 'suite' in ended
-        ? 'The judge failed, not your code. The site tries again for about a day after you submit, and a pass keeps its time of submission. Reload to check. If this message stays, ask the operator to run “regrade --apply”.'
-        : 'The judge failed, not your code. Try again, and tell the operator if it keeps happening.';
+      return explainInternalError(ended);
   }
+}
+
+function explainInternalError(ended: Extract<Ending, { kind: 'internal-error' }>): string {
+  const isOwn = isOwnKata(ended.kata);
+  // Only a submission's verdict names a suite. A run is not tried again.
+  const isSubmission = 'suite' in ended;
+  if (ended.kataError) {
+    const failed = 'The kata’s own checks failed, not your code.';
+    if (!isOwn) return `${failed} Tell your instructor, so that its author can mend it.`;
+    const next = isSubmission ? 'Your submission will be judged' : 'Try again';
+    return `${failed} Your instructors have been told. ${next} once the kata is mended.`;
+  }
+  if (!isSubmission) return 'The judge failed, not your code. Try again, and tell the operator if it keeps happening.';
+  const remedy = isOwn ? 'your instructor to regrade the kata' : 'the operator to run “regrade --apply”';
+  return `The judge failed, not your code. The site tries again for about a day after you submit, and a pass keeps its time of submission. Reload to check. If this message stays, ask ${remedy}.`;
 }
 
 function explainEndless(
