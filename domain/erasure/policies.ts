@@ -11,6 +11,8 @@ import type { Person } from './person.ts';
 
 const { sql, raw } = Prisma;
 
+const erasedFailure = 'The message was removed, because it may have quoted someone whose account has been erased.';
+
 /** `Table.column`. */
 type Column = `${string}.${string}`;
 
@@ -84,6 +86,14 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
       fate: 'unnamed',
       where: sql`"aboutId" = ${they} and detail->>'reason' is not null`,
       set: sql`detail = detail - 'reason'`,
+    },
+    {
+      // A suite's error may quote anybody's output, and nothing records whose.
+      column: 'KataVersion.failure',
+      fate: 'unnamed',
+      where: sql`failure is not null and kata in (
+        select kata from "Attempt" where "accountId" = ${they} union select kata from "Run" where "accountId" = ${they})`,
+      set: sql`failure = failure || ${JSON.stringify({ message: erasedFailure })}::jsonb`,
     },
     {
       column: 'CompletionRecord.evidence',

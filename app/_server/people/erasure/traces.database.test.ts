@@ -24,6 +24,7 @@ import { attemptDetail } from '#server/work/attempt/detail.ts';
 import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { listUnread } from '#server/work/conversation/lists.ts';
+import { ownClass } from '#server/work/exam/testing/own-class.ts';
 import { listPublications } from '#server/work/publication/queries.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
@@ -156,4 +157,18 @@ test('erasure spares a namesake in a record, and a roster entry that another acc
   expect(JSON.stringify(record.evidence)).toBe(JSON.stringify(evidence).replace(instructor.name, erasedName));
   expect(await database().invitation.count({ where: { cohortId } })).toBe(1);
   expect((await previewErasure(database(), namesake.id)).untaught).toEqual([{ id: cohortId, name: 'Autumn' }]);
+});
+
+test('erasing a learner who sat an own kata’s exam removes the message of its failure, and of no other', async () => {
+  const { learner, ada, slug } = await ownClass();
+  const other = await ownClass();
+  await ada.sit(1);
+  const failure = { message: 'Unexpected reply: Zofia', line: 12 };
+  await database().kataVersion.updateMany({ where: { kata: { in: [slug, other.slug] } }, data: { failure } });
+  const failureOf = async (kata: string) =>
+    (await database().kataVersion.findFirstOrThrow({ where: { kata } })).failure;
+  expect(await erase(learner)).toEqual({ kind: 'erased' });
+  expect(await failureOf(slug)).toEqual({ message: expect.stringMatching(/^The message was removed/), line: 12 });
+  expect(await failureOf(other.slug)).toEqual(failure);
+  expect(await database().attempt.count({ where: { kata: slug } })).toBe(0);
 });

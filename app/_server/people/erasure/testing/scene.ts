@@ -1,6 +1,8 @@
 /** A cohort in which a learner and an instructor have left a trace in every column that has a policy. */
 import { randomUUID } from 'node:crypto';
 import { keepChanges } from '#domain/change/keep-change.ts';
+import type { AttemptedKata } from '#domain/kata/own-rows.ts';
+import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
 import { database } from '#server/database.ts';
 import { emailKey, limits } from '#server/requests/limit/limits.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -22,7 +24,12 @@ export async function someScene() {
   const colleague = await term.member('Colleague', { role: 'instructor' });
   const own = await work(learner, teacher, cohortId, 'zofias-marker');
   const kept = await work(classmate, teacher, cohortId, 'classmates-marker');
-  await exam(learner, cohortId, 1);
+  const ownKata = await addOwnKata(database(), cohortId);
+  await database().kataVersion.updateMany({
+    where: { kata: ownKata },
+    data: { failure: { message: 'zofias-marker' } },
+  });
+  await exam(learner, cohortId, 1, { kata: ownKata, contract: 1 });
   await exam(teacher, cohortId, null);
   await belongings(learner, cohortId, 'zofias-marker');
   await belongings(teacher, cohortId, 'teachers-marker');
@@ -101,9 +108,9 @@ async function work(learner: Actor, teacher: Actor, cohortId: string, marker: st
 }
 
 /** A finished sitting, or a trial. */
-async function exam(person: Actor, cohortId: string, sitting: number | null): Promise<void> {
+async function exam(person: Actor, cohortId: string, sitting: number | null, on?: AttemptedKata): Promise<void> {
   const browsers = { create: { sessionId: randomUUID(), arrivedAt: examMinute(0), seenAt: examMinute(30) } };
-  await storeSitting(person, cohortId, { sitting, browsers, endedAt: examMinute(30), end: 'expired' });
+  await storeSitting(person, cohortId, { ...on, sitting, browsers, endedAt: examMinute(30), end: 'expired' });
 }
 
 async function belongings(person: Actor, cohortId: string, marker: string): Promise<void> {
