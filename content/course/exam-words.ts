@@ -4,6 +4,9 @@ import type { Grade } from './grade.ts';
 
 export const notStarted = 'not started';
 
+/** Whether a title begins with the word “Exam”, as the default does, and so needs no prefix to say what it is. */
+export const saysExam = (title: string): boolean => /^exam(?!\p{L})/iu.test(title);
+
 export function examWords({ state, sitting }: ExamBasis, { pending }: Pick<Grade, 'pending'>): string {
   if (pending === 'verdict') return 'being judged';
   if (pending === 'our-error') return 'judge’s error';

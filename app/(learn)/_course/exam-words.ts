@@ -1,8 +1,10 @@
 /** Tells a learner what an exam is worth, when it is, and how it went. Pure. */
+import { saysExam } from '#content/course/exam-words.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
 import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
 import { inCohort, quotedLabel, scoreWords } from './grade-words.ts';
 import type { DateWords } from './use-date-words.ts';
 
@@ -12,9 +14,14 @@ export const earningRule = (byStages: boolean): string =>
 /** "today, 10:00 (11:00 Berlin time)" */
 export const bothTimes = ({ when, there }: DateWords): string => (there ? `${when} (${there})` : when);
 
+/** "Exam “Midterm”", but "Exam 2" for a title that says what it is. */
+export function titledExam(label: string | null, isResit = false): string {
+  if (label !== null && saysExam(label)) return `${listedNames([label])}${isResit ? ' resit' : ''}`;
+  return `${isResit ? 'Exam resit' : 'Exam'}${quotedLabel({ label })}`;
+}
+
 /** "Exam resit “Midterm” in Spring" */
-export const examName = (grade: OwnGrade): string =>
-  `${grade.exam?.isResit ? 'Exam resit' : 'Exam'}${quotedLabel(grade)}${inCohort(grade)}`;
+export const examName = (grade: OwnGrade): string => titledExam(grade.label, grade.exam?.isResit) + inCohort(grade);
 
 /** The `lead` stands out. */
 export function examWords(grade: ExamGrade, wordsOf: (date: DateAt) => DateWords): { lead: string; rest: string } {
@@ -22,6 +29,7 @@ export function examWords(grade: ExamGrade, wordsOf: (date: DateAt) => DateWords
   const name = examName(grade);
   const isSet = grade.adjustedPoints !== null;
   const worth = `${name}: ${isSet ? scoreWords(grade) : counted(grade.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
+  if (exam.isCalledOff) return { lead: worth, rest: 'Your instructor has withdrawn its kata, so you can’t start it.' };
   const closes = bothTimes(wordsOf(exam.closes));
   switch (exam.state) {
     case 'upcoming': {

@@ -29,7 +29,7 @@ export function HiddenNotes({ hidings, titleOf }: HiddenNotesProps) {
     const name = <bdi>{visibleText(exam)}</bdi>;
     return forOthers ? (
       <Note key={cause} cause={cause} href={`/katas/${kata}`} way="See your points">
-        <b>Hidden until everyone has sat the exam “{name}”.</b> Your work on {titles} will reappear then.
+        <b>Hidden until the exam “{name}” is over for everyone.</b> Your work on {titles} will reappear then.
       </Note>
     ) : (
       <Note key={cause} cause={cause} href="/exam" way="Go to the exam">

@@ -1,4 +1,5 @@
 /** Leads from a cohort's page to the rooms of the exams that are under way, and to the next one's. */
+import { saysExam } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
@@ -22,7 +23,8 @@ export function ExamLines({ cohort, exams, nowMs }: { cohort: string; exams: rea
           <li key={assignment} className={`note items-center py-2 ${waiting > 0 ? 'note-ochre' : ''}`}>
             <p id={`exam-${assignment}`} className="min-w-0 grow wrap-anywhere">
               <b>
-                Exam: <bdi>{visibleText(title)}</bdi>.
+                {!saysExam(title) && 'Exam: '}
+                <bdi>{visibleText(title)}</bdi>.
               </b>{' '}
               {windowWords(exam, nowMs)}
               {writing > 0 && ` ${counted(writing, 'learner is', 'learners are')} writing.`}

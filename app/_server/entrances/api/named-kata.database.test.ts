@@ -89,7 +89,7 @@ it('the API says why a kata has closed, and no longer offers it', async () => {
   await withClock(examMinute(15), async () => {
     expect((await submit({ kata: name })).body.error).toEqual({
       code: 'locked',
-      message: 'This kata is closed until everyone has sat its exam.',
+      message: 'This kata is closed until the exam is over for everyone.',
     });
     expect(JSON.stringify([await all('/katas'), (await submit({ kata: 'none' })).body])).not.toMatch(secretWord);
   });

@@ -52,7 +52,9 @@ export const hidingOfAll = (hidings: readonly Hiding[]): Hiding | undefined =>
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
   if (hiding.kind === 'exam-due')
-    return `until ${hiding.forOthers ? 'everyone has sat the' : 'you have sat your'} exam “${visibleText(hiding.exam)}”`;
+    return hiding.forOthers
+      ? `until the exam “${visibleText(hiding.exam)}” is over for everyone`
+      : `until you have sat your exam “${visibleText(hiding.exam)}”`;
   return hiding.kind === 'sitting' ? 'until your exam ends' : 'while your from-memory attempt is open';
 }
 

@@ -27,7 +27,7 @@ function wordsOf({ kata, summary: { running, practising, waitingSince }, needed,
   if (access === 'closed' || (access === 'usual' && kata.own?.access === 'sat'))
     return (
       <Status tone="none" glyph={Lock} small>
-        {access === 'closed' ? 'Closed for your exam' : 'Closed until everyone has sat the exam'}
+        {access === 'closed' ? 'Closed for your exam' : 'Closed until the exam is over for everyone'}
       </Status>
     );
   if (access === 'exam')

@@ -24,7 +24,7 @@ export async function ClosedKata({ actor, kata }: { actor: Actor; kata: Kata }) 
           <b>{isPast ? 'Your course no longer sets this kata.' : 'Your exam is submitted.'}</b>{' '}
           {isPast
             ? 'Your work on it stays in your history.'
-            : 'This kata opens again, with your code and its verdicts, when everyone has sat the exam.'}{' '}
+            : 'This kata opens again, with your code and its verdicts, when the exam is over for everyone.'}{' '}
           {mayReopen && 'If an outage cost you time, tell your instructor, who can reopen the exam with your work.'}
         </p>
         <Grades grades={grades} afterPass />

@@ -1,6 +1,5 @@
 /** What an exam is worth, below the desk's top bar, and what happens once it is over. */
-import { earningRule, examName } from '#app/(learn)/_course/exam-words.ts';
-import { quotedLabel } from '#app/(learn)/_course/grade-words.ts';
+import { earningRule, examName, titledExam } from '#app/(learn)/_course/exam-words.ts';
 import { PointsBar } from '#app/(learn)/_course/grades-bar.tsx';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
@@ -28,7 +27,7 @@ export function ExamBar({ grade, trial, timeUp }: ExamBarProps) {
 const Trial = ({ trial }: { trial: ExamOffer }) => (
   <>
     <b>
-      Exam{quotedLabel({ label: trial.title })}: {counted(trial.points, 'point')}.
+      {titledExam(trial.title)}: {counted(trial.points, 'point')}.
     </b>{' '}
     {earningRule(trial.byStages)} <b className="text-ochre">This is a trial, without a grade.</b>{' '}
     <BackToCourse cohortId={trial.cohort.id} />

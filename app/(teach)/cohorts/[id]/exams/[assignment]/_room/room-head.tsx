@@ -3,6 +3,7 @@ import { phaseOf, zoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts
 import { ExportMenu } from '#app/(teach)/cohorts/_cohort/export-menu.tsx';
 import { SubpageHead } from '#app/(teach)/cohorts/_cohort/subpage-head.tsx';
 import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
+import { saysExam } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { resultsAddress } from '#server/summaries/board/results-address.ts';
@@ -23,7 +24,7 @@ export function RoomHead({ room }: { room: Room }) {
   return (
     <header className="room-head">
       <div className="min-w-0 wrap-anywhere">
-        <SubpageHead cohort={cohort} title={`Exam: ${visibleText(exam.title)}`} />
+        <SubpageHead cohort={cohort} title={`${saysExam(exam.title) ? '' : 'Exam: '}${visibleText(exam.title)}`} />
       </div>
       <div className="room-buttons">
         <Link href={`/katas/${exam.kata}?exam=${cohort.id}&assignment=${exam.id}`} className={buttonClass()}>

@@ -2,6 +2,7 @@
 import { neighboursIn } from '#app/(teach)/cohorts/[id]/learners/neighbours.ts';
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
+import { saysExam } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { MarkingPlace } from '#server/summaries/marking/select-marking.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
@@ -15,7 +16,8 @@ export function MarkingHead({ place }: { place: MarkingPlace }) {
       <div className="min-w-0">
         <p className="text-13 wrap-anywhere">
           <Link href={room}>
-            Exam: <bdi>{visibleText(exam.title)}</bdi>
+            {!saysExam(exam.title) && 'Exam: '}
+            <bdi>{visibleText(exam.title)}</bdi>
           </Link>
         </p>
         <h1 className="mt-1 wrap-anywhere">
