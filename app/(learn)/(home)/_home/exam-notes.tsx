@@ -29,7 +29,9 @@ export function ExamNotes({ home: { course, next } }: { home: Home }) {
           {noted.map((grade) => (
             <p key={keyOf(grade)} className="note block text-14 wrap-anywhere">
               <Title grade={grade} /> · <ExamLine grade={{ ...grade, label: null }} />
-              {grade.exam.state === 'upcoming' && ' This page will lead to the start when it opens.'}
+              {grade.exam.state === 'upcoming' &&
+                !grade.exam.isCalledOff &&
+                ' This page will lead to the start when it opens.'}
             </p>
           ))}
         </section>
@@ -39,7 +41,7 @@ export function ExamNotes({ home: { course, next } }: { home: Home }) {
 }
 
 function Title({ grade: { title, kata, exam } }: { grade: ExamGrade }) {
-  const href = exam.state === 'due' ? '/exam' : kata && `/katas/${kata}`;
+  const href = exam.state === 'due' && !exam.isCalledOff ? '/exam' : kata && `/katas/${kata}`;
   const words = <bdi>{visibleText(title)}</bdi>;
   return href ? <Link href={href}>{words}</Link> : words;
 }

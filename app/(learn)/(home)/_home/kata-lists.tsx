@@ -127,7 +127,7 @@ function rowOf(home: Home, kata: Kata): Row {
     </>
   );
   const optional = !kata.required && grades.length === 0 && (isVariant(kata) || !course.narrowed);
-  const isDue = grades.some(({ exam }) => exam?.state === 'due');
+  const isDue = grades.some(({ exam }) => exam?.state === 'due' && !exam.isCalledOff);
   return {
     kata,
     summary: summaries[slug]!,

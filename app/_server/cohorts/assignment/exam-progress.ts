@@ -2,10 +2,12 @@
 import { earnsByStages, knowsKata, type ExamState } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { dateIn, type DateAt } from './own-course.ts';
-import type { CourseExam } from './own-exams.ts';
+import { isCalledOff, type CourseExam } from './own-exams.ts';
 
 export interface ExamProgress {
   state: ExamState['kind'];
+  /** Its kata is withdrawn, so the learner cannot start it even while it is `due`. */
+  isCalledOff: boolean;
   /** Whether the latest sitting, or the one to come, is a resit. */
   isResit: boolean;
   /** Whether the points come from a sitting before that one. */
@@ -28,6 +30,7 @@ export function examProgressOf(grade: Grade, exam: CourseExam, nowMs: number): E
   const number = 'sitting' in state ? state.sitting.number : 'number' in state ? state.number : 1;
   return {
     state: state.kind,
+    isCalledOff: isCalledOff(exam),
     isResit: number > 1,
     hasEarlierGrade: (grade.exam?.sitting ?? number) < number,
     opens: dateIn(course, exam.opensMs),
@@ -37,7 +40,7 @@ export function examProgressOf(grade: Grade, exam: CourseExam, nowMs: number): E
     byStages:
       'sitting' in state && grade.shares
         ? grade.shares.stages > 1
-        : knowsKata(assignment, course.enrolment, nowMs) && earnsByStages(assignment),
+        : knowsKata(assignment, course, course.enrolment, nowMs) && earnsByStages(assignment),
     awaits: pending === 'verdict' || pending === 'our-error' ? pending : null,
     sat: state.kind === 'sat' ? { attempt: state.sitting.attempt, endedMs: state.sitting.endedMs! } : null,
   };

@@ -19,15 +19,21 @@ export const ownExamsOf = (courses: readonly OwnCourse[], nowMs: number): Course
       (one, other) => one.closesMs - other.closesMs || one.assignment.title.localeCompare(other.assignment.title),
     );
 
+/** Whether the learner has yet to start it, and cannot, because its kata is withdrawn. */
+export const isCalledOff = ({ assignment, state }: OwnExam): boolean =>
+  assignment.definition.own?.withdrawn === true && (state.kind === 'upcoming' || state.kind === 'due');
+
+export const isStartable = (exam: OwnExam): boolean => exam.state.kind === 'due' && !isCalledOff(exam);
+
 const familyOf = (kata: string): string => publicKatas.find(kata)?.variantOf ?? kata;
 
 const isWritten = (kata: string): boolean => publicKatas.find(kata)?.languages.length === 0;
 
 /** The exams that close a kata while they are due. Closing every code kata alike gives none of them away. */
 export const examsOver = (exams: readonly CourseExam[], kata: string): CourseExam[] =>
-  exams.filter(({ assignment }) =>
-    assignment.earlier ? familyOf(assignment.kata) === familyOf(kata) : !isWritten(kata),
-  );
+  exams
+    .filter((exam) => !isCalledOff(exam))
+    .filter(({ assignment }) => (assignment.earlier ? familyOf(assignment.kata) === familyOf(kata) : !isWritten(kata)));
 
 /**
  * The exam that the learner has yet to start, and that meanwhile closes this kata's practice, solutions, levels and
@@ -40,7 +46,7 @@ export const examClosing = (exams: readonly CourseExam[], kata: string): CourseE
 export function dueMarkOf(courses: readonly OwnCourse[], nowMs: number): string | null {
   if (courses.length === 0) return null;
   return ownExamsOf(courses, nowMs)
-    .filter(({ state }) => state.kind === 'due')
+    .filter(isStartable)
     .map(({ assignment, minutes, closesMs }) => `${assignment.title} ${minutes} ${closesMs}`)
     .join();
 }

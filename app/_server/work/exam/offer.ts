@@ -8,7 +8,7 @@ import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { dateIn, listOwnCourses, type DateAt } from '#server/cohorts/assignment/own-course.ts';
-import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { isStartable, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
 import { database } from '#server/database.ts';
@@ -43,11 +43,11 @@ export interface ExamOffer {
 export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
   const courses = await listOwnCourses(learner.id);
   const nowMs = now().getTime();
-  const due = ownExamsOf(courses, nowMs).filter(({ state }) => state.kind === 'due');
+  const due = ownExamsOf(courses, nowMs).filter(isStartable);
   return Promise.all(
     due.map(async ({ course, assignment, state, extraMinutes, closesMs }) => {
       const cohort = { id: course.enrolment.cohortId, name: course.cohort };
-      const terms = await termsOf(learner, cohort, assignment, knowsKata(assignment, course.enrolment, nowMs));
+      const terms = await termsOf(learner, cohort, assignment, knowsKata(assignment, course, course.enrolment, nowMs));
       const kind = 'number' in state && state.number > 1 ? 'resit' : 'exam';
       return { ...terms, kind, extraMinutes, closes: dateIn(course, closesMs) };
     }),

@@ -27,7 +27,7 @@ interface Situation {
 }
 
 export function nextStep({ katas, summaries, work, step, exams = [] }: Situation): NextStep {
-  const due = exams.find(({ exam }) => exam.state === 'due');
+  const due = exams.find(({ exam }) => exam.state === 'due' && !exam.isCalledOff);
   if (due) return { kind: 'exam', grade: due };
   const open = katas.filter((kata) => kata.status === 'open' && kata.own?.access !== 'sat');
   for (const kata of open) {
