@@ -92,6 +92,8 @@ export interface Ownership {
    * theirs sets it any more, so they keep only their work.
    */
   access?: 'staff' | 'open' | 'sat' | 'past';
+  /** Whether a new attempt would give the reader a newer version than the one that they have. */
+  offersNewer?: boolean;
 }
 
 /** A limit on one function's length. The contract states it, the judge enforces it and the editor shows it. */

@@ -2,10 +2,12 @@
 import { expect, it, vi } from 'vitest';
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
+import { withClock } from '#domain/clock.ts';
 import { addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { examKata, examMinute } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import { selectNotedRule } from '#server/work/announcement/announce.ts';
@@ -16,6 +18,7 @@ import { homework, ownClass, zebraFailure } from '#server/work/exam/testing/own-
 import { cohortOf } from '#server/work/review/testing/classroom.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
+import HomePage from '../(home)/page.tsx';
 import { generateMetadata as viewerTitle } from '../(viewer)/submissions/[id]/executions/[name]/page.tsx';
 import AttemptPage from '../attempts/[id]/page.tsx';
 import HistoryPage from '../attempts/page.tsx';
@@ -53,6 +56,15 @@ it('a learner gets solutions, and links to them, only if the instructor says so'
   expect((await solutionsOf(learner, slug)).text).toContain('Each node counts its own adds');
 });
 
+it('a learner needs a pass for the solutions, even if the course asks for none', async () => {
+  const { learner, cohort, slug } = await ownClass(homework);
+  await database().cohort.update({ where: { id: cohort }, data: { closedUntilPass: false } });
+  await database().ownKata.update({ where: { slug }, data: { showsSolutions: true } });
+  const { text } = await solutionsOf(learner, slug);
+  expect(text).toContain('Solutions open after a pass');
+  expect(text).not.toContain('Each node counts its own adds');
+});
+
 it('an attempt keeps its contract, and a verdict its rules, after a new version', async () => {
   const { learner, slug } = await ownClass(homework);
   const id = await judged(await pastAttempt(learner, { kata: slug, contract: 1 }), 5, zebraFailure);
@@ -82,6 +94,47 @@ it('a withdrawn kata says so, and starts no attempt', async () => {
   expect(page.checked()).toEqual([]);
   expect(await start(learner, { kata: slug, mode: 'practice' })).toEqual(refusal('withdrawn'));
   expect(nextStepOf(await selectProgress(learner)).kata).not.toBe(slug);
+});
+
+it('an exam on a withdrawn kata closes nothing, and home does not lead to its start', async () => {
+  const { learner, slug } = await ownClass();
+  await withClock(examMinute(1), async () => {
+    expect(await start(learner, { kata: examKata, mode: 'practice' })).toEqual(refusal('closed until'));
+    expect((await readPage(HomePage, learner)).targets).toContain('/exam');
+    await database().ownKata.update({ where: { slug }, data: { withdrawnAt: new Date() } });
+    const home = await readPage(HomePage, learner);
+    expect(home.text).toContain('has withdrawn its kata');
+    expect(home.targets).not.toContain('/exam');
+    expect(await start(learner, { kata: examKata, mode: 'practice' })).toMatchObject({ kind: 'started' });
+  });
+});
+
+it('a learner takes their practice and its code to a new contract, and a timed attempt gets no such offer', async () => {
+  const { learner, slug, ada } = await ownClass(homework);
+  const offer = 'Continue on the newest version';
+  const newContract = (nodes: number, prompt: string) =>
+    addOwnVersion(database(), slug, zebraFolder({ nodes: { min: nodes, max: nodes } }, { 'prompt.md': prompt }));
+  const practise = () => start(learner, { kata: slug, mode: 'practice' });
+  await ada.save(1, 'practice', 0, 'my tally');
+  await withClock(examMinute(2), async () => {
+    await addOwnVersion(database(), slug, zebraFolder());
+    expect((await pageOf(learner, slug)).text).not.toContain(offer);
+    await newContract(6, 'Count okapis.');
+    expect((await pageOf(learner, slug)).each('button')).toContain(offer);
+
+    expect(await practise()).toMatchObject({
+      kind: 'started',
+      attempt: { work: { sources: { typescript: 'my tally' } } },
+    });
+    expect(await practise()).toMatchObject({ kind: 'already-open' });
+    const { text } = await pageOf(learner, slug);
+    expect(text).toContain('Count okapis.');
+    expect(text).not.toContain(offer);
+
+    await start(learner, { kata: slug, mode: 'timed' });
+    await newContract(7, 'Count gnus.');
+    expect((await pageOf(learner, slug)).text).not.toMatch(/gnus|newest version/);
+  });
 });
 
 it('a learner whose course drops the kata keeps their work and their saves, but gets no task', async () => {

@@ -6,11 +6,11 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
 import { knownKatasWith, publicKatas, type KnownKatas } from '#domain/kata/known-katas.ts';
 import { ownKataColumns, versionFor } from '#domain/kata/own-rows.ts';
+import { mayUseKata, accessOf, type Ties } from '#domain/kata/policy.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { assignmentsOn, listOwnCourses } from '../assignment/own-course.ts';
-import { mayUseKata, accessOf, type Ties } from './policy.ts';
 import { satExams, stillOn, type SatExams } from './sat-exams.ts';
 
 const { sql } = Prisma;
@@ -55,14 +55,15 @@ const readAll = cache(async (accountId: string, operator: boolean) => {
   return knownKatasWith(await readKnown(accountId, operator, inUse));
 });
 
-type Row = OwnKataRow & Pick<Ties, 'role' | 'hasWork' | 'hasClock'> & { sat: SatExams };
+type Row = OwnKataRow & Pick<Ties, 'role' | 'hasWork' | 'hasClock'> & { sat: SatExams; newestVersion: number };
 
 async function readKnown(accountId: string, operator: boolean, which: Prisma.Sql): Promise<Kata[]> {
   // The newest attempt keeps its contract while it takes work, which includes overtime.
   const contract = sql`case when newest."endedAt" is null or newest."end" = 'expired' and newest."examCohortId" is null
     then newest.contract end`;
   const rows = await database().$select<Row[]>`
-    select ${ownKataColumns(versionFor(contract))}, m.role::text, newest.id is not null as "hasWork",
+    select ${ownKataColumns(versionFor(contract))}, k.version as "newestVersion",
+      m.role::text, newest.id is not null as "hasWork",
       newest."endedAt" is null and newest."deadlineAt" is not null as "hasClock", ${satExams(accountId)} as sat
     from "OwnKata" k
     left join "Membership" m on m."cohortId" = k."cohortId" and m."accountId" = ${accountId}::uuid and m."leftAt" is null
@@ -76,6 +77,7 @@ async function readKnown(accountId: string, operator: boolean, which: Prisma.Sql
     const isSet = assignmentsOn(courses, row.slug).length > 0;
     const access = accessOf({ ...row, operator, isSet, hasSat: closed.some(({ kata }) => kata === row.slug) });
     const kata = ownKata(row);
-    return access === null ? [] : { ...kata, own: { ...kata.own!, access } };
+    const offersNewer = row.version !== row.newestVersion && !row.withdrawn;
+    return access === null ? [] : { ...kata, own: { ...kata.own!, access, offersNewer } };
   });
 }

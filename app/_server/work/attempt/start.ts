@@ -6,6 +6,7 @@ import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { holdContract } from '#domain/kata/own-rows.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayAnalyse, selectOptionalShown } from '#server/cohorts/incident/for-learner.ts';
 import { pairIncident } from '#server/cohorts/incident/pair.ts';
@@ -36,8 +37,8 @@ export type Start = z.infer<typeof startSchema>;
 export type Started = { kind: 'started' | 'already-open'; attempt: AttemptDetail } | Refused;
 
 /**
- * Starts an attempt. A start with a clock, or on another incident, abandons an open practice attempt. In all other
- * cases, an open attempt is returned instead.
+ * Starts an attempt. A start with a clock, on another incident or on a newer contract abandons an open practice attempt.
+ * In all other cases, an open attempt is returned instead.
  */
 export const start = (actor: Caller, given: unknown): Promise<Started> =>
   answerJson(
@@ -70,7 +71,11 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
   const open = async (transaction: Prisma.TransactionClient) => {
     const newest = await lockNewest(transaction, actor.id, kata.slug);
     const at = now();
-    const isSamePractice = mode === 'practice' && newest?.incident === (incident ?? null);
+    // A withdrawn kata takes no new attempt, so its practice goes on as it is.
+    const isSamePractice =
+      mode === 'practice' &&
+      newest?.incident === (incident ?? null) &&
+      (kata.own?.withdrawn || newest.contract === (await holdContract(transaction, kata.slug)));
     if (newest !== null && newest.endedAt === null && (newest.mode !== 'practice' || isSamePractice))
       return (await examRefusal(transaction, actor, newest, at)) ?? { kind: 'already-open' as const, attempt: newest };
     const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };

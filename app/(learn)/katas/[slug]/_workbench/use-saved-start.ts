@@ -10,7 +10,18 @@ import { unsavedWords } from '#ui/draft/unsaved-words.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
 import type { WorkbenchState } from './use-workbench.ts';
 
-export function useSavedStart(page: WorkbenchProps, { controls, jobs, solution: { draft } }: WorkbenchState) {
+/** Resolves to the reason if some work is still unsaved. */
+export async function saveBeforeStart({ jobs, solution: { draft } }: WorkbenchState): Promise<string | null> {
+  // A submission that the start overtook would land in the new attempt.
+  const [sync] = await Promise.all([draft.flush(), jobs.settled()]);
+  return sync.kind === 'ended' ? null : unsavedWords(sync);
+}
+
+export function useSavedStart(page: WorkbenchProps, workbench: WorkbenchState) {
+  const {
+    controls,
+    solution: { draft },
+  } = workbench;
   const router = useRouter();
   const continues = page.about && controls.phase === 'open';
   // Open practice recovers its own unsaved text, so none of that is left behind.
@@ -18,18 +29,11 @@ export function useSavedStart(page: WorkbenchProps, { controls, jobs, solution: 
   const start = useStart(page.account, earlier, controls, page.actions);
   const [savingFor, setSavingFor] = useState<Mode | null>(null);
 
-  /** Resolves to the reason if some work is still unsaved. */
-  const save = async (): Promise<string | null> => {
-    // A submission that the start overtook would land in the new attempt.
-    const [sync] = await Promise.all([draft.flush(), jobs.settled()]);
-    return sync.kind === 'ended' ? null : unsavedWords(sync);
-  };
-
   const begin = async (mode: Mode, language: Language | null) => {
-    const resumes = continues && mode === 'practice';
+    const resumes = continues && mode === 'practice' && !page.kata.own?.offersNewer;
     setSavingFor(mode);
     if (continues && draft.stage === 'unopened') await draft.open();
-    const unsaved = resumes ? null : await save();
+    const unsaved = resumes ? null : await saveBeforeStart(workbench);
     setSavingFor(null);
     if (unsaved !== null) return controls.refuse(unsaved);
     if (resumes && language) draft.show(language);

@@ -36,6 +36,7 @@ import type { WorkbenchProps } from './props/workbench-props.ts';
 import { StartPage } from './start-page.tsx';
 import { firstLanguage } from './start-panel.tsx';
 import { PromptPane } from './texts/prompt-pane.tsx';
+import { TaskNote } from './texts/task-note.tsx';
 import { useTexts } from './texts/use-texts.tsx';
 import { useCommands, type Commands } from './use-commands.ts';
 import { useEnding } from './use-ending.ts';
@@ -189,7 +190,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
     <PromptPane
       shown={texts}
       contract={contract}
-      contentChanged={controls.attempt?.contentChanged ?? false}
+      taskNote={<TaskNote kata={kata} workbench={workbench} />}
       note={workbench.hintNotes}
       kata={kata}
       solutions={page.solutionsOpen && controls.attempt?.mode === 'practice'}

@@ -16,7 +16,8 @@ interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */
   shown: RenderedTexts | null;
   contract: ReactNode;
-  contentChanged: boolean;
+  /** Stands above the task. */
+  taskNote: ReactNode;
   /** Records opened hints. Null if no attempt is open. */
   note: HintNotes | null;
   kata: Kata;
@@ -29,7 +30,7 @@ interface PromptPaneProps {
 }
 
 export function PromptPane(props: PromptPaneProps) {
-  const { shown, contract, contentChanged, note, kata, solutions, inExam, onShow, bodyRef } = props;
+  const { shown, contract, taskNote, note, kata, solutions, inExam, onShow, bodyRef } = props;
   const [selected, select] = useState<'prompt' | 'contract' | 'hints'>('prompt');
   const hints = useRef<HintsHandle>(null);
   usePlaces(hints, (place) => {
@@ -41,12 +42,7 @@ export function PromptPane(props: PromptPaneProps) {
       <HiddenPrompt kata={kata} inExam={inExam} />
     ) : (
       <>
-        {contentChanged && (
-          <p className="note note-ochre mb-4">
-            The task has changed since you started. Your attempt continues, but submissions are judged by the current
-            rules.
-          </p>
-        )}
+        {taskNote}
         <PromptView parts={shown.prompt} />
       </>
     );
