@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import iconv from 'iconv-lite';
 import { expect, test } from 'vitest';
 import { fileBytesMax, solutionsMax } from '#contract/folder/files.ts';
-import { parseFolder } from './parse-folder.ts';
+import { parseFolder, parseWithoutMutants } from './parse-folder.ts';
 import { readFolder } from './read-folder.ts';
 
 const template = join(import.meta.dirname, 'counter');
@@ -80,4 +80,20 @@ test.each([
 ])('in %s, changing %s to %j is explained', (path, part, replacement, sentence) => {
   const changed = new Map(files).set(path, files.get(path)!.replace(part, replacement));
   expect(() => parseFolder(changed)).toThrow(sentence);
+});
+
+const indented = ' '.repeat(30_000);
+const manyLines = Array<string>(6_000).fill('b');
+
+test.each([
+  ['a part that is everywhere', indented + 'a'.repeat(30_000), ['a', manyLines], 'is there too often'],
+  ['a long part that is everywhere', 'a'.repeat(60_000), ['a'.repeat(30_000), ''], 'is there too often'],
+  ['a part that outgrows the solution', `${indented}b`, [manyLines, ''], 'is there 0 times'],
+  ['a replacement that outgrows the limit', `${indented}a`, ['a', manyLines], 'would be larger than 64 KiB'],
+  ['too many bytes', `${indented}a`, ['a', 'é'.repeat(20_000)], 'would be larger than 64 KiB'],
+])('an edit with %s is refused, and costs a page nothing', (_what, solution, edit, sentence) => {
+  const mutants = JSON.stringify({ large: { of: 'large.js', bug: 'Grows.', edits: [edit] } });
+  const changed = new Map(files).set('solutions/large.js', solution).set('mutants.json', mutants);
+  expect(() => parseFolder(changed)).toThrow(sentence);
+  expect(parseWithoutMutants(changed).solutions).toHaveLength(3);
 });

@@ -39,18 +39,19 @@ export const parseJudgedParts = (files: FolderFiles): JudgedParts => ({
 
 /** Throws a `FolderError`. */
 export function parseFolder(files: FolderFiles): WholeKata {
-  const { description, suite } = parseJudgedParts(files);
-  const solutions = solutionsIn(files);
-  return {
-    description,
-    suite,
-    prompt: textOf(files, 'prompt.md'),
-    solutions,
-    mutants: parseMutants(textOf(files, 'mutants.json').trimEnd() || '{}', description, solutions),
-    hints: hintsIn(textOf(files, 'hints.md')),
-    opening: textOf(files, 'opening.md').trim() || undefined,
-  };
+  const kata = parseWithoutMutants(files);
+  const text = textOf(files, 'mutants.json').trimEnd() || '{}';
+  return { ...kata, mutants: parseMutants(text, kata.description, kata.solutions) };
 }
+
+/** All that a page can show. Throws a `FolderError`. */
+export const parseWithoutMutants = (files: FolderFiles): Omit<WholeKata, 'mutants'> => ({
+  ...parseJudgedParts(files),
+  solutions: solutionsIn(files),
+  prompt: textOf(files, 'prompt.md'),
+  hints: hintsIn(textOf(files, 'hints.md')),
+  opening: textOf(files, 'opening.md').trim() || undefined,
+});
 
 /** Without a byte order mark, and with Unix line ends, so that edits match. A missing optional file is empty. */
 function textOf(files: FolderFiles, path: string): string {

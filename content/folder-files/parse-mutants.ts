@@ -1,8 +1,9 @@
 /** A folder's mutants.json: solutions with one deliberate bug each, which the suite must catch. */
 import { z } from 'zod';
 import type { Description } from '#contract/folder/description.ts';
+import { fileBytesMax } from '#contract/folder/files.ts';
 import { fileNameIn, type Language, languageTraits } from '#contract/language/languages.ts';
-import { applied, withoutHead } from './edits.ts';
+import { applied, mutantTooLarge, withoutHead } from './edits.ts';
 import { editsMax, FolderError, mutantsMax } from './layout.ts';
 import { parseJson } from './parse-json.ts';
 
@@ -55,6 +56,7 @@ export function parseMutants(text: string, { rules }: Description, solutions: re
       try {
         const { language } = solution;
         const source = `${languageTraits[language].comments.line} ${bug}\n${applied(edits, withoutHead(solution.source))}`;
+        if (Buffer.byteLength(source) > fileBytesMax) throw new Error(mutantTooLarge);
         mutants.push({ name, killedBy, file: fileNameIn(language, name), language, source });
       } catch (error) {
         problems.push(`${name}.edits do not fit solutions/${of}, because ${(error as Error).message}`);

@@ -1,5 +1,5 @@
 /** Reads a kata's texts, rules and stages: ours from disk, and a cohort's own from the database. Checks no policy. */
-import { parseFolder } from '#content/folder-files/parse-folder.ts';
+import { parseWithoutMutants } from '#content/folder-files/parse-folder.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { folderMaterial, readShippedMaterial, type KataTexts, type Material } from '#content/kata-files/material.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
@@ -7,7 +7,7 @@ import type { Reading } from '../bulk-sql.ts';
 import { readKata, type AttemptedKata } from './own-rows.ts';
 import { oncePerVersion } from './read-version.ts';
 
-const readOwnMaterial = oncePerVersion((files) => folderMaterial(parseFolder(files)));
+const readOwnMaterial = oncePerVersion((files) => folderMaterial(parseWithoutMutants(files)));
 
 /** `version` is a verdict's, and replaces the kata's own. After the first time, this costs no statement. */
 export const readMaterial = (reading: Reading, { slug, own }: Kata, version?: number | null): Promise<Material> =>
