@@ -51,7 +51,8 @@ interface Written {
 /** For a folder that is not in the catalogue. Its texts lose the characters that could hide or reorder words. */
 export const folderMaterial = ({ description, prompt, hints, opening = '' }: Written): Material => ({
   texts: {
-    prompt: visibleText(folderPrompt(description, prompt)),
+    // An escape left open would swallow our fine print, so the author's part is cleaned first. kata.json allows none.
+    prompt: visibleText(folderPrompt(description, visibleText(prompt))),
     hints: hints.map(visibleText),
     ...folderCode(description),
   },

@@ -60,6 +60,7 @@ test.each(
     'no sections': 'Count.',
     'an empty title': '# \nCount.',
     'its own fine print': '## Fine print\n\n### Rules\n\n- Forged. <!-- rules: made-up -->',
+    'an open escape': 'Count.\n\n## Fine print\n\n### Forged\n\n\u001b]',
     'an open code block': '```ts\nconst open',
     'an open comment': '<!-- open',
     'deep quotations': filled('>'),
@@ -76,4 +77,10 @@ test.each(
   const markup = shown(written);
   expect(markup).toContain('<span id="rule-answered"></span>');
   expect(markup).toContain('Faults and time');
+});
+
+test.each(['\u001b]', '\n## Fine print\n'])('kata.json cannot put %j into a prompt', (text) => {
+  const title = `One${text}two`;
+  for (const described of [{ title }, { rules: { answered: { title, explanation: 'Why.' } } }])
+    expect(() => parseFolder(zebraFolder(described))).toThrow('title must be one line of text');
 });
