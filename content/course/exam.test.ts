@@ -36,10 +36,10 @@ test('an exam ignores a window that lacks a date', () => {
 
 test('a learner knows an exam’s kata once it is named, or they have started that very exam', () => {
   const sitter = { ...member, sittings: [sat()] };
-  expect(knowsKata(someExam(), member, minute(10))).toBe(false);
-  expect(knowsKata(someExam({ examNamed: true }), member, 0)).toBe(true);
-  expect(knowsKata(someExam(), sitter, minute(10))).toBe(true);
-  expect(knowsKata(someExam({ id: 'payments-on-redis--2' }), sitter, minute(10))).toBe(false);
+  expect(knowsKata(someExam(), { assignments: [] }, member, minute(10))).toBe(false);
+  expect(knowsKata(someExam({ examNamed: true }), { assignments: [] }, member, 0)).toBe(true);
+  expect(knowsKata(someExam(), { assignments: [] }, sitter, minute(10))).toBe(true);
+  expect(knowsKata(someExam({ id: 'payments-on-redis--2' }), { assignments: [] }, sitter, minute(10))).toBe(false);
 });
 
 test('an attempt ends after its duration or at the close, and extra time moves both', () => {

@@ -1,7 +1,7 @@
 /** Where one learner stands with a supervised assignment. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import type { Assignment } from './course.ts';
+import type { Assignment, Course } from './course.ts';
 import type { Enrolment, OtherWindow, Sitting } from './enrolment.ts';
 import { windowOf } from './window.ts';
 
@@ -51,14 +51,31 @@ export function examOf(assignment: Assignment, learner: Enrolment, nowMs: number
 export const examDeadlineMs = (exam: Pick<OwnExam, 'minutes' | 'extraMinutes' | 'closesMs'>, startMs: number): number =>
   Math.min(startMs + (exam.minutes + exam.extraMinutes) * minuteMs, exam.closesMs);
 
+type Assigned = Pick<Course, 'assignments'>;
+
 /**
  * Whether the learner may know an assignment's kata, and so its id. An exam keeps both until they start it, and homework
- * on a cohort's own kata until it opens for them.
+ * on a cohort's own kata until it opens for them. Homework that follows an exam on it also waits for a later sitter.
  */
-export function knowsKata(assignment: Assignment, learner: Enrolment, nowMs: number): boolean {
-  const { id, definition, supervised, examNamed } = assignment;
+export function knowsKata(assignment: Assignment, course: Assigned, learner: Enrolment, nowMs: number): boolean {
+  const { id, kata, definition, supervised, examNamed } = assignment;
   if (supervised) return examNamed || learner.sittings.some((one) => one.assignment === id);
-  return !definition.own || (windowOf(assignment, learner).opensMs ?? 0) <= nowMs;
+  if (!definition.own) return true;
+  const opensMs = windowOf(assignment, learner).opensMs ?? 0;
+  const isAwaited = (exam: Assignment): boolean =>
+    exam.opensMs! <= opensMs &&
+    !knowsKata(exam, course, learner, nowMs) &&
+    ['upcoming', 'due'].includes(examOf(exam, learner, nowMs).state.kind);
+  return opensMs <= nowMs && !course.assignments.some((one) => one.supervised && one.kata === kata && isAwaited(one));
+}
+
+/** The title that the learner gets. Unlike an exam's, a homework's is usually its kata's, so it is as secret. */
+export function shownTitle(assignment: Assignment, course: Assigned, learner: Enrolment, nowMs: number): string {
+  const isMasked = (one: Assignment): boolean => !one.supervised && !knowsKata(one, course, learner, nowMs);
+  if (!isMasked(assignment)) return assignment.title;
+  const opensMs = (one: Assignment): number => windowOf(one, learner).opensMs ?? 0;
+  const masked = course.assignments.filter(isMasked).toSorted((one, other) => opensMs(one) - opensMs(other));
+  return `Upcoming homework ${masked.findIndex(({ id }) => id === assignment.id) + 1}`;
 }
 
 /** From memory, a kata may ask for only one stage. */

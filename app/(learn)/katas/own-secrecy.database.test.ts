@@ -9,7 +9,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { exportOwnData } from '#server/summaries/own-data/download.ts';
 import { sessionFor, withServerDatabase } from '#server/testing/database.ts';
-import { examMinute } from '#server/testing/exam.ts';
+import { examMinute, storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { judged } from '#server/testing/stored-work.ts';
 import { attemptNow } from '#server/work/attempt/events.ts';
@@ -80,7 +80,7 @@ async function askAbout(learner: Actor, slug: string): Promise<unknown[]> {
 }
 
 it.each([
-  ['before its homework opens', homework, -30],
+  ['before its homework opens', { ...homework, title: 'Zebra census' }, -30],
   ['before its exam’s window', {}, -30],
   ['until they start its exam', {}, 5],
 ])('a learner finds no trace of an own kata %s', async (_when, terms, minute) => {
@@ -90,7 +90,7 @@ it.each([
   await withClock(examMinute(minute), async () => {
     expect(await askAbout(learner, slug)).toEqual(await askAbout(learner, 'own-000000000000'));
     const home = await read(HomePage, learner);
-    expect(home).toContain(title);
+    expect(home).toContain('title' in terms ? 'Upcoming homework 1' : title);
     const all = JSON.stringify([
       [home, await loadHome(learner), await listOpenKatas(learner), await download(learner)],
       [await read(ExamPage, learner), await read(HistoryPage, learner), await read(StandingPage, learner)],
@@ -104,10 +104,28 @@ it.each([
 it('home shows the dates and points of homework that has yet to open, and then its kata', async () => {
   const { learner, slug } = await ownClass(homework);
   const homeAt = (minute: number) => withClock(examMinute(minute), () => readPage(HomePage, learner));
-  expect((await homeAt(-30)).text).toMatch(/Week six 40 points to earn Opens .*10:00.* due /);
+  expect((await homeAt(-30)).text).toMatch(/Upcoming homework 1 40 points to earn Opens .*10:00.* due /);
   const { text, targets } = await homeAt(0);
   expect(text).toContain('Next: Zebra census');
   expect(targets).toContain(`/katas/${slug}`);
+});
+
+it('homework that follows an exam stays secret from a learner who may still start the exam', async () => {
+  const { learner, cohort, slug } = await ownClass();
+  const followUp = { ...homework, number: 2, kata: slug, title: 'Zebra census', opens: '2026-03-01T11:30' };
+  await storeExam(cohort, followUp);
+  const own = { cohortId: cohort, accountId: learner.id };
+  const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00' };
+  await database().otherWindow.create({ data: { ...own, assignment: slug, ...window } });
+  await database().excuse.create({ data: { ...own, assignment: `${slug}--2`, excusedAt: examMinute(0) } });
+  const other = await learnerIn(cohort);
+  const seenAt = (minute: number, reader: Actor) =>
+    withClock(examMinute(minute), async () => JSON.stringify([await loadHome(reader), await download(reader)]));
+  for (const minute of [100, 130]) expect(await seenAt(minute, learner)).not.toMatch(/zebra|own-/i);
+  expect(await seenAt(100, other)).toMatch(secretWord);
+  expect(await seenAt(180, learner)).toMatch(secretWord);
+  const { course } = await withClock(examMinute(100), () => loadHome(learner));
+  expect(course.turn?.atMs).toBe(examMinute(120).getTime());
 });
 
 /** The learner finishes at minute 10, with a failed submission. */
@@ -128,9 +146,13 @@ async function finished() {
 it('a learner who has finished keeps their points, and nothing else of the kata, until the window closes', async () => {
   const { learner, slug, cohort, id, submission, ada, isClosedAt } = await finished();
   const session = sessionFor(learner);
+  const adjusted = { points: 0, fraction: 0, reason: 'You miscounted the stripes.', createdAt: examMinute(10) };
+  await database().adjustment.create({
+    data: { cohortId: cohort, accountId: learner.id, assignment: slug, ...adjusted },
+  });
   await withClock(examMinute(11), async () => {
     const { text } = await readPage(KataPage, learner, { params: { slug } });
-    expect(text).toMatch(/Your exam is submitted.*when everyone has sat the exam.*0 of 40 points/);
+    expect(text).toMatch(/Your exam is submitted.*when the exam is over for everyone.*0 of 40 points/);
     const file = await download(learner);
     expect(JSON.parse(file)).toMatchObject({ withheld: [expect.any(String)], drafts: [], attempts: [{ id }] });
     const all = JSON.stringify([
@@ -144,12 +166,13 @@ it('a learner who has finished keeps their points, and nothing else of the kata,
     expect(await (await attemptNow(session, id)).json()).toMatchObject({ state: { kind: 'ended' } });
   });
   expect(await database().attempt.count({ where: { kata: slug } })).toBe(1);
-  expect(await ada.submit(12, undefined)).toMatchObject(refusal('closed until everyone has sat'));
+  expect(await ada.submit(12, undefined)).toMatchObject(refusal('closed until the exam is over for everyone'));
   expect([await isClosedAt(59), await isClosedAt(60)]).toEqual([true, false]);
   const after = await withClock(examMinute(60), () =>
     readPage(SubmissionPage, learner, { params: { id: submission } }),
   );
   expect(after.text).toContain('stripes');
+  expect(await withClock(examMinute(60), () => download(learner))).toContain(adjusted.reason);
 });
 
 it('the kata stays closed for others’ extra time, windows and sittings, even after leaving the cohort', async () => {

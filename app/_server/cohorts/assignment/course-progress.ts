@@ -39,7 +39,7 @@ export interface CourseProgress {
   grades: Readonly<Record<string, readonly OwnGrade[]>>;
   /** The one that closes first comes first. */
   exams: readonly ExamGrade[];
-  /** Homework on a cohort's own kata, which stays secret until it opens. The one that opens first comes first. */
+  /** Homework on a cohort's own kata, while that is secret. The one that opens first comes first. */
   unopened: readonly OwnGrade[];
   /** The slugs of the katas that are closed until the learner has sat an exam. */
   closed: readonly string[];
@@ -55,7 +55,7 @@ export function courseProgressOf(
   nowMs: number,
   katas: readonly Kata[] = publicKatas.all,
 ): CourseProgress {
-  const all = ownGradesOf(courses, read, nowMs);
+  const all = ownGradesOf(courses, read, nowMs, katas);
   const slugs = [...new Set([...katas.map(({ slug }) => slug), ...all.flatMap(({ kata }) => kata ?? [])])];
   const set = slugs.filter((slug) => all.some(({ kata }) => kata === slug));
   const dated = all
@@ -83,7 +83,11 @@ export function courseProgressOf(
       .toSorted((one, other) => one.exam.closes.atMs - other.exam.closes.atMs || one.title.localeCompare(other.title)),
     unopened,
     closed: slugs.filter((slug) => examClosing(exams, slug) !== null),
-    turn: nextTurn(exams, nowMs, unopened.map(opensMs)),
+    turn: nextTurn(
+      exams,
+      nowMs,
+      unopened.map(opensMs).filter((atMs) => atMs > nowMs),
+    ),
     dueMark: dueMarkOf(courses, nowMs),
   };
 }

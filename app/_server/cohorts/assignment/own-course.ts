@@ -54,7 +54,7 @@ export interface OwnAssignment {
 
 /** Whether the learner may know the assignment's kata by now. */
 export const isKnown = ({ course, assignment }: OwnAssignment): boolean =>
-  knowsKata(assignment, course.enrolment, now().getTime());
+  knowsKata(assignment, course, course.enrolment, now().getTime());
 
 /** The kata's assignments that the learner knows of. Every lookup by kata must use this, or it could reveal an exam. */
 export const assignmentsOn = (courses: readonly OwnCourse[], kata: string): OwnAssignment[] =>

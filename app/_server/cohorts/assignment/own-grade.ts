@@ -1,9 +1,10 @@
 /** A learner's grades as their own pages get them. None holds its assignment's id, which names the kata. Pure. */
 import { findAssignment } from '#content/course/course.ts';
-import { knowsKata } from '#content/course/exam.ts';
+import { knowsKata, shownTitle } from '#content/course/exam.ts';
 import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
 import type { Shares } from '#content/course/shares.ts';
 import { isPast } from '#content/course/window.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { earningWords } from './earning-languages.ts';
@@ -13,7 +14,7 @@ import { examsOver, ownExamsOf, type CourseExam } from './own-exams.ts';
 
 /** An adjustment that is in force. */
 export interface InForce {
-  /** Null during an attempt from memory or an exam, because it may describe earlier work. */
+  /** Null during an attempt from memory or an exam, and while others may still sit it, because it may describe the work. */
   reason: string | null;
 }
 
@@ -58,6 +59,8 @@ interface Reader {
   inSeveral: boolean;
   attempts: readonly AttemptItem[];
   exams: readonly CourseExam[];
+  /** As the reader knows them. Only the own ones matter. */
+  katas: readonly Kata[];
   nowMs: number;
 }
 
@@ -66,18 +69,20 @@ export function ownGradesOf(
   courses: readonly OwnCourse[],
   { work, attempts }: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
   nowMs: number,
+  katas: readonly Kata[],
 ): OwnGrade[] {
-  const reader = { inSeveral: courses.length > 1, attempts, exams: ownExamsOf(courses, nowMs), nowMs };
+  const reader = { inSeveral: courses.length > 1, attempts, exams: ownExamsOf(courses, nowMs), katas, nowMs };
   return courses.flatMap((course) =>
     gradesOf(work, course, course.enrolment, nowMs).map((grade) => ownGradeOf(grade, course, reader)),
   );
 }
 
 function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
-  const { title, points, outOf, state, missing, lateness, movedMinutes, outside, shares, adjustments } = grade;
+  const { points, outOf, state, missing, lateness, movedMinutes, outside, shares, adjustments } = grade;
   const { nowMs } = reader;
   const assignment = findAssignment(course, grade.assignment)!;
-  const kata = knowsKata(assignment, course.enrolment, nowMs) ? grade.kata : null;
+  const kata = knowsKata(assignment, course, course.enrolment, nowMs) ? grade.kata : null;
+  const title = shownTitle(assignment, course, course.enrolment, nowMs);
   const ownExam = reader.exams.find((one) => one.assignment === assignment && one.course === course);
   const exam = ownExam ? examProgressOf(grade, ownExam, nowMs) : null;
   const phase = exam ? 'open' : phaseOf(grade, nowMs);
@@ -87,7 +92,7 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
   return {
     kata,
     title,
-    label: labelOf({ course, assignment }),
+    label: kata === null ? title : labelOf({ course, assignment }),
     points,
     outOf,
     state,
@@ -119,7 +124,8 @@ const phaseOf = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['phase']
   nowMs < (opensMs ?? 0) ? 'early' : isPast(closesMs, nowMs) ? 'closed' : 'open';
 
 /** A secret exam could be on any kata, so its reasons are hidden while any kata's are. */
-const hidesReasons = (kata: string | null, { exams, attempts }: Reader): boolean =>
+const hidesReasons = (kata: string | null, { exams, attempts, katas }: Reader): boolean =>
+  katas.some(({ slug, own }) => slug === (kata ?? slug) && own?.access === 'sat') ||
   (kata === null ? exams : examsOver(exams, kata)).some(({ state }) => ['due', 'running'].includes(state.kind)) ||
   attempts.some((one) => one.kata === (kata ?? one.kata) && one.mode === 'from-memory' && one.end === null);
 

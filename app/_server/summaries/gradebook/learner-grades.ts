@@ -1,6 +1,6 @@
 /** One learner's row of the gradebook, for their page. */
 import { findAssignment, type Course } from '#content/course/course.ts';
-import { knowsKata } from '#content/course/exam.ts';
+import { knowsKata, shownTitle } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
@@ -29,16 +29,15 @@ export async function selectLearnerGrades(place: LearnerPlace, known?: Course): 
 async function keepingSecrets(grades: readonly Grade[], course: Course, { id, cohort }: LearnerPlace) {
   const enrolments = await readEnrolments(database(), { id: cohort.id, zone: course.zone }, [id]);
   const learner = enrolments.get(id);
+  const nowMs = now().getTime();
   const isKnown = (grade: Grade): boolean =>
-    learner !== undefined && knowsKata(findAssignment(course, grade.assignment)!, learner, now().getTime());
+    learner !== undefined && knowsKata(findAssignment(course, grade.assignment)!, course, learner, nowMs);
   const inOrder = grades.toSorted(
     (one, other) => (one.dueMs ?? 0) - (other.dueMs ?? 0) || one.title.localeCompare(other.title),
   );
   const secret = inOrder.filter((grade) => !isKnown(grade));
-  const unopened = secret.filter(({ exam }) => !exam);
-  // Unlike an exam's title, a homework's is usually its kata's.
   const titleOf = (grade: Grade): string =>
-    grade.exam ? grade.title : `Upcoming homework ${unopened.indexOf(grade) + 1}`;
+    learner ? shownTitle(findAssignment(course, grade.assignment)!, course, learner, nowMs) : 'An assignment';
   return [
     ...inOrder.filter(isKnown).toSorted((one, other) => rankOf(one) - rankOf(other)),
     ...secret.map((grade) => withoutKata(grade, titleOf(grade))),

@@ -126,7 +126,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     hidings: hidings.filter(isShown),
     limits,
     endsMs,
-    course,
+    course: course && withoutReasons(course, hidings),
     work: null,
     kept: null,
   };
@@ -204,3 +204,13 @@ async function selectStuck(
     trouble: failed && (await selectTrouble(failed, titleOf)),
   };
 }
+
+/** An adjustment's reason may describe the work that is hidden. */
+const withoutReasons = (course: LearnerGrades, hidings: readonly Hiding[]): LearnerGrades => ({
+  ...course,
+  grades: course.grades.map((grade) =>
+    hidings.some(({ kata }) => kata === grade.kata)
+      ? { ...grade, adjustments: grade.adjustments.map((one) => ({ ...one, reason: '' })) }
+      : grade,
+  ),
+});

@@ -1,6 +1,10 @@
 /** What cohorts' courses hold about an account. An assignment that keeps its kata secret appears by its title alone. */
+import { findAssignment } from '#content/course/course.ts';
+import { shownTitle } from '#content/course/exam.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { isKnown, listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
 import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 
@@ -12,18 +16,24 @@ interface Named {
 
 /** Names the assignments of the account's cohorts. A removed exam stays secret too, because it may be restored. */
 async function selectNaming(accountId: string): Promise<(cohortId: string, id: string) => Named> {
-  const [rows, sittings, katas] = await Promise.all([
+  const [rows, sittings, katas, courses] = await Promise.all([
     database().assignment.findMany({ where: { cohort: { memberships: { some: { accountId } } } } }),
     database().attempt.findMany({
       where: { accountId, sitting: { not: null } },
       select: { examCohortId: true, assignment: true },
     }),
     selectKatas({ id: accountId, operator: false }),
+    listOwnCourses(accountId),
   ]);
   return (cohortId, id) => {
     const row = rows.find((one) => one.cohortId === cohortId && one.id === id);
     const kata = row?.kata ?? id;
-    if (isOwnKata(kata) && !katas.find(kata)) return { kata: null, title: row?.title || 'An assignment' };
+    const course = courses.find(({ enrolment }) => enrolment.cohortId === cohortId);
+    const assignment = course && findAssignment(course, id);
+    if (course && assignment && !isKnown({ course, assignment }))
+      return { kata: null, title: shownTitle(assignment, course, course.enrolment, now().getTime()) };
+    if (isOwnKata(kata) && !katas.find(kata))
+      return { kata: null, title: (row?.examMinutes && row.title) || 'An assignment' };
     if (!row?.title) return { kata, title: katas.titleOf(kata) };
     const hasSat = sittings.some((one) => one.examCohortId === cohortId && one.assignment === id);
     return { kata: row.examMinutes === null || row.examNamed || hasSat ? kata : null, title: row.title };
@@ -40,15 +50,19 @@ async function named(accountId: string, rows: readonly { cohortId: string; assig
 
 const cohort = { select: { name: true, timeZone: true } } as const;
 
-export const adjustments = async (accountId: string): Promise<object[]> =>
-  named(
+/** A reason may describe the work, so those on the `closed` katas are withheld with it. */
+export async function adjustments(accountId: string, closed: string[] = []): Promise<object[]> {
+  const rows = await database().adjustment.findMany({
+    where: { accountId },
+    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
+    select: { cohort, ...about, points: true, outOf: true, due: true, reason: true, createdAt: true },
+  });
+  const isClosed = (assignment: string): boolean => closed.some((kata) => assignment.startsWith(kata));
+  return named(
     accountId,
-    await database().adjustment.findMany({
-      where: { accountId },
-      orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
-      select: { cohort, ...about, points: true, outOf: true, due: true, reason: true, createdAt: true },
-    }),
+    rows.map((row) => ({ ...row, reason: isClosed(row.assignment) ? null : row.reason })),
   );
+}
 
 export const excusedLateness = async (accountId: string): Promise<object[]> =>
   named(

@@ -2,6 +2,7 @@
 import { now } from '#domain/clock.ts';
 import { assignmentsOn, listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
 import { isWorthShowing, ownGradesOf, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectKataWork } from './work.ts';
 
@@ -9,6 +10,7 @@ import { selectKataWork } from './work.ts';
 export async function listOwnGrades(learner: Actor, kata: string): Promise<OwnGrade[]> {
   const courses = await listOwnCourses(learner.id);
   if (assignmentsOn(courses, kata).length === 0) return [];
-  const grades = ownGradesOf(courses, await selectKataWork(learner, kata), now().getTime());
+  const [work, known] = await Promise.all([selectKataWork(learner, kata), selectKata(learner, kata)]);
+  const grades = ownGradesOf(courses, work, now().getTime(), known ? [known] : []);
   return grades.filter((grade) => grade.kata === kata && isWorthShowing(grade));
 }

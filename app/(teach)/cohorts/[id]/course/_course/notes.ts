@@ -34,7 +34,7 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
     kata.isOwn &&
       !terms.supervised &&
       (terms.opens
-        ? 'Until it opens, learners see only this title.'
+        ? 'Until it opens, learners see it as “Upcoming homework”, with its dates and points.'
         : 'Without an opening, learners see this kata as soon as it is set.'),
     (isMoved || isTurned) &&
       others &&
