@@ -1,6 +1,7 @@
 /** Who may see a kata's own solutions. */
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { learnsIn, onlyTeaches, type OwnMembership, type Place } from '#server/cohorts/cohort/own-memberships.ts';
 import { examBehind, hidingOf, howLong, type Hiding } from '../visibility/policy.ts';
@@ -22,9 +23,9 @@ export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(pl
 
 export type PlaceWithRule = Place & Pick<OwnMembership, 'closedUntilPass'>;
 
-/** The strictest of a learner's open cohorts decides. */
-export const mustPass = (places: readonly PlaceWithRule[]): boolean =>
-  places.some((place) => learnsIn(place) && place.closedUntilPass);
+/** A cohort's own kata always needs a pass. For ours, the strictest of a learner's open cohorts decides. */
+export const mustPass = (kata: string, places: readonly PlaceWithRule[]): boolean =>
+  isOwnKata(kata) || places.some((place) => learnsIn(place) && place.closedUntilPass);
 
 /**
  * An exam closes the solutions first, and then a clock in the kata's family. Otherwise any pass of the whole kata shows
@@ -42,7 +43,7 @@ export function accessToSolutions(
   if (attempt) return { kind: 'attempt-open', attempt };
   const pass = passesOf(kata, work).findLast(({ part }) => part === null) ?? null;
   if (pass || needsNoPass(places)) return { kind: 'shown', pass };
-  return { kind: mustPass(places) ? 'not-passed' : 'on-request' };
+  return { kind: mustPass(kata, places) ? 'not-passed' : 'on-request' };
 }
 
 export type AskedAccess = Exclude<SolutionAccess, { kind: 'on-request' }>;

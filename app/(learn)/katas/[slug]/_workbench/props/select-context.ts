@@ -1,5 +1,5 @@
 /** What a kata's page shows around its attempt: texts, earlier work and the learner's courses. Server only. */
-import { offersSolutions, type Kata } from '#content/kata-definition/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
@@ -59,7 +59,7 @@ export async function selectContext(
     grades,
     trial,
     teaches: kata.own ? isStaff : needsNoPass(places),
-    solutionsOpen: isStaff || (offersSolutions(kata) && !mustPass(places)),
+    solutionsOpen: isStaff || !mustPass(kata.slug, places),
     canAsk: await canAsk(actor, kata),
   };
 }
