@@ -66,12 +66,12 @@ it.each(both)('the other cohort’s pages show %s only that the work exists', as
   expect(board).toMatchObject({ lesson: null, rows: [{ work: { stuck: [] } }] });
 });
 
-it.each(both)('the other cohort’s files and API give %s only the work’s times and outcomes', async (who) => {
+it.each(both)('the other cohort’s files and API give %s only the attempts’ times', async (who) => {
   const textOf = async (file: string) => (await fileOf(readers[who], id, file)).text();
   for (const file of exportFiles.filter((name) => !name.endsWith('.xlsx'))) expectNothingIn(await textOf(file));
-  const masked = { outcome: 'failed', broken_rules: null, kata_name: null, kata_version: null };
-  expect(JSON.parse(await textOf('submissions.json'))).toMatchObject(Array(8).fill(masked));
-  expect(JSON.parse(await textOf('attempts.json'))).toMatchObject(Array(3).fill({ hints_opened: null }));
+  expect(JSON.parse(await textOf('submissions.json'))).toEqual([]);
+  const masked = { hints_opened: null, submissions: null, passed_at: null, passed_in_time: null, kata_name: null };
+  expect(JSON.parse(await textOf('attempts.json'))).toMatchObject(Array(3).fill(masked));
   expect(JSON.parse(await textOf('matrix.json'))).toMatchObject([{ stuck: '' }]);
   const { body } = await (await clientOf(readers[who], 'read')).ask(`/cohorts/${id}/gradebook`);
   expectNothingIn(JSON.stringify(body));

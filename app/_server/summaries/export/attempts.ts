@@ -13,8 +13,8 @@ type Row = AttemptItem &
     grantedMinutes: number;
     ownSitting: number | null;
     ownExam: string | null;
-    hints: number;
-    submissions: number;
+    hints: number | null;
+    submissions: number | null;
     passedAt: Date | null;
     pastedPercent: number | null;
     part: string | null;
@@ -24,6 +24,9 @@ type Row = AttemptItem &
     reviewer: string | null;
     reviewedAt: Date | null;
   };
+
+/** Replaces the results of an attempt at another cohort's own kata. */
+const noResults = { hints: null, submissions: null, passedAt: null, pastedPercent: null, part: null };
 
 export const attempts: Table<Row> = {
   columns: {
@@ -44,7 +47,7 @@ export const attempts: Table<Row> = {
     ended_at: ({ endedAt }) => endedAt,
     /** `handed-in`, `expired` at its deadline, `abandoned`, or `open`. */
     end: ({ end }) => end ?? 'open',
-    hints_opened: (row) => (isElsewhere(row) ? null : row.hints),
+    hints_opened: ({ hints }) => hints,
     submissions: ({ submissions }) => submissions,
     /** When the first passing submission was made. This column and the next three are empty if none passed. */
     passed_at: ({ passedAt }) => passedAt,
@@ -52,7 +55,7 @@ export const attempts: Table<Row> = {
     passed_after_seconds: (row) => row.passedAt && secondsOf(usedMs(row, row.passedAt)),
     passed_in_time: (row) => row.passedAt && inTime(row, row.passedAt),
     /** How much of that submission's text arrived at once. Also empty if that was not recorded. */
-    passed_pasted_percent: (row) => (isElsewhere(row) ? null : row.pastedPercent),
+    passed_pasted_percent: ({ pastedPercent }) => pastedPercent,
     /**
      * The word count of the latest analysis or argument. This column and the next three are empty if none was
      * submitted.
@@ -117,6 +120,7 @@ export const attempts: Table<Row> = {
       ) r on true
       where not "hasLeft" or s.submissions > 0 or w.id is not null
       order by a."startedAt", a.id`;
-    return Map.groupBy(rows, ({ accountId }) => accountId);
+    const shown = rows.map((row): Row => (isElsewhere(row) ? { ...row, ...noResults } : row));
+    return Map.groupBy(shown, ({ accountId }) => accountId);
   },
 };

@@ -12,7 +12,7 @@ export interface NamedWork {
   kataName: string | null;
 }
 
-/** Whether it is on another cohort's own kata, so that this one sees only its times and its outcome. */
+/** Whether it is on another cohort's own kata, so that this one sees only that the attempt exists. */
 export const isElsewhere = ({ kata, kataName }: NamedWork): boolean => kataName === null && isOwnKata(kata);
 
 /**

@@ -1,4 +1,4 @@
-/** The export of submissions, without their sources. */
+/** The export of submissions, without their sources. It leaves out those to another cohort's own kata. */
 import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
 import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
@@ -43,9 +43,9 @@ export const submissions: Table<Row> = {
      */
     outcome: ({ outcome }) => outcome,
     /** The ids of the rules it broke, worst first, separated by commas. */
-    broken_rules: (row) => (isElsewhere(row) ? null : row.brokenRules && rulesIn(row.brokenRules).join(',')),
+    broken_rules: ({ brokenRules }) => brokenRules && rulesIn(brokenRules).join(','),
     /** How much of its text arrived at once. Empty if that was not recorded. */
-    pasted_percent: (row) => (isElsewhere(row) ? null : row.pastedPercent),
+    pasted_percent: ({ pastedPercent }) => pastedPercent,
     judged_at: ({ judgedAt }) => judgedAt,
     /** `process` if only that part of the kata was judged, as in clocks from memory. Otherwise empty. */
     part: ({ part }) => part,
@@ -65,6 +65,9 @@ export const submissions: Table<Row> = {
       ${await joinShown(learners, cohortId)}
       where s."createdAt" >= since and s."createdAt" < until
       order by s."createdAt", s.id`;
-    return Map.groupBy(rows, ({ accountId }) => accountId);
+    return Map.groupBy(
+      rows.filter((row) => !isElsewhere(row)),
+      ({ accountId }) => accountId,
+    );
   },
 };
