@@ -5,7 +5,8 @@ import type { Prisma } from '#prisma/generated/client.ts';
 
 /**
  * Copies those that are fit and not withdrawn, each with its newest version as version 1. A suite's failure stays
- * behind, because it may quote a learner's program. Returns the new slugs by the old.
+ * behind, because it may quote a learner's program. Solutions start hidden, as the new learners have the kata
+ * still ahead. Returns the new slugs by the old.
  */
 export async function copyOwnKatas(
   transaction: Prisma.TransactionClient,
@@ -23,7 +24,7 @@ export async function copyOwnKatas(
       join "OwnKata" k using (slug) join "KataVersion" v on v.kata = k.slug and v.number = k.version
     ), katas as (
       insert into "OwnKata" (slug, "cohortId", name, version, listing, "showsSolutions", "createdAt")
-      select copy, ${to}::uuid, name, 1, listing, "showsSolutions", ${at}::timestamptz from source)
+      select copy, ${to}::uuid, name, 1, listing, false, ${at}::timestamptz from source)
     insert into "KataVersion" (kata, number, contract, files, "createdAt")
     select copy, 1, 1, files, ${at}::timestamptz from source`;
   return slugs;

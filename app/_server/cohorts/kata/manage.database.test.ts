@@ -101,7 +101,7 @@ it('a copy takes each kata’s newest version along, and leaves withdrawn and un
     include: { ownKatas: true, ruleNotes: true },
   });
   expect(ownKatas).toMatchObject([
-    { name: 'zebra-census', version: 1, showsSolutions: true, listing: { title: 'Second edition' } },
+    { name: 'zebra-census', version: 1, showsSolutions: false, listing: { title: 'Second edition' } },
   ]);
   const { slug } = ownKatas[0]!;
   expect(slug).not.toBe(kata);
