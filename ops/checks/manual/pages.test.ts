@@ -81,9 +81,9 @@ test('only the table of formats names commits, and each of them once', () => {
   );
 });
 
-test('the manual has at most 28 pages and 36,000 words', () => {
+test('the manual has at most 28 pages and 36,500 words', () => {
   expect(manual.length).toBeLessThanOrEqual(28);
-  expect(manual.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(36_000);
+  expect(manual.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(36_500);
 });
 
 test('the README ends in one entrance per folder, which links to the rest of that folder', () => {

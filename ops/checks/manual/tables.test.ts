@@ -6,6 +6,8 @@ import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import {
   draftLimit,
+  kataArchiveLimit,
+  pushLimit,
   reportLimit,
   rosterLimit,
   sourceLimit,
@@ -82,7 +84,16 @@ test('the manual states the quotas and the grace period that the site enforces',
 });
 
 test('the table of request sizes has the limits that the server enforces', () => {
-  const limits = [usualLimit, workLimit, sourceLimit, rosterLimit, draftLimit, reportLimit];
+  const limits = [
+    usualLimit,
+    workLimit,
+    sourceLimit,
+    rosterLimit,
+    draftLimit,
+    pushLimit,
+    kataArchiveLimit,
+    reportLimit,
+  ];
   expect(tableOf('docs/reference/settings.md', 'Request sizes').map((row) => row.slice(1))).toEqual(
     limits.map((limit) => [
       limit.bytes < 2 ** 20 ? kib(limit.bytes) : mib(limit.bytes / 2 ** 20),
