@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bodyTooLarge, draftLimit, reportLimit } from '#contract/access/body-limits.ts';
+import { bodyTooLarge, draftLimit, kataArchiveLimit, reportLimit } from '#contract/access/body-limits.ts';
 import { root } from '../build/root.ts';
 import { captures } from '../checks/manual/testing/pages.ts';
 import { readSettings } from '../server/settings.ts';
@@ -80,10 +80,10 @@ test('nginx passes requests to where the site listens by default', () => {
   );
 });
 
-test('nginx lets a report through only at its own address, and refuses in the site’s words', () => {
+test('nginx lets a report or a kata through only at its own address, and refuses in the site’s words', () => {
   const conf = read('ops/deploy/nginx.conf');
-  const [draft, report] = [draftLimit, reportLimit].map(({ bytes }) => `${bytes / 2 ** 20}m`);
-  expect(captures(conf, /client_max_body_size (\w+)/g)).toEqual([draft, report]);
+  const [draft, report, kata] = [draftLimit, reportLimit, kataArchiveLimit].map(({ bytes }) => `${bytes / 2 ** 20}m`);
+  expect(captures(conf, /client_max_body_size (\w+)/g)).toEqual([draft, report, kata]);
   expect(captures(conf, /location \/api\/publications\/ \{[^}]*client_max_body_size (\w+)/g)).toEqual([report]);
   expect(conf).toContain(`return 413 "${bodyTooLarge}";`);
 });
