@@ -71,7 +71,9 @@ async function everyAnswer(site: string, keys: Keys, names: Record<string, strin
     );
     // The rest name work, which this learner does not have yet.
     if (path.includes('[')) continue;
-    const headers = takesToken(address) ? { authorization: keys.read } : { cookie: keys.cookie };
+    const headers: Record<string, string> = takesToken(address)
+      ? { authorization: keys.read }
+      : { cookie: keys.cookie };
     const response = await fetch(site + path, { headers, redirect: 'manual' });
     const isStream = response.headers.get('content-type')?.startsWith('text/event-stream');
     const text = isStream ? await firstChunkOf(response) : await response.text();

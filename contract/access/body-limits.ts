@@ -2,7 +2,6 @@
  * How large a request's body may be. The server enforces this before the site parses anything
  * (ops/server/front/admit-body.ts). A test checks that every route that takes a body has a row.
  */
-import { archiveMebibytesMax } from '../folder/upload.ts';
 
 export type BodyLimit =
   /**
@@ -36,7 +35,8 @@ export const pushLimit = { ...usualLimit, bytes: 7 * mebibyte } as const satisfi
 
 export const reportLimit = { kind: 'file', bytes: 50 * mebibyte } as const satisfies BodyLimit;
 
-export const kataArchiveLimit = { kind: 'file', bytes: archiveMebibytesMax * mebibyte } as const satisfies BodyLimit;
+/** Generous, because an archive may also hold .git and node_modules. */
+export const kataArchiveLimit = { kind: 'file', bytes: 20 * mebibyte } as const satisfies BodyLimit;
 
 /** Keyed as `addresses` is. A page's row applies to the server actions that the page calls. */
 export const bodyLimits: Readonly<Record<string, BodyLimit>> = {

@@ -1,11 +1,11 @@
 /** Which files of a kata's folder count, and their limits. docs/reference/kata-folders.md states them. */
-import { sourceLimitBytes } from '../judge/request.ts';
 import { findLanguageOfFile } from '../language/languages.ts';
 
 export const requiredFiles = ['kata.json', 'prompt.md', 'suite.ts'];
 export const optionalFiles = ['mutants.json', 'hints.md', 'opening.md'];
 
-export const fileBytesMax = sourceLimitBytes;
+/** As much as a submission, because a solution is judged like one. */
+export const fileBytesMax = 65_536;
 export const solutionsMax = 12;
 
 /** Editors and operating systems leave hidden files behind, such as `._gossip.ts`. */

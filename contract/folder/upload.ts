@@ -1,10 +1,10 @@
 /** The limits on uploading a kata, and the answer to an upload. */
+import { kataArchiveLimit } from '../access/body-limits.ts';
 
 export const ownKatasMax = 200;
 export const versionsMax = 100;
 
-/** Generous, because an archive may also hold .git and node_modules. */
-export const archiveMebibytesMax = 20;
+export const archiveMebibytesMax = kataArchiveLimit.bytes / 2 ** 20;
 export const archiveEntriesMax = 20_000;
 
 export const archiveTooLarge = `This file is larger than ${archiveMebibytesMax} MiB. Leave out .git and node_modules, or upload the folder instead.`;

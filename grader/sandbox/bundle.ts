@@ -84,7 +84,7 @@ async function bundleForNode(file: string, options: BuildOptions): Promise<Outpu
   return result.outputFiles[0]!;
 }
 
-export const hashOf = (code: string): string => createHash('sha256').update(code).digest('hex').slice(0, 12);
+const hashOf = (code: string): string => createHash('sha256').update(code).digest('hex').slice(0, 12);
 
 const specifierOf = (file: string): string => JSON.stringify(`./${relative(sandboxFolder, file).split(sep).join('/')}`);
 

@@ -4,7 +4,7 @@ import { cookies } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { now } from '#domain/clock.ts';
-import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { mayUseKata } from '#domain/kata/policy.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/work/attempt/actions.ts';

@@ -5,7 +5,7 @@ import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { mayBeginKata } from '../kata/policy.ts';
+import { mayBeginKata } from '#domain/kata/policy.ts';
 import { earliest } from './next-date.ts';
 import { assignmentsOn, dateIn, type DateAt, type OwnCourse } from './own-course.ts';
 import { examClosing, ownExamsOf } from './own-exams.ts';

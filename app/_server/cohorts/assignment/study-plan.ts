@@ -10,7 +10,7 @@ import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
 import type { Evidence, RequirementStanding } from '#content/standing/standing.ts';
 import type { WorkItem, WritingItem } from '#content/standing/work.ts';
-import { mayBeginKata, mayUseKata } from '../kata/policy.ts';
+import { mayBeginKata, mayUseKata } from '#domain/kata/policy.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
 import { inOrderOfDates } from './next-date.ts';

@@ -5,11 +5,12 @@
  * A sitting always stays, drafts and all: the learner agreed to that by starting it.
  */
 import { rowsOf } from '#content/course/course.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { isStaff } from '#domain/kata/policy.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { showsOthersWork } from '../kata/policy.ts';
-import { selectKata } from '../kata/select-katas.ts';
+import { roleIn } from './roles.ts';
 import { isOfCohort, managedBy, selectWorkOwner, type WorkOwner } from './sharing.ts';
 
 export interface Kept {
@@ -66,8 +67,11 @@ export const satFor = (actor: Actor): Prisma.AttemptWhereInput => ({
 type OwnedAttempt = { id: string; accountId: string };
 
 /** Work on a cohort's own kata tells what it asks, so the learner's other cohorts learn only that it exists. */
-export const readsWorkOn = async (actor: Actor, kata: string): Promise<boolean> =>
-  showsOthersWork(kata, await selectKata(actor, kata));
+export async function readsWorkOn({ id, operator }: Actor, kata: string): Promise<boolean> {
+  if (!isOwnKata(kata)) return true;
+  const row = await database().ownKata.findUnique({ where: { slug: kata }, select: { cohortId: true } });
+  return row !== null && isStaff({ operator, role: await roleIn(row.cohortId, id) });
+}
 
 async function selectSitter(actor: Actor, { id, accountId }: OwnedAttempt): Promise<WorkOwner | null> {
   if (actor.id === accountId) return null;

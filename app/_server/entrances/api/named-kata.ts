@@ -1,6 +1,6 @@
 /** Finds the kata that a request names. People know an own kata by its name, because its slug is random. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { mayUseKata } from '#domain/kata/policy.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

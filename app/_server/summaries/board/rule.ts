@@ -12,6 +12,7 @@ import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import { showsOthersWork } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import {
   listSharing,
@@ -19,7 +20,6 @@ import {
   type ManagedCohort,
   type SharingLearner,
 } from '#server/cohorts/cohort/managed.ts';
-import { showsOthersWork } from '#server/cohorts/kata/policy.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

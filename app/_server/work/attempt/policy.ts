@@ -4,7 +4,7 @@ import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { mayUseKata } from '#domain/kata/policy.ts';
 import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 

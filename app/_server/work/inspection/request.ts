@@ -6,7 +6,7 @@ import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageTraits, languageSchema } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import { mayUseKata } from '#server/cohorts/kata/policy.ts';
+import { mayUseKata } from '#domain/kata/policy.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';

@@ -11,7 +11,7 @@ import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
-import { SuiteWarning } from '../../../_katas/suite-warning.tsx';
+import { SuiteWarning } from '#app/(teach)/cohorts/_katas/suite-warning.tsx';
 import CoursePage from '../../course/page.tsx';
 import OwnKataPage from './page.tsx';
 
