@@ -7,12 +7,12 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { wallSchema } from '#contract/teaching/wall-schema.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
+import { copyOwnKatas } from '#domain/kata/copy-katas.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Cohort, OwnIncident, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { copyOwnKatas } from '../kata/copy-katas.ts';
 import { createCohort, type CohortDone } from './cohorts.ts';
 import { refusalToLead } from './managed.ts';
 

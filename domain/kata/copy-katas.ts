@@ -1,7 +1,7 @@
 /** Takes a cohort's own katas along to its copy. Checks no policy. */
-import { now } from '#domain/clock.ts';
-import { newOwnSlug } from '#domain/kata/add-version.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { now } from '../clock.ts';
+import { newOwnSlug } from './add-version.ts';
 
 /**
  * Copies those that are fit and not withdrawn, each with its newest version as version 1. A suite's failure stays
