@@ -1,7 +1,5 @@
 /** A temporary installation that can start several times on one database, and whose CPU time is counted. */
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { minuteMs } from '#contract/time-units.ts';
 import { startInstallation } from '#ops/server/installation/installation.ts';
@@ -45,16 +43,8 @@ async function meteredSite(databaseUrl: string, database: PrismaClient): Promise
   const url = `http://127.0.0.1:${port}`;
   const own = { PORT: String(port), PUBLIC_URL: url, DATABASE_URL: databaseUrl, AUTH_SECRET: secret };
   const settings = readSettings({ ...own, DAILY_BACKUPS: '0', LOG_LEVEL: 'error' });
-  const [{ folder }] = await database.$queryRaw<
-    [{ folder: string }]
-  >`select current_setting('data_directory') as folder`;
-  const postmaster = parseInt(readFileSync(join(folder, 'postmaster.pid'), 'utf8'));
-  const meter = openMeter(
-    new Map<number, Role>([
-      [process.pid, 'supervisor'],
-      [postmaster, 'postgres'],
-    ]),
-  );
+  // PostgreSQL is a child of this process too.
+  const meter = openMeter(new Map<number, Role>([[process.pid, 'supervisor']]));
 
   async function cpuMsOf(work: () => Promise<unknown>): Promise<number> {
     const used = await meter.during(work);
