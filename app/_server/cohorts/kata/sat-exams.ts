@@ -4,6 +4,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
 
 export interface SatExam {
   kata: string;
@@ -48,3 +49,9 @@ export const stillOn = (exams: SatExams, nowMs: number): SatExam[] =>
     ({ closes, zone, extraMinutes, isBeingWritten }) =>
       isBeingWritten || nowMs < momentOf(closes, storedZone(zone), 'due') + extraMinutes * minuteMs,
   );
+
+/** Planning this statement costs more than running it, so ask only for someone who has work on an own kata. */
+export async function listStillOn(accountId: string): Promise<SatExam[]> {
+  const [{ sat }] = await database().$select<[{ sat: SatExams }]>`select ${satExams(accountId)} as sat`;
+  return stillOn(sat, now().getTime());
+}

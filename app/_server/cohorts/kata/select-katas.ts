@@ -3,7 +3,6 @@ import { cache } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { ownKata, type OwnKataRow } from '#content/kata-definition/own-kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
-import { now } from '#domain/clock.ts';
 import { knownKatasWith, publicKatas, type KnownKatas } from '#domain/kata/known-katas.ts';
 import { ownKataColumns, versionFor } from '#domain/kata/own-rows.ts';
 import { mayUseKata, accessOf, type Ties } from '#domain/kata/policy.ts';
@@ -11,7 +10,7 @@ import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { assignmentsOn, listOwnCourses } from '../assignment/own-course.ts';
-import { satExams, stillOn, type SatExams } from './sat-exams.ts';
+import { listStillOn } from './sat-exams.ts';
 
 const { sql } = Prisma;
 
@@ -55,7 +54,7 @@ const readAll = cache(async (accountId: string, operator: boolean) => {
   return knownKatasWith(await readKnown(accountId, operator, inUse));
 });
 
-type Row = OwnKataRow & Pick<Ties, 'role' | 'hasWork' | 'hasClock'> & { sat: SatExams; newestVersion: number };
+type Row = OwnKataRow & Pick<Ties, 'role' | 'hasWork' | 'hasClock'> & { newestVersion: number };
 
 async function readKnown(accountId: string, operator: boolean, which: Prisma.Sql): Promise<Kata[]> {
   // The newest attempt keeps its contract while it takes work, which includes overtime.
@@ -64,7 +63,7 @@ async function readKnown(accountId: string, operator: boolean, which: Prisma.Sql
   const rows = await database().$select<Row[]>`
     select ${ownKataColumns(versionFor(contract))}, k.version as "newestVersion",
       m.role::text, newest.id is not null as "hasWork",
-      newest."endedAt" is null and newest."deadlineAt" is not null as "hasClock", ${satExams(accountId)} as sat
+      newest."endedAt" is null and newest."deadlineAt" is not null as "hasClock"
     from "OwnKata" k
     left join "Membership" m on m."cohortId" = k."cohortId" and m."accountId" = ${accountId}::uuid and m."leftAt" is null
     left join lateral (
@@ -72,7 +71,7 @@ async function readKnown(accountId: string, operator: boolean, which: Prisma.Sql
     ) as newest on true
     where k.version is not null and ${which}`;
   const courses = rows.some(({ role }) => role === 'learner') ? await listOwnCourses(accountId) : [];
-  const closed = stillOn(rows[0]?.sat ?? null, now().getTime());
+  const closed = rows.some(({ hasWork }) => hasWork) ? await listStillOn(accountId) : [];
   return rows.flatMap((row) => {
     const isSet = assignmentsOn(courses, row.slug).length > 0;
     const access = accessOf({ ...row, operator, isSet, hasSat: closed.some(({ kata }) => kata === row.slug) });
