@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { zipSync } from 'fflate';
 import { addresses } from '#contract/access/addresses.ts';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
-import { secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { addOwnKata, addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
 import { keysOf, takesToken, type Keys } from './harness/access/ask.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -190,6 +190,24 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
     await page.reload();
     await expect(page.getByRole('main')).toContainText('Rangers count zebras.');
   });
+});
+
+test('a learner’s open page gets its verdict once the failing suite is mended @full', async ({
+  signedIn: page,
+  account,
+  other,
+  database,
+}) => {
+  test.slow();
+  const cohortId = await makeCohort(database, other, account);
+  const throwing = small.get('suite.ts')!.replace('const least', 'if (finalRequests) throw new Error();\nconst least');
+  const kata = await addOwnKata(database, cohortId, new Map([...small, ['suite.ts', throwing]]));
+  await database.assignment.create({ data: { cohortId, kata, title: 'Zebras' } });
+  const workbench = new Workbench(page);
+  await workbench.open(`/katas/${kata}`);
+  await expect(await workbench.judge(small.get('solutions/gossip.ts')!, 'internal-error')).toContainText('been told');
+  await addOwnVersion(database, kata, small);
+  await workbench.expectVerdict('passed');
 });
 
 test('kata push uploads a folder, prints the site’s check, and then finds nothing changed @full', async ({

@@ -77,6 +77,12 @@ describe('the job in view', () => {
     expect(follow(over, late)).toBe(over);
   });
 
+  it('the page follows a job again that has gone back to the judge, unless another is in view', () => {
+    const requeued = { kind: 'requeued', id: 'a', state: { kind: 'queued' } } as const;
+    expect(isUnderWay(after(accepted('a'), done('a'), requeued))).toBe(true);
+    expect(isUnderWay(after(accepted('a'), done('a'), accepted('b'), done('b'), requeued))).toBe(false);
+  });
+
   it('the page follows the server among the submissions of an attempt’s end', () => {
     const sibling = judged('a1');
     const shown = { kind: 'shown', followed: sibling, named: false } as const;

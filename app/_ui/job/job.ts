@@ -47,6 +47,8 @@ export type JobEvent<State extends JobState> =
   | { kind: 'unreachable' }
   | { kind: 'online' }
   | { kind: 'told'; id: string; state: State }
+  /** A job that was done has gone back to the judge. */
+  | { kind: 'requeued'; id: string; state: State }
   | { kind: 'connection'; id: string; connection: 'live' | 'lost' }
   /** The job that the page's address names, or else the newest that the server knew of when it answered. */
   | { kind: 'shown'; followed: Followed<State>; named: boolean };
@@ -82,6 +84,10 @@ export function follow<State extends JobState>(job: Job<State>, event: JobEvent<
     case 'connection':
       if (followed?.subject.id !== event.id || followed.connection === event.connection) return job;
       return { ...job, followed: { ...followed, connection: event.connection } };
+    case 'requeued':
+      return job.followed?.subject.id === event.id
+        ? { ...job, followed: { ...job.followed, state: event.state } }
+        : job;
     case 'shown':
       return takesPlace(job, event) ? { followed: event.followed, sending: { kind: 'idle' } } : job;
   }

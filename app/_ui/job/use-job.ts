@@ -56,9 +56,10 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
     (followed: Followed<State>, named: boolean) => dispatch({ kind: 'shown', followed, named }),
     [],
   );
+  const followAgain = (id: string): void => dispatch({ kind: 'requeued', id, state: wires.current.queued });
   /** Resolves once no request is on its way. */
   const settled = async (): Promise<void> => void (await sending.current);
-  return { job: job as Job<State>, send, sent, show, settled };
+  return { job: job as Job<State>, send, sent, show, followAgain, settled };
 }
 
 async function carryOut<State extends JobState>({ here, address, queued }: JobWiring<State>, request: JobRequest) {

@@ -8,6 +8,7 @@ import { useJob } from '#ui/job/use-job.ts';
 import type { WorkbenchProps } from '../props/workbench-props.ts';
 import { replayChoiceOf } from './replay-turn.ts';
 import { useShownSubmission } from './use-followed-submission.ts';
+import { useMended } from './use-mended.ts';
 import type { RunHere } from './use-run-here.ts';
 import { useRuns } from './use-runs.ts';
 import { useSubmissionList } from './use-submission-list.ts';
@@ -21,6 +22,7 @@ export function useJobs(page: WorkbenchProps, runHere: RunHere, isOver: boolean)
   });
   const runs = useRuns(runHere, isOver);
   useShownSubmission(page, submission.show);
+  useMended(page.kata.slug, submission.job.followed, submission.followAgain);
   const submissions = useSubmissionList(page, submission.job.followed);
   return {
     submissions,

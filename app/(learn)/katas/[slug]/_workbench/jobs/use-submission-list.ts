@@ -14,7 +14,7 @@ type Rows = readonly SubmissionRow[];
 const timeoutMs = 10_000;
 
 /** Null if the server gave no list. */
-const fetchList = (kata: string): Promise<Rows | null> =>
+export const fetchList = (kata: string): Promise<Rows | null> =>
   fetch(submissionsAddress(kata), { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) })
     .then(async (response) => submissionListSchema.parse(await response.json()).submissions)
     .catch(() => null);
