@@ -14,7 +14,7 @@ import { readWaiting } from './waiting.ts';
 
 /** The kata's submissions that did not pass, each with the version that would judge it today. */
 const failuresOf = (slug: string): Prisma.Sql => Prisma.sql`
-  select s.id, s.language, s.outcome, s."createdAt", s.verdict, ${versionFor(Prisma.sql`a.contract`)} as today
+  select s.id, s.language, s.outcome, s."createdAt", s.verdict, s."rejudgeAt", ${versionFor(Prisma.sql`a.contract`)} as today
   from "OwnKata" k join "Submission" s on s.kata = k.slug join "Attempt" a on a.id = s."attemptId"
   where k.slug = ${slug} and s.state = 'done' and s.outcome <> 'passed'`;
 
@@ -29,12 +29,14 @@ export interface FailureLeft {
   id: string;
   language: Language;
   version: number;
+  /** Whether the workers will try it again by themselves. */
+  isRetried: boolean;
 }
 
 /** What the regrade `task` has yet to judge, oldest first. */
 export const listFailuresLeft = (reading: Reading, slug: string, task: string): Promise<FailureLeft[]> =>
   reading.$queryRaw<FailureLeft[]>`
-    select f.id, f.language, f.today as version
+    select f.id, f.language, f.today as version, f."rejudgeAt" is not null as "isRetried"
     from (${failuresOf(slug)}) as f left join "Regrade" r on r."submissionId" = f.id
     where (f.outcome = 'internal-error' or (f.verdict->>'version')::int is distinct from f.today)
       and coalesce(r.suite, '') not in ('version ' || f.today, 'task ' || ${task}::text)

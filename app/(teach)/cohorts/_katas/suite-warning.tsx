@@ -17,7 +17,7 @@ export async function SuiteWarning({ actor, cohort, projected }: SuiteWarningPro
   if (titles.size === 0) return null;
   return (
     <p className="note note-ochre my-4 flex-wrap gap-y-1 wrap-anywhere">
-      {titles.size === 1 ? 'An own kata’s suite has failed.' : 'Some own katas’ suites have failed.'} No work is lost: a
+      {titles.size === 1 ? 'Your kata’s suite has failed.' : 'Your katas’ suites have failed.'} No work is lost: a
       mended version will judge it.
       {[...titles].map(([kata, title]) => (
         <Link key={kata} href={ownKataAddress(cohort, kata)} className="font-medium underline">

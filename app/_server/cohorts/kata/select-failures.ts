@@ -13,6 +13,8 @@ export interface SuiteFailure {
   failure: KataFailure;
   /** How many of its members' submissions wait for a mended version. */
   waiting: number;
+  /** The id of the first of them, if there is any. */
+  example: string | null;
 }
 
 /**
@@ -22,12 +24,12 @@ export interface SuiteFailure {
 export async function listSuiteFailures(actor: Actor, cohortId: string): Promise<SuiteFailure[]> {
   if (actor.siteHasOwnKatas === false) return [];
   const failures = await database().$select<SuiteFailure[]>`
-    select k.slug as kata, k.listing->>'title' as title, v.number as version, v.number = k.version as "isNewest", v.failure, (
-      select count(*)::int from "Membership" m
+    select k.slug as kata, k.listing->>'title' as title, v.number as version, v.number = k.version as "isNewest", v.failure, work.*
+    from "OwnKata" k join "KataVersion" v on v.kata = k.slug, lateral (
+      select count(*)::int as waiting, min(s.id::text) as example from "Membership" m
       join "Submission" s on s."accountId" = m."accountId" and s.kata = k.slug and s.outcome = 'internal-error'
       join "Attempt" a on a.id = s."attemptId" and a.contract = v.contract
-      where m."cohortId" = k."cohortId") as waiting
-    from "OwnKata" k join "KataVersion" v on v.kata = k.slug
+      where m."cohortId" = k."cohortId") as work
     where k."cohortId" = ${cohortId}::uuid and v.failure is not null and not exists (
       select from "KataVersion" where kata = k.slug and contract = v.contract and number > v.number)
     order by k.name, v.number desc`;

@@ -21,7 +21,7 @@ export async function readKataUse({ slug, cohort, version }: ManagedKata): Promi
 }
 
 export interface RegradeState extends Pick<RegradePreview, 'counts'> {
-  /** How many submissions a new regrade would judge. */
+  /** How many submissions a new regrade would judge, without those that the workers retry anyway. */
   left: number;
   /** How many got an internal error in the last one. */
   unjudged: number;
@@ -42,5 +42,11 @@ export async function readRegradeState({ slug, cohort, regrade }: ManagedKata): 
     .filter(({ from, to }) => from !== to)
     .map((effect) => ({ ...effect, accountId: effect.learner.id }));
   const moved = await nameChanges(database(), cohort.id, changes);
-  return { counts, left: left.length, unjudged, moved, adjusted: own.length - changes.length };
+  return {
+    counts,
+    left: left.filter(({ isRetried }) => !isRetried).length,
+    unjudged,
+    moved,
+    adjusted: own.length - changes.length,
+  };
 }

@@ -2,9 +2,11 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { SuiteFailure } from '#server/cohorts/kata/select-failures.ts';
+import { Link } from '#ui/controls/link.tsx';
 
 /** `address` is the kata's page. */
-export function FailureNote({ version, isNewest, failure, waiting, address }: SuiteFailure & { address: string }) {
+export function FailureNote(props: SuiteFailure & { address: string }) {
+  const { version, isNewest, failure, waiting, example, address } = props;
   return (
     <div className="note note-ochre mt-4 grid gap-1 wrap-anywhere">
       <p className="font-medium">
@@ -14,7 +16,14 @@ export function FailureNote({ version, isNewest, failure, waiting, address }: Su
         {visibleText(failure.message)}
       </p>
       <p>
-        {waiting > 0 && `${counted(waiting, 'submission waits', 'submissions wait')} for a verdict. `}
+        {example && (
+          <>
+            <Link href={`/submissions/${example}`} className="underline">
+              {counted(waiting, 'submission waits', 'submissions wait')}
+            </Link>{' '}
+            for a verdict.{' '}
+          </>
+        )}
         {isNewest ? (
           'Upload a mended suite.ts with the same kata.json, and it judges any waiting work by itself.'
         ) : (
