@@ -110,8 +110,8 @@ test('a further exam has fields and columns of its own, and released clients get
   const { katas, assignments, items } = await answer();
   expect(katas).toEqual([{ kata: etcd, points: 5 }]);
   expect(assignments).toEqual([
-    { ...first[0], title: 'Leader election on etcd' },
-    { assignment, kata: etcd, title: 'Midterm', points: 40 },
+    { ...first[0], title: 'Leader election on etcd', kataName: null },
+    { assignment, kata: etcd, title: 'Midterm', points: 40, kataName: null },
   ]);
   const waiting = { ungraded: 'pending', total: null, grades: null, withheld: [], otherGrades: first };
   expect(items).toMatchObject([{ ...waiting, furtherGrades: [], furtherWithheld: [{ assignment, why: 'verdict' }] }]);

@@ -121,6 +121,10 @@ it('a page’s title numbers a submission within its attempt, for its owner alon
   await judged(attempt, allHeld);
   const place = { attempt: 1, number: 2 };
   const name = { kata: attempt.kata, language: 'typescript', ...place, outcome: 'passed', part: null, learner: null };
-  expect(await selectOptionalSubmissionName(actor, id)).toEqual(name);
+  expect(await selectOptionalSubmissionName(actor, id)).toEqual({
+    ...name,
+    kataTitle: 'Lamport and vector clocks',
+    version: null,
+  });
   expect(await selectOptionalSubmissionName(await someActor(), id)).toBeNull();
 });

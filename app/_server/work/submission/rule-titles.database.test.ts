@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
 import { quoted, readRuleTitles } from './rule-titles.ts';
+
+withServerDatabase();
 
 const kata = 'idempotent-payments';
 const rule = 'handler-under-30-lines';
