@@ -4,11 +4,11 @@ import { examWords } from './exam-words.ts';
 import { useDateWords } from './use-date-words.ts';
 
 /** "Exam: 40 points, 30 minutes. It is open now, and closes today, 11:00." Nothing for homework. */
-export function ExamLine({ grade }: { grade: OwnGrade }) {
+export function ExamLine({ grade, prefix }: { grade: OwnGrade; prefix?: string }) {
   const wordsOf = useDateWords();
   const { exam } = grade;
   if (exam === null) return null;
-  const { lead, rest } = examWords({ ...grade, exam }, wordsOf);
+  const { lead, rest } = examWords({ ...grade, exam }, wordsOf, prefix);
   return (
     <span className="wrap-anywhere" data-exam={exam.state}>
       <b>{lead}</b> {rest}

@@ -23,12 +23,15 @@ export function titledExam(label: string | null, isResit = false): string {
 /** "Exam resit “Midterm” in Spring" */
 export const examName = (grade: OwnGrade): string => titledExam(grade.label, grade.exam?.isResit) + inCohort(grade);
 
-/** The `lead` stands out. */
-export function examWords(grade: ExamGrade, wordsOf: (date: DateAt) => DateWords): { lead: string; rest: string } {
+/** The `lead` stands out, and begins with `prefix`. */
+export function examWords(
+  grade: ExamGrade,
+  wordsOf: (date: DateAt) => DateWords,
+  prefix = `${examName(grade)}: `,
+): { lead: string; rest: string } {
   const { exam } = grade;
-  const name = examName(grade);
   const isSet = grade.adjustedPoints !== null;
-  const worth = `${name}: ${isSet ? scoreWords(grade) : counted(grade.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
+  const worth = `${prefix}${isSet ? scoreWords(grade) : counted(grade.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
   if (exam.isCalledOff) return { lead: worth, rest: 'Your instructor has withdrawn its kata, so you can’t start it.' };
   const closes = bothTimes(wordsOf(exam.closes));
   switch (exam.state) {
@@ -42,14 +45,14 @@ export function examWords(grade: ExamGrade, wordsOf: (date: DateAt) => DateWords
     case 'running':
       return { lead: worth, rest: `It is open now, and closes ${closes}.` };
     case 'missed':
-      if (isSet) return { lead: `${name}: ${scoreWords(grade)}.`, rest: '' };
+      if (isSet) return { lead: `${prefix}${scoreWords(grade)}.`, rest: '' };
       return {
-        lead: `${name}: missed.`,
+        lead: `${prefix}missed.`,
         rest: `It closed ${closes}. Only your instructor can give you another window.`,
       };
     case 'sat': {
       const { result, why } = resultWords(grade);
-      return { lead: `${name}: ${result}.`, rest: why };
+      return { lead: `${prefix}${result}.`, rest: why };
     }
   }
 }

@@ -3,6 +3,7 @@ import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { BackToCourse } from '#app/(learn)/katas/[slug]/_workbench/exam/back-to-course.tsx';
 import { usualLanguage } from '#app/(learn)/katas/[slug]/_workbench/props/start-defaults.ts';
+import { saysExam } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
@@ -60,7 +61,8 @@ async function Start({ actor, offer, leads }: { actor: Actor; offer: ExamOffer; 
         {kata && kata.title !== title && ` · ${kata.title}`}
       </p>
       <Heading className="mt-1 mb-4 wrap-anywhere">
-        {names[offer.kind]}: <bdi>{visibleText(title)}</bdi>
+        {(offer.kind !== 'exam' || !saysExam(title)) && `${names[offer.kind]}: `}
+        <bdi>{visibleText(title)}</bdi>
       </Heading>
       {notice && <NoticeLine from={cohort.name} notice={notice} />}
       {offer.kind === 'trial' && (

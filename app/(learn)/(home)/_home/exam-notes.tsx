@@ -4,6 +4,7 @@ import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
 import { keyOf } from '#app/(learn)/_course/grade-words.ts';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
+import { saysExam } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { dayMs } from '#contract/time-units.ts';
 import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
@@ -28,7 +29,8 @@ export function ExamNotes({ home: { course, next } }: { home: Home }) {
         <section aria-label="Exams" className="mt-4 grid grid-cols-1 gap-2">
           {noted.map((grade) => (
             <p key={keyOf(grade)} className="note block text-14 wrap-anywhere">
-              <Title grade={grade} /> · <ExamLine grade={{ ...grade, label: null }} />
+              <Title grade={grade} /> ·{' '}
+              <ExamLine grade={{ ...grade, label: null }} prefix={isSaid(grade) ? '' : undefined} />
               {grade.exam.state === 'upcoming' &&
                 !grade.exam.isCalledOff &&
                 ' This page will lead to the start when it opens.'}
@@ -39,6 +41,9 @@ export function ExamNotes({ home: { course, next } }: { home: Home }) {
     </>
   );
 }
+
+/** Whether its title says all that the line's own beginning would. */
+const isSaid = ({ title, cohort, exam }: ExamGrade): boolean => saysExam(title) && cohort === null && !exam.isResit;
 
 function Title({ grade: { title, kata, exam } }: { grade: ExamGrade }) {
   const href = exam.state === 'due' && !exam.isCalledOff ? '/exam' : kata && `/katas/${kata}`;

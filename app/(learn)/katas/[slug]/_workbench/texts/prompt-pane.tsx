@@ -72,7 +72,7 @@ export function PromptPane(props: PromptPaneProps) {
         tabs={[
           { name: 'prompt', label: 'Task', panel: prompt, kept: true },
           { name: 'contract', label: 'Contract', panel: <div className="contract">{contract}</div>, kept: true },
-          ...(offered.length > 0 || solutions ? [hintsTab] : []),
+          ...(offered.length > 0 || (solutions && !kata.own) ? [hintsTab] : []),
         ]}
         foot={
           kata.source !== undefined && (

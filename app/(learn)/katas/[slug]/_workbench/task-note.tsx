@@ -4,8 +4,8 @@ import { useState } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { saveBeforeStart } from '../use-saved-start.ts';
-import type { WorkbenchState } from '../use-workbench.ts';
+import { saveBeforeStart } from './use-saved-start.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 
 export function TaskNote({ kata, workbench }: { kata: Kata; workbench: WorkbenchState }) {
   const { attempt, phase } = workbench.controls;
