@@ -4,15 +4,17 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { zipSync } from 'fflate';
-import { addresses } from '#contract/access/addresses.ts';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
+import { addresses } from '#contract/access/addresses.ts';
 import { addOwnKata, addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { choosePort } from '#prisma/free-port.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
 import { keysOf, takesToken, type Keys } from './harness/access/ask.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { removeAccount, signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { exportedPoints, inMinutes } from './harness/data/exam.ts';
+import { runNpm } from './harness/installation/npm-command.ts';
 import { CoursePage } from './harness/pages/course.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -208,6 +210,29 @@ test('a learner’s open page gets its verdict once the failing suite is mended 
   await expect(await workbench.judge(small.get('solutions/gossip.ts')!, 'internal-error')).toContainText('been told');
   await addOwnVersion(database, kata, small);
   await workbench.expectVerdict('passed');
+});
+
+test('two sites show a new version at once @full', async ({ account, database, installation }) => {
+  const kata = await addOwnKata(database, await makeCohort(database, account), small);
+  const port = await choosePort();
+  const { databaseUrl: DATABASE_URL, authSecret: AUTH_SECRET, url: PUBLIC_URL } = installation;
+  const second = runNpm('start:web', { PORT: String(port), PUBLIC_URL, DATABASE_URL, AUTH_SECRET, DAILY_BACKUPS: '0' });
+  const { cookie } = await keysOf(installation, database, account);
+  const prompts = () =>
+    Promise.all(
+      [installation.url, `http://127.0.0.1:${port}`].map(async (site) => {
+        const page = await fetch(`${site}/katas/${kata}`, { headers: { cookie } });
+        return /Rangers count \w+/.exec(await page.text())?.[0];
+      }),
+    );
+  try {
+    await second.printed('Ctrl-C stops everything.');
+    expect(await prompts()).toEqual(['Rangers count zebras', 'Rangers count zebras']);
+    await addOwnVersion(database, kata, new Map([...small, ['prompt.md', 'Rangers count foals.']]));
+    expect(await prompts()).toEqual(['Rangers count foals', 'Rangers count foals']);
+  } finally {
+    second.clear();
+  }
 });
 
 test('kata push uploads a folder, prints the site’s check, and then finds nothing changed @full', async ({
