@@ -31,7 +31,7 @@ describe('a verdict’s words', () => {
     expect(new Set(kinds.map(headingOf)).size).toBe(kinds.length);
   });
 
-  it('an internal error names whoever can put it right', () => {
+  it('an internal error says who can put it right', () => {
     const ours = { ...common, kind: 'internal-error', id: '7f3a' } as const;
     const own = { ...ours, kata: 'own-0123456789ab' };
     expect(explainEnding(ours)).toContain('ask the operator to run “regrade --apply”');
