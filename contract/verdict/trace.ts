@@ -6,6 +6,7 @@
  */
 import { z } from 'zod';
 import { nodeFaultKinds } from './faults.ts';
+import { actingLineSchema, ownValueSchema, variableSchema } from './variables.ts';
 
 /** A message. Its send, delivery and loss share `id`, and no other message has it. */
 const messageSchema = z.object({
@@ -55,6 +56,10 @@ const traceEventSchema = z.object({
   timers: z.array(z.number()).optional(),
   /** What the submission printed during the event: its beginning, with an ellipsis, if it was long. */
   console: z.string().optional(),
+  /** All of the node's own fields after the event, in the program's order. Absent if the judge did not read them. */
+  variables: z.array(variableSchema).optional(),
+  /** In the order in which they first acted. */
+  lines: z.array(actingLineSchema).optional(),
 });
 export type TraceEvent = z.infer<typeof traceEventSchema>;
 
@@ -105,6 +110,8 @@ export const traceSchema = z.object({
   clients: z.literal(true).optional(),
   /** In order. A counterexample leaves out timers that fired and changed nothing. */
   events: z.array(traceEventSchema),
+  /** The values to which the events' `variables` point. */
+  values: z.array(ownValueSchema).optional(),
   /** Partitions, link by link. */
   cuts: z.array(cutSchema).optional(),
   /** Leases and sessions, in the order in which they began. */
