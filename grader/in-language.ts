@@ -12,7 +12,7 @@ import {
   type Wording,
 } from '#contract/language/vocabulary.ts';
 import type { RunReport, RunSummary } from '#contract/verdict/run-report.ts';
-import type { Cause, Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
+import type { Cause, Counterexample, StepChecks, Verdict, Violation } from '#contract/verdict/verdict.ts';
 
 export function inLanguage<Result extends Verdict | RunReport>(result: Result, wording: Wording | undefined): Result {
   if (!wording) return result;
@@ -28,6 +28,7 @@ export function inLanguage<Result extends Verdict | RunReport>(result: Result, w
     ...('bonusViolations' in given && { bonusViolations: violations(given.bonusViolations) }),
     ...('rules' in given && given.rules && { rules: titled(given.rules) }),
     ...('stages' in given && given.stages && { stages: titled(given.stages) }),
+    ...('steps' in given && given.steps && { steps: stepsIn(given.steps, wording) }),
     ...('remarks' in given &&
       given.remarks && { remarks: given.remarks.map((remark) => ({ ...remark, message: say(remark.message) })) }),
     ...('summary' in given && given.summary && { summary: citingIn(given.summary, vocabulary) }),
@@ -47,6 +48,21 @@ const spelt = (counterexample: Counterexample, spelling: Vocabulary): Counterexa
   ...counterexample,
   trace: { ...counterexample.trace, spelling },
 });
+
+function stepsIn(steps: StepChecks, wording: Wording): StepChecks {
+  const { within } = steps;
+  if (!within?.shortfall) return steps;
+  const given = within.shortfall;
+  const shortfall =
+    given.kind === 'violation'
+      ? { ...given, violation: violationIn(given.violation, wording) }
+      : {
+          ...given,
+          error: translateQuoting(given.error, wording.sentences),
+          ...(given.counterexample && { counterexample: spelt(given.counterexample, wording.spelling) }),
+        };
+  return { ...steps, within: { ...within, shortfall } };
+}
 
 function violationIn(violation: Violation, { sentences: vocabulary, spelling }: Wording): Violation {
   const { message, cause, counterexample } = violation;

@@ -6,12 +6,21 @@ import { translate, type Vocabulary } from '#contract/language/vocabulary.ts';
 import type { Opening } from '../opening/opening.ts';
 import { visibleText } from '../words/visible-text.ts';
 import { folderCode, folderPrompt, folderRules, withoutTitle } from './folder-texts.ts';
-import { folderOf, oncePerKata, readKataTexts, readOpening, readOpeningText, type KataTexts } from './read-kata.ts';
+import {
+  folderOf,
+  oncePerKata,
+  readKataTexts,
+  readOpening,
+  readOpeningText,
+  readSteps,
+  type KataTexts,
+} from './read-kata.ts';
 import { readRules, type RuleWords } from './read-rules.ts';
 import { readStages, type StageNames } from './read-stages.ts';
 import { readFolderVocabulary, readVocabulary } from './read-vocabulary.ts';
+import type { LessonStep } from './steps.ts';
 
-export type { KataTexts, RuleWords, StageNames };
+export type { KataTexts, LessonStep, RuleWords, StageNames };
 
 type Use = 'texts' | 'verdicts';
 
@@ -25,20 +34,23 @@ export interface Material {
   rules: readonly RuleWords[];
   /** In the order in which a learner builds them. `stagesIn` makes their titles plain text. */
   stages: StageNames;
+  /** Each stage's, in order. Empty if the kata has none. */
+  steps: readonly LessonStep[];
   vocabulary(language: Language, use: Use): Vocabulary;
 }
 
 /** Throws for a slug outside the catalogue. */
 export const readShippedMaterial = oncePerKata(async (slug): Promise<Material> => {
-  const [texts, opening, openingText, rules, stages] = await Promise.all([
+  const [texts, opening, openingText, rules, stages, steps] = await Promise.all([
     readKataTexts(slug),
     readOpening(slug),
     readOpeningText(slug),
     readRules(),
     readStages(),
+    readSteps(slug),
   ]);
   const vocabulary = onceEach((language, use) => readVocabulary(folderOf(slug), language, use));
-  return { texts, opening, openingText, rules: rules[slug] ?? [], stages: stages.get(slug) ?? [], vocabulary };
+  return { texts, opening, openingText, rules: rules[slug] ?? [], stages: stages.get(slug) ?? [], steps, vocabulary };
 });
 
 interface Written {
@@ -46,10 +58,11 @@ interface Written {
   prompt: string;
   hints: string[];
   opening?: string;
+  steps?: readonly LessonStep[];
 }
 
 /** For a folder that is not in the catalogue. Its texts lose the characters that could hide or reorder words. */
-export const folderMaterial = ({ description, prompt, hints, opening = '' }: Written): Material => ({
+export const folderMaterial = ({ description, prompt, hints, opening = '', steps = [] }: Written): Material => ({
   texts: {
     // An escape left open would swallow our fine print, so the author's part is cleaned first. kata.json allows none.
     prompt: visibleText(folderPrompt(description, visibleText(prompt))),
@@ -60,6 +73,7 @@ export const folderMaterial = ({ description, prompt, hints, opening = '' }: Wri
   openingText: visibleText(withoutTitle(opening)),
   rules: folderRules(description).map((rule) => reworded(rule, visibleText)),
   stages: stagesFor(description.faults).map(({ id, title }) => ({ id, title })),
+  steps: steps.map((step) => stepReworded(step, visibleText)),
   vocabulary: onceEach((language, use) => readFolderVocabulary(description, language, use)),
 });
 
@@ -73,17 +87,26 @@ function onceEach(read: Material['vocabulary']): Material['vocabulary'] {
   };
 }
 
-type Worded = Pick<KataTexts, 'prompt' | 'hints'>;
+export type Worded = Pick<KataTexts, 'prompt' | 'hints'> & Pick<Material, 'steps'>;
 const worded = new WeakMap<Vocabulary, Worded>();
 
-/** The prompt and the hints in one language's words. */
+/** The prompt, the hints and the steps in one language's words. */
 export function textsIn(language: Language, material: Material): Worded {
   const vocabulary = material.vocabulary(language, 'texts');
   const { prompt, hints } = material.texts;
   const say = (text: string): string => translate(text, vocabulary);
-  if (!worded.has(vocabulary)) worded.set(vocabulary, { prompt: say(prompt), hints: hints.map(say) });
+  if (!worded.has(vocabulary)) {
+    const steps = material.steps.map((step) => stepReworded(step, say));
+    worded.set(vocabulary, { prompt: say(prompt), hints: hints.map(say), steps });
+  }
   return worded.get(vocabulary)!;
 }
+
+const stepReworded = (step: LessonStep, say: (text: string) => string): LessonStep => ({
+  ...step,
+  title: say(step.title),
+  text: say(step.text),
+});
 
 const reworded = (rule: RuleWords, say: (text: string) => string): RuleWords => ({
   ...rule,

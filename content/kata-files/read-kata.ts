@@ -6,6 +6,7 @@ import { findKata } from '../catalogue.ts';
 import { type Opening, openingSchema } from '../opening/opening.ts';
 import { findDescription } from './find-description.ts';
 import { folderCode, folderPrompt, withoutTitle } from './folder-texts.ts';
+import { type LessonStep, lessonSteps, withSettings, writtenSteps } from './steps.ts';
 
 export interface KataTexts {
   /** Markdown. Empty if the kata isn't written yet. */
@@ -61,6 +62,14 @@ export const readOpening = oncePerKata(async (slug): Promise<Opening | null> => 
 export const readOpeningText = oncePerKata(async (slug): Promise<string> => {
   const text = findKata(slug) ? await readOrEmpty(join(folderOf(slug), 'opening.md')) : '';
   return withoutTitle(text);
+});
+
+/** Empty if it has none, or is not in the catalogue. A first line such as `<!-- family: payments -->` shares texts. */
+export const readSteps = oncePerKata(async (slug): Promise<LessonStep[]> => {
+  const own = findKata(slug) ? await readOrEmpty(join(folderOf(slug), 'steps.md')) : '';
+  const family = withSettings(own).settings.get('family');
+  const shared = family ? await readFile(join(folderOf(slug), '../../families', family, 'steps.md'), 'utf8') : '';
+  return lessonSteps(writtenSteps(own), writtenSteps(shared));
 });
 
 export const folderOf = (slug: string): string =>

@@ -13,6 +13,7 @@ import type {
   Remark,
   RuleResult,
   StageResult,
+  StepChecks,
   TooManyEvents,
   Verdict,
   Violation,
@@ -63,8 +64,17 @@ export type SessionStage = StageResult & { staticRules?: readonly string[] };
 /** What a result says about a kata's stages, if it has any. A verdict or a report has the same fields. */
 export interface Staged {
   stages?: SessionStage[];
+  steps?: LocatedSteps;
   unfinished?: true;
 }
+
+/** A shortfall's lines and columns are those of the generated module. */
+export interface LocatedSteps extends Pick<StepChecks, 'perStage'> {
+  within?: { stage: string; held: number; shortfall?: LocatedShortfall };
+}
+export type LocatedShortfall =
+  | { kind: 'violation'; violation: LocatedViolation }
+  | ({ kind: 'crash'; counterexample?: Counterexample } & CrashSite);
 
 /** A timer or a call that makes events. */
 export type EventSource = Pick<TooManyEvents, 'call' | 'timerMs'> & Partial<Position>;

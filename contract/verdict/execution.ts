@@ -1,5 +1,6 @@
 /** The executions in a verdict, and their names in the viewer's address. */
 import type { RunSummary } from './run-report.ts';
+import { shortfallOf } from './steps.ts';
 import type { Trace } from './trace.ts';
 import { type Counterexample, type Verdict, type Violation, violationsOf } from './verdict.ts';
 
@@ -16,14 +17,24 @@ export type Execution =
 /** A violation is named after its rule. These two have no rule. */
 export const crashName = 'crash';
 export const sampleName = 'sample';
+/** The current step's shortfall. No rule's id has an underscore. */
+export const stepName = 'current_step';
 
 /** Null if the verdict has no execution of this name. */
 export function executionOf(verdict: Verdict, name: string): Execution | null {
+  if (name === stepName) return stepExecutionOf(verdict);
   const violation = violationsOf(verdict).find(({ invariant }) => invariant === name);
   if (violation) return { kind: 'violation', violation };
   if (verdict.kind === 'crashed' && verdict.counterexample && name === crashName)
     return { kind: 'crash', error: verdict.error, line: verdict.line, counterexample: verdict.counterexample };
   return verdict.kind === 'passed' && name === sampleName ? { kind: 'sample', trace: verdict.sample } : null;
+}
+
+function stepExecutionOf(verdict: Verdict): Execution | null {
+  const shortfall = shortfallOf(verdict);
+  if (shortfall?.kind !== 'crash') return shortfall ?? null;
+  const { counterexample } = shortfall;
+  return counterexample ? { ...shortfall, counterexample } : null;
 }
 
 export function traceOf(execution: Execution): Trace {

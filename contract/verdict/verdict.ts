@@ -101,7 +101,7 @@ export type RuleResult = z.infer<typeof ruleResultSchema>;
  */
 const rules = z.array(ruleResultSchema).optional();
 
-/** One step of a kata that gives credit on the way, such as its `Process` class. */
+/** One part of a kata that gives credit on the way, such as its `Process` class. */
 export const stageResultSchema = z.object({
   id: z.string(),
   /** Code is in backticks. */
@@ -113,6 +113,32 @@ export type StageResult = z.infer<typeof stageResultSchema>;
 
 /** In the order in which a learner writes them. Absent if the kata has none, and in older verdicts. */
 export const stagesSchema = z.array(stageResultSchema).optional();
+
+/** Why a step's check failed. */
+const shortfallSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('violation'), violation: violationSchema }),
+  z.object({
+    kind: z.literal('crash'),
+    error: z.string(),
+    line: z.number().int().positive().optional(),
+    counterexample: counterexampleSchema.optional(),
+  }),
+]);
+export type Shortfall = z.infer<typeof shortfallSchema>;
+
+/** How far a program has come through its kata's steps, which earn nothing. Read it with `stepsPassed`. */
+export const stepChecksSchema = z.object({
+  /** How many steps each stage has. A stage's last step passes with the stage, and the others have checks. */
+  perStage: z.array(z.number().int().positive()),
+  /** The first stage that its schedules did not pass, and how many of its checks held. */
+  within: z
+    .object({ stage: z.string(), held: z.number().int().nonnegative(), shortfall: shortfallSchema.optional() })
+    .optional(),
+});
+export type StepChecks = z.infer<typeof stepChecksSchema>;
+
+/** Absent if the kata has no steps, in a replay and in older verdicts. */
+const steps = stepChecksSchema.optional();
 
 /** Set if nothing is wrong but stages that are not started. Read it with `isUnfinished`. */
 export const unfinishedSchema = z.literal(true).optional();
@@ -225,6 +251,7 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     remarks: z.array(remarkSchema).optional(),
     rules,
     stages: stagesSchema,
+    steps,
     unfinished: unfinishedSchema,
   }),
   crashedSchema.extend({
@@ -232,6 +259,7 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     counterexample: counterexampleSchema.optional(),
     rules,
     stages: stagesSchema,
+    steps,
     unfinished: unfinishedSchema,
   }),
   exhaustedSchema.extend(provenance),

@@ -20,6 +20,7 @@ import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { playOnce } from './scenario/playing.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { stageOf, type StageSheet, stageSheet } from './stages.ts';
+import { stepChecksOf } from './step-checks.ts';
 import { type CeilingReached, tooManyEvents } from './too-many-events.ts';
 import { Overrun, sessionLog } from './world/log.ts';
 import { unstartedOf } from './world/started.ts';
@@ -207,7 +208,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       // A broken rule or a crash tells the learner more than a ceiling does.
       if (reached && firstFailure === undefined && !crashed)
         return { ...tally, ...(yield* tooManyEvents(options, reached)) };
-      return yield* conclusionOf(options, { tally, failures, crashed, first });
+      const result = yield* conclusionOf(options, { tally, failures, crashed, first });
+      const steps = yield* stepChecksOf(options, result);
+      return steps ? { ...result, steps } : result;
     },
   };
   return {

@@ -26,6 +26,16 @@ export interface Stage<Schedule = unknown> extends WorldStage {
   staticRules?: readonly string[];
   /** The ids of stages without which its scenarios cannot be played. */
   needs?: readonly string[];
+  /** One for each of its steps but the last, in steps.md's order. A kata has steps if any stage has this list. */
+  checks?: readonly StepCheck[];
+}
+
+/** What a step asks, although its stage does not hold yet. Every program that holds the stage must pass it. */
+export interface StepCheck extends Pick<WorldStage, 'started'> {
+  /** A few small schedules of the suite's scenarios, the plainest first. */
+  plays(): readonly Play[];
+  /** The ids of the rules that they must keep, causes first. */
+  rules: readonly string[];
 }
 
 /** Throws unless each scenario has a stage, and each stage or rule that a stage names exists. A suite may have none. */
@@ -36,7 +46,7 @@ export function checkStages(stages: readonly Stage[], scenarios: readonly Scenar
   for (const need of stages.flatMap(({ needs = [] }) => needs))
     if (!stages.some(({ id }) => id === need)) throw new Error(`stage ${need} is needed but not listed`);
   for (const stage of stages)
-    for (const rule of stage.rules ?? [])
+    for (const rule of [stage, ...(stage.checks ?? [])].flatMap(({ rules = [] }) => rules))
       if (!stage.scenarios?.some(({ rules }) => rules.some(({ id }) => id === rule)))
         throw new Error(`stage ${stage.id} names rule ${rule}, which its scenarios never check`);
 }

@@ -1,9 +1,18 @@
 /** Turns an outcome into what a verdict or a report says. Lines become the learner's own, and nothing of ours shows. */
-import type { Crash, LocatedRemark, LocatedViolation, Position, Staged, Tally } from '#contract/judge/judge-session.ts';
+import type {
+  Crash,
+  LocatedRemark,
+  LocatedShortfall,
+  LocatedSteps,
+  LocatedViolation,
+  Position,
+  Staged,
+  Tally,
+} from '#contract/judge/judge-session.ts';
 import { explained } from '#contract/judge/missed.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
-import type { Counterexample, Remark, Verdict, Violation } from '#contract/verdict/verdict.ts';
+import type { Counterexample, Remark, Shortfall, StepChecks, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import type { SourcePositions } from './engine.ts';
 import { type Limits, totalCpuMsOf } from './limits.ts';
 import type { Outcome } from './outcome.ts';
@@ -15,7 +24,7 @@ type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 /** The rest of a verdict or a report. It has a tally if anything was explored, and console output after a run. */
 export type Ending = Without<Verdict | RunReport, keyof Provenance | keyof Staged | 'console'> &
   Partial<Tally> &
-  Staged & { console?: string };
+  Omit<Staged, 'steps'> & { steps?: StepChecks; console?: string };
 
 /** The parser, the lexer and the engine each have a nesting limit, and share this message. */
 export const tooDeep = 'Your code is nested too deeply or is too complex to parse.';
@@ -28,14 +37,15 @@ const eventConsoleUnitsMax = 4_000;
 export function endingOf(outcome: Outcome, positions: SourcePositions, limits: Limits): Ending {
   switch (outcome.kind) {
     case 'explored': {
-      const { kind: _, remarks, texts: __, sample, bonus, violations: located, ...tally } = outcome;
+      const { kind: _, remarks, texts: __, sample, bonus, violations: located, steps, ...counts } = outcome;
+      const tally = { ...counts, ...stepsIn(steps, positions) };
       const violations = located.map((violation) => inOwnLines(violation, positions));
       return violations.some((violation) => !violation.bonus)
         ? { ...tally, kind: 'failed', violations, ...remarksIn(remarks, positions) }
         : { ...tally, kind: 'passed', bonus, bonusViolations: violations, sample };
     }
     case 'ran': {
-      const { remarks, console, ...ran } = outcome;
+      const { remarks, console, steps: _, ...ran } = outcome;
       return { ...ran, ...remarksIn(remarks, positions), ...consoleOf(console, positions, limits) };
     }
     case 'crashed':
@@ -76,6 +86,24 @@ function lineOf(position: Partial<Position>, positions: SourcePositions): { line
 function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: SourcePositions): { remarks?: Remark[] } {
   if (!remarks?.length) return {};
   return { remarks: remarks.map((remark) => ({ message: remark.message, ...lineOf(remark, positions) })) };
+}
+
+function stepsIn(steps: LocatedSteps | undefined, positions: SourcePositions): { steps?: StepChecks } {
+  if (!steps?.within?.shortfall) return steps ? { steps } : {};
+  return {
+    steps: { ...steps, within: { ...steps.within, shortfall: shortfallIn(steps.within.shortfall, positions) } },
+  };
+}
+
+function shortfallIn(shortfall: LocatedShortfall, positions: SourcePositions): Shortfall {
+  if (shortfall.kind === 'violation') return { ...shortfall, violation: inOwnLines(shortfall.violation, positions) };
+  const { error, counterexample } = shortfall;
+  return {
+    kind: 'crash',
+    error: printable(positions.rewrite(error), errorUnitsMax),
+    ...lineOf(shortfall, positions),
+    ...(counterexample && { counterexample: inOwnWords(counterexample, positions) }),
+  };
 }
 
 function inOwnLines({ cause, counterexample, ...violation }: LocatedViolation, positions: SourcePositions): Violation {
@@ -152,6 +180,7 @@ function crashEnding(crash: Crash, positions: SourcePositions, limits: Limits): 
     ...(counterexample && { counterexample: inOwnWords(counterexample, positions) }),
     ...(rules && { rules }),
     ...(stages && { stages }),
+    ...stepsIn(crash.steps, positions),
     ...(unfinished && { unfinished }),
   };
 }

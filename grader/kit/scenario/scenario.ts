@@ -155,8 +155,13 @@ export interface Scenario {
   fromData(entries: readonly Entry[], hints: Hints<Play>): Play | null;
 }
 
+/** A scenario that still knows the type of its schedules, so that a step's check can bring its own. */
+export interface ScenarioOf<Schedule> extends Scenario {
+  playOf(schedule: Schedule): Play;
+}
+
 /** Hides a plan's types, so that one suite can hold scenarios whose schedules and observations differ. */
-export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Scenario {
+export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): ScenarioOf<Schedule> {
   const bind = (schedule: Schedule): Play => ({
     plan,
     schedule,
@@ -179,6 +184,7 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
     rules: plan.rules,
     directed: plan.directed.map(bind),
     typical: plan.typical?.map(bind) ?? [],
+    playOf: bind,
     seeded: (random) => bind(plan.seeded(random)),
     fromData(entries, { ruleId, origin, displaced }) {
       const schedule = plan.fromData

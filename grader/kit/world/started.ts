@@ -6,13 +6,13 @@ import { Crash, type Subject } from './subject.ts';
 /** A half-written stage counts as not started, under the title of the part that is `missing`. */
 export type Started = boolean | { missing: string };
 
-/** One step of a kata that gives credit on the way. */
+/** One part of a kata that gives credit on the way. */
 export interface WorldStage {
   id: string;
   /** Code is in backticks. */
   title: string;
   /**
-   * False while the learner has left this step as the starter had it. Answer false only on evidence that no right
+   * False while the learner has left this part as the starter had it. Answer false only on evidence that no right
    * program can give. Default, and if it throws a `Crash`: started.
    */
   started?(subject: Subject): Started | Steps<Started>;

@@ -1,0 +1,83 @@
+/**
+ * A lesson splits a stage into steps. The last passes with the stage, and each earlier one has a check: a few schedules
+ * that need nothing of the later steps. Checks are played once the verdict is settled, and only in the first stage that
+ * did not hold, so they change no outcome and no trace hash.
+ */
+import type { LocatedShortfall, LocatedSteps, SessionResult } from '#contract/judge/judge-session.ts';
+import type { Steps } from '../check/steps.ts';
+import type { Concluding } from './conclusion.ts';
+import { type Broken, noteBreach } from './counterexample/breaches.ts';
+import { crashOf, located, type Shrinking, violationOf } from './counterexample/counterexample.ts';
+import { playOnce } from './scenario/playing.ts';
+import type { Outcome } from './scenario/scenario.ts';
+import type { Scheduled } from './scenario/schedules.ts';
+import { stageOf, type StepCheck } from './stages.ts';
+import { Overrun, tallyLog } from './world/log.ts';
+import { unstartedOf } from './world/started.ts';
+
+/** A check's schedules are small to begin with. */
+const budget = { triesMax: 120, eventsMax: 3_000 };
+
+/** `rule` is undefined if the program threw. */
+interface Failure extends Scheduled {
+  outcome: Outcome;
+  rule: string | undefined;
+}
+
+/** Undefined if the kata has no steps, or the result no stages. */
+export function* stepChecksOf(options: Concluding, result: SessionResult): Steps<LocatedSteps | undefined> {
+  const { stages, replay } = options;
+  if (replay || !result.stages || stages.every(({ checks }) => checks === undefined)) return undefined;
+  const perStage = stages.map(({ checks = [] }) => checks.length + 1);
+  const open = stages[result.stages.findIndex(({ outcome }) => outcome !== 'held')];
+  if (!open) return { perStage };
+  const { id: stage, title, checks = [] } = open;
+  for (const [held, check] of checks.entries()) {
+    const unstarted = yield* unstartedOf([{ id: stage, title, started: check.started }], options);
+    if (unstarted.size > 0) return { perStage, within: { stage, held } };
+    const failure = yield* firstFailure(options, check);
+    if (!failure) continue;
+    // The verdict's own error says more, because it comes with advice.
+    const hasThrown = result.kind === 'crashed' && !result.unfinished;
+    const shortfall = hasThrown ? undefined : yield* shortfallOf(options, failure, stage);
+    return { perStage, within: { stage, held, ...(shortfall && { shortfall }) } };
+  }
+  return { perStage, within: { stage, held: checks.length } };
+}
+
+function* firstFailure(options: Concluding, { plays, rules }: StepCheck): Steps<Failure | undefined> {
+  for (const [index, play] of plays().entries()) {
+    const seed = (options.seed + index) >>> 0;
+    const outcome = yield* playOnce(options, play, seed, tallyLog(options.subject.meter));
+    if (outcome.kind === 'crashed') return { play, seed, outcome, rule: undefined };
+    const rule = rules.find((id) => outcome.findings.has(id));
+    if (rule !== undefined) return { play, seed, outcome, rule };
+  }
+  return undefined;
+}
+
+function* shortfallOf(
+  { program, subject, stages, harms, effort = 1 }: Concluding,
+  { play, seed, outcome, rule }: Failure,
+  stage: string,
+): Steps<LocatedShortfall | undefined> {
+  const shrinking: Shrinking = {
+    program,
+    subject,
+    triesMax: budget.triesMax * effort,
+    eventsMax: budget.eventsMax * effort,
+    stageOf: (smaller) => stageOf(stages, smaller),
+  };
+  if (outcome.kind === 'crashed') {
+    if (outcome.crash instanceof Overrun) return undefined;
+    return { kind: 'crash', ...(yield* crashOf(shrinking, play, seed, outcome.crash)) };
+  }
+  const id = rule!;
+  const finding = outcome.findings.get(id)!;
+  const events = outcome.told(finding)?.length ?? outcome.trace().events.length;
+  const breach = { play, seed, finding, observed: outcome.observed, events, stage: stageOf(stages, play) };
+  const broken = new Map<string, Broken>();
+  noteBreach(broken, id, breach, outcome, 1);
+  const violation = yield* located(shrinking, yield* violationOf(shrinking, id, broken.get(id)!, false));
+  return { kind: 'violation', violation: { ...violation, stage, ...(harms.has(id) && { harm: true }) } };
+}
