@@ -6,6 +6,7 @@
 import type { Replay } from '../verdict/replay.ts';
 import type { RunSummary } from '../verdict/run-report.ts';
 import type { Trace } from '../verdict/trace.ts';
+import type { OwnValue } from '../verdict/variables.ts';
 import type {
   Cause,
   Cost,
@@ -136,6 +137,9 @@ export interface Microtasks {
   run(): boolean;
 }
 
+/** A field of one of the program's objects. */
+export type OwnField = [name: string, value: OwnValue];
+
 /** The program's module. Its instances share no state, not even module variables. */
 export interface Program extends ProgramRealm {
   /**
@@ -188,6 +192,13 @@ export interface Program extends ProgramRealm {
   listen(on: boolean): void;
   /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */
   printed(): string;
+  /**
+   * The own fields of an object that one of the program's classes constructed, in the program's order and within
+   * `fieldLimits`. It leaves out fields that hold the object itself, anything in `handed`, or a part of that, such as an
+   * environment's `disk`. Call it only between the program's steps. It runs none of the program's code, changes nothing
+   * and never throws. Undefined if the object cannot be read, as after its process has died.
+   */
+  fieldsOf?(holder: object, handed: readonly object[]): OwnField[] | undefined;
   /** Empties the console output that a run has kept so far. */
   discardOutput?(): void;
   /** Restarts the virtual Math.random and Date for a schedule, so that no schedule depends on the one before it. */
