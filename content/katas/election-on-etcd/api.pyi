@@ -5,34 +5,6 @@ A node may crash at any await, and restart with the same id and no memory. No
 `except` or `finally` runs then. It may be cut off from etcd. It may be paused:
 none of its code runs, and what arrives meanwhile comes in order when it
 resumes. So an answer may come before an overdue timer or timeout.
-
-A call does nothing until you await it or give it to a task. Cancelling it only
-stops you waiting: it may still take effect.
-
-`asyncio` has tasks, futures, TaskGroup, Event, Queue, Lock, gather, shield,
-sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
-counts in seconds, but the environment counts in milliseconds. Your tasks run
-until they all wait before the next answer, event or timer comes. An exception
-that leaves a task has escaped, unless you await or cancel that task within
-10 s.
-
-These calls are misuses, which end the job even inside a `try`:
-- an argument of the wrong type, such as an int or None as a lease to revoke;
-- a TTL that is not a whole number of seconds from 1 to 600;
-- a revision or version that is not a whole number of at least 0;
-- an empty key, a key over 256 characters or a value over 1,024;
-- more than 16 entries in `compare`, `success` or `failure`;
-- a branch that puts a key twice, or both puts and deletes it;
-- a token that is not a number, or NaN as a delay.
-
-Bytes, and a number that is not finite, raise an error before anything is sent.
-A token must be below 2**53.
-
-Import these names from `election_on_etcd`. The only other modules are abc,
-bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
-graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
-random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
-and `sys` little more than stdout and stderr. To debug, print or log.
 """
 
 from collections.abc import Callable, Sequence
@@ -311,3 +283,32 @@ __all__ = [
     "WatchEvent",
     "WatchResponse",
 ]
+
+"""A call does nothing until you await it or give it to a task. Cancelling it
+only stops you waiting: it may still take effect.
+
+`asyncio` has tasks, futures, TaskGroup, Event, Queue, Lock, gather, shield,
+sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
+counts in seconds, but the environment counts in milliseconds. Your tasks run
+until they all wait before the next answer, event or timer comes. An exception
+that leaves a task has escaped, unless you await or cancel that task within
+10 s.
+
+These calls are misuses, which end the job even inside a `try`:
+- an argument of the wrong type, such as an int or None as a lease to revoke;
+- a TTL that is not a whole number of seconds from 1 to 600;
+- a revision or version that is not a whole number of at least 0;
+- an empty key, a key over 256 characters or a value over 1,024;
+- more than 16 entries in `compare`, `success` or `failure`;
+- a branch that puts a key twice, or both puts and deletes it;
+- a token that is not a number, or NaN as a delay.
+
+Bytes, and a number that is not finite, raise an error before anything is sent.
+A token must be below 2**53.
+
+Import these names from `election_on_etcd`. The only other modules are abc,
+bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
+graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
+random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
+and `sys` little more than stdout and stderr. To debug, print or log.
+"""

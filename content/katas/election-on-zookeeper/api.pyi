@@ -7,33 +7,6 @@ At any await, a node may be:
   memory, and the old session lives on until it expires;
 - paused. Nothing of it runs, not even its client's pings;
 - cut off from ZooKeeper, in one direction or both.
-
-A call does nothing until you await it or give it to a task. Cancelling it only
-stops you waiting: it may still take effect. A listener, a watcher or a timer's
-callback may be an `async def`, which then runs as a new task each time.
-`asyncio` has tasks, futures, TaskGroup, Event, Queue, Lock, gather, shield,
-sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
-counts in seconds, but the environment counts in milliseconds. Your tasks run
-until they all wait before the next answer, event or timer comes. An exception
-that leaves a task has escaped, unless you await or cancel that task within
-10 s.
-
-These calls are misuses, which end the job even inside a `try`:
-- an argument of the wrong type, such as an int as data;
-- a version that is not whole, or NaN as a delay;
-- a path that does not start with "/", has an empty name, "." or ".." in it, is
-  not printable ASCII, or has more than 200 characters;
-- data of more than 1,000 characters;
-- `connect` while 20 of the node's clients are neither closed nor EXPIRED.
-
-Bytes, and a number that is not finite, raise an error before anything is sent.
-A token must be below 2**53.
-
-Import these names from `election_on_zookeeper`. The only other modules are abc,
-bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
-graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
-random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
-and `sys` little more than stdout and stderr. To debug, print or log.
 """
 
 from collections.abc import Callable
@@ -259,3 +232,32 @@ __all__ = [
     "ZooKeeper",
     "ZooKeeperError",
 ]
+
+"""A call does nothing until you await it or give it to a task. Cancelling it
+only stops you waiting: it may still take effect. A listener, a watcher or a
+timer's callback may be an `async def`, which then runs as a new task each time.
+
+`asyncio` has tasks, futures, TaskGroup, Event, Queue, Lock, gather, shield,
+sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
+counts in seconds, but the environment counts in milliseconds. Your tasks run
+until they all wait before the next answer, event or timer comes. An exception
+that leaves a task has escaped, unless you await or cancel that task within
+10 s.
+
+These calls are misuses, which end the job even inside a `try`:
+- an argument of the wrong type, such as an int as data;
+- a version that is not whole, or NaN as a delay;
+- a path that does not start with "/", has an empty name, "." or ".." in it, is
+  not printable ASCII, or has more than 200 characters;
+- data of more than 1,000 characters;
+- `connect` while 20 of the node's clients are neither closed nor EXPIRED.
+
+Bytes, and a number that is not finite, raise an error before anything is sent.
+A token must be below 2**53.
+
+Import these names from `election_on_zookeeper`. The only other modules are abc,
+bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
+graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
+random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
+and `sys` little more than stdout and stderr. To debug, print or log.
+"""

@@ -1,19 +1,4 @@
-"""Payments on DynamoDB: what you define, and what your handler gets.
-
-A call does nothing until you await it or give it to a task. `asyncio` runs in
-virtual time and counts in seconds. It has tasks, futures, sleep, gather, wait,
-wait_for, timeout, shield, TaskGroup, Event, Queue and Lock, which reach only
-one request's own tasks. Cancelling a call, as `wait_for` does, only stops you
-waiting: it may still take effect. A slow call has not failed, so a timeout of
-your own must leave each call more than its 30 seconds. A killed handler's tasks
-stop too, and no `except`, `finally` or `__aexit__` runs.
-
-Import these names from `payments_on_dynamodb`. The only other modules are abc,
-bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
-graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
-random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
-and `sys` little more than stdout and stderr. To debug, print or log.
-"""
+"""Payments on DynamoDB: what you define, and what your handler gets."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -254,3 +239,18 @@ __all__ = [
     "TableTimeout",
     "Throttled",
 ]
+
+"""A call does nothing until you await it or give it to a task. `asyncio` runs
+in virtual time and counts in seconds. It has tasks, futures, sleep, gather,
+wait, wait_for, timeout, shield, TaskGroup, Event, Queue and Lock, which reach
+only one request's own tasks. Cancelling a call, as `wait_for` does, only stops
+you waiting: it may still take effect. A slow call has not failed, so a timeout
+of your own must leave each call more than its 30 seconds. A killed handler's
+tasks stop too, and no `except`, `finally` or `__aexit__` runs.
+
+Import these names from `payments_on_dynamodb`. The only other modules are abc,
+bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
+graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
+random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
+and `sys` little more than stdout and stderr. To debug, print or log.
+"""

@@ -5,12 +5,6 @@ Indexes start at 1: entry i is `log[i - 1]`. Index 0 has term 0.
 Import these types from `raft_log`. Use its dataclasses, not dicts. A tuple
 counts as a list, and a StrEnum or IntEnum member as its value. The judge copies
 what you send and save, and what you receive and load is yours to change.
-
-The only other modules are abc, bisect, collections, contextlib, copy,
-dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http,
-itertools, json, logging, math, operator, random, re, string, sys, textwrap,
-types and typing. `datetime` has no clock, and `sys` little more than stdout and
-stderr. To debug, print or log.
 """
 
 from dataclasses import dataclass
@@ -119,3 +113,10 @@ __all__ = [
     "Persistent",
     "State",
 ]
+
+"""The only other modules are abc, bisect, collections, contextlib, copy,
+dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http,
+itertools, json, logging, math, operator, random, re, string, sys, textwrap,
+types and typing. `datetime` has no clock, and `sys` little more than stdout and
+stderr. To debug, print or log.
+"""

@@ -61,15 +61,14 @@ export function pythonContract(description: Description): string {
   const replies = answered.map(({ key, reply }) => `\`${key}\` takes ${typeInWords(reply!)}.`);
   const replyTypes = ['request: int', `value: ${unionOf(answered.map(({ reply }) => reply!))}`];
   const hasDisk = terms.hasDisk(description);
-  const paragraphs = [
-    ...terms.conditions(description),
-    `Import these types from \`${pythonModuleOf(description.slug)}\`. ${messages}`,
-    modules,
-  ];
   const header = spaced(
     wrapped(`"""${told(terms.introduction(description))}`, columns),
     bulleted(terms.promises(description).map(told), columns),
-    ...paragraphs.map((text) => wrapped(text, columns)),
+    ...terms.conditions(description).map((text) => wrapped(text, columns)),
+  );
+  const notes = spaced(
+    wrapped(`"""Import these types from \`${pythonModuleOf(description.slug)}\`. ${messages}`, columns),
+    wrapped(modules, columns),
   );
   const disk = spaced(
     method('load', [], 'Any', 'The last saved JSON, or None at the first start.'),
@@ -122,6 +121,7 @@ export function pythonContract(description: Description): string {
       ['class Environment:', indented(indent, environment)],
       ['class Node:', indented(indent, node)],
       `__all__ = [${hasDisk ? '"Disk", ' : ''}"Environment", "Timer"]`,
+      [notes, '"""'],
     ),
   );
 }
