@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
 import { instructorNoteSchema } from '../teaching/announcements.ts';
 import { changeSchema } from '../verdict/change.ts';
+import { lessonSchema } from '../verdict/lesson.ts';
 import { runOutcomeSchema } from '../verdict/run-report.ts';
 import { ruleOutcomes, verdictSchema } from '../verdict/verdict.ts';
 
@@ -50,6 +51,8 @@ export const submissionStateSchema = z.discriminatedUnion('kind', [
     explained: explainedSchema.optional(),
     /** Since the attempt's previous verdict. */
     changes: z.array(changeSchema).optional(),
+    /** Only in practice. Elsewhere the verdict has no `steps` either. */
+    lesson: lessonSchema.optional(),
     /** Only for the submission's own learner. */
     instructorNotes: z.array(instructorNoteSchema).optional(),
   }),

@@ -34,6 +34,8 @@ const submissionRowSchema = z.object({
   shown: z.custom<ShownOutcome>((kind) => typeof kind === 'string').nullable(),
   /** "2 of 5 stages passed", which pages show in place of "Failed". */
   headway: z.string().nullish(),
+  /** In practice: how many of the kata's steps pass, unless all do. */
+  steps: z.object({ passed: z.number(), of: z.number() }).nullish(),
   /**
    * What the verdict opens with, if those are our words: a headline, the stages that are not started, or the part
    * that passed. Code is in backticks.

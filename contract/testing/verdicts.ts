@@ -72,3 +72,14 @@ export function failedAt(
     })),
   };
 }
+
+/** The steps of `failedAt`'s stages are `perStage`, and this many of them pass. A check that fails breaks rule `step`. */
+export function failedAtStep(passed: number, perStage = [3, 1, 1]): Extract<Verdict, { kind: 'failed' }> {
+  const stages = perStage.flatMap((count, stage) => Array.from({ length: count }, () => stage));
+  const stage = stages[passed]!;
+  const verdict = failedAt(stage, ['later']);
+  const violation = { ...violationOf('step', false), headline: 'Headline of step' };
+  const shortfall = stages[passed + 1] === stage && { shortfall: { kind: 'violation' as const, violation } };
+  const within = { stage: verdict.stages![stage]!.id, held: passed - stages.indexOf(stage), ...shortfall };
+  return { ...verdict, steps: { perStage, within } };
+}

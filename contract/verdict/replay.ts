@@ -13,6 +13,8 @@ export const replayChoiceSchema = z.object({
   submission: z.uuid(),
   /** Absent for the execution in which the code threw. */
   rule: z.string().max(200).optional(),
+  /** Set for the current step's counterexample. */
+  ofStep: z.literal(true).optional(),
 });
 export type ReplayChoice = z.infer<typeof replayChoiceSchema>;
 

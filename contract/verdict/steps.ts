@@ -1,9 +1,10 @@
 /** How to read a verdict as a lesson: which step is the current one, and what it still lacks. Pure. */
-import { stagesOf } from './shown-outcome.ts';
+import { headwayOf, stagesOf } from './shown-outcome.ts';
 import { type Shortfall, type StageResult, type StepChecks, type Verdict, violationsOf } from './verdict.ts';
 
 interface Stepped {
   kind: string | null;
+  unfinished?: true | null | undefined;
   stages?: readonly StageResult[] | null | undefined;
   steps?: StepChecks | null | undefined;
 }
@@ -26,6 +27,12 @@ export function stepsPassed(result: Stepped): StepsPassed | null {
 }
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
+
+/** "3 of 9 steps passed". A result without steps, such as one under a clock, counts its stages. */
+export function shownHeadwayOf(result: Stepped): string | null {
+  const steps = stepsPassed(result);
+  return steps ? `${steps.passed} of ${steps.of} steps passed` : headwayOf(result);
+}
 
 const openStageOf = (result: Stepped): StageResult | undefined =>
   stagesOf(result).find(({ outcome }) => outcome !== 'held');

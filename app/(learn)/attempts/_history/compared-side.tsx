@@ -1,7 +1,8 @@
 /** The heading and the shown text of one side of a comparison. */
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
-import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { shownHeadwayOf } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { ComparedSide } from '#ui/history/compare-view.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
@@ -20,7 +21,7 @@ export function comparedSide({ name, href, at, language, verdict }: SideFacts, w
   const { text, leftOut } = shownSource(whole);
   const words = [
     language && languageTraits[language].name,
-    verdict && (headwayOf(verdict) ?? outcomes[shownOutcome(verdict)].word),
+    verdict && (shownHeadwayOf(verdict) ?? outcomes[shownOutcome(verdict)].word),
     verdict?.part && partOnly(verdict.part),
   ].filter(Boolean);
   return {

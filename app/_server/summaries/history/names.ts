@@ -1,11 +1,13 @@
 /** Just enough about an attempt or a submission for a page's title, under the same rules as the page. */
 import type { Language } from '#contract/language/languages.ts';
-import { headwayOf, shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { shownHeadwayOf } from '#contract/verdict/steps.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import type { Gist } from '#server/work/submission/summary.ts';
+import { type Gist, stepsColumn } from '#server/work/submission/summary.ts';
 import { visibilityOfSubmission, visibilityOfAttempt, type Visibility } from '#server/work/visibility/visibility.ts';
 
 export type AttemptSubject =
@@ -34,7 +36,7 @@ export interface SubmissionName {
   attempt: number;
   number: number;
   outcome: ShownOutcome | null;
-  /** See `headwayOf`. */
+  /** See `shownHeadwayOf`. */
   headway?: string;
   /** Set if only this part of the kata was judged. */
   part: string | null;
@@ -47,12 +49,16 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
   const visibility = await visibilityOfSubmission(actor, id);
   if (visibility.kind !== 'shown') return null;
   const [[row], kataTitle, learner] = await Promise.all([
-    database().$queryRaw<(Omit<SubmissionName, 'kataTitle' | 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
+    database().$queryRaw<
+      (Omit<SubmissionName, 'kataTitle' | 'learner'> & Pick<Gist, 'unfinished' | 'stages' | 'steps'>)[]
+    >`
       select s.kata, s.language, a.number as attempt, s.outcome, v.part, v.version, v.unfinished, v.stages,
+        ${stepsColumn(Prisma.sql`a.id`)},
         (select count(*)::int from "Submission" as other
          where other."attemptId" = a.id and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
       from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
-      left join lateral jsonb_to_record(s.verdict) as v(part text, version int, unfinished boolean, stages jsonb) on true
+      left join lateral jsonb_to_record(s.verdict)
+        as v(part text, version int, unfinished boolean, stages jsonb, steps jsonb) on true
       where s.id = ${id}::uuid`,
     selectKataTitle(actor, visibility.kata),
     visibility.owner === actor.id
@@ -60,8 +66,8 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
       : database().account.findUnique({ where: { id: visibility.owner }, select: { name: true } }),
   ]);
   if (!row) return null;
-  const { outcome: kind, unfinished, stages, ...place } = row;
+  const { outcome: kind, unfinished, stages, steps, ...place } = row;
   const outcome = kind && shownOutcome({ kind, unfinished: unfinished ?? undefined, stages: stages ?? undefined });
-  const headway = headwayOf({ kind, unfinished, stages }) ?? undefined;
+  const headway = shownHeadwayOf({ kind, unfinished, stages, steps }) ?? undefined;
   return { ...place, kataTitle, outcome, headway, learner: learner?.name ?? null };
 }

@@ -20,7 +20,7 @@ import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listHidings, readSeenSubmissions } from '../visibility/hiding.ts';
 import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { shownState, withoutChanges } from './state.ts';
-import { leadColumn, summaryOf, rulesForUntitled, type Gist } from './summary.ts';
+import { leadColumn, stepsColumn, summaryOf, rulesForUntitled, type Gist } from './summary.ts';
 
 export type SubmissionDetail = {
   id: string;
@@ -91,7 +91,7 @@ interface Listing {
   forWorkbench?: boolean;
 }
 
-type ListedRow = Omit<SubmissionRow, 'shown' | 'summary'> & Gist;
+type ListedRow = Omit<SubmissionRow, 'shown' | 'steps' | 'summary'> & Gist;
 
 const isBeforeClock = Prisma.sql`exists (
   select from "Attempt" as running where running."accountId" = "Submission"."accountId" and running.kata = "Submission".kata
@@ -115,7 +115,7 @@ export async function listSubmissions(
       coalesce(v.schedules, "schedulesExplored") as schedules,
       "attemptId" as attempt, by::text as by, "pastedPercent",
       exists (select from "Regrade" where "submissionId" = listed.id and "addedAt" is not null) as regraded,
-      v.part, v.unfinished, v.stages, ${leadColumn}, ${column}
+      v.part, v.unfinished, v.stages, ${stepsColumn(Prisma.sql`listed."attemptId"`)}, ${leadColumn}, ${column}
     from (
       select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent"
       from "Submission"
@@ -127,14 +127,14 @@ export async function listSubmissions(
       order by "createdAt" desc, id desc
       limit ${limit}) as listed
     left join lateral jsonb_to_record(verdict) as v(
-      violations jsonb, rules jsonb, stages jsonb, unfinished boolean, part text,
+      violations jsonb, rules jsonb, stages jsonb, steps jsonb, unfinished boolean, part text,
       error text, message text, resource text, schedules int) on true
     order by "createdAt" desc, id desc`;
   const rows = await readSeenSubmissions(actor.id, read);
   const today = await rulesForUntitled(rows);
-  return rows.map(({ part, unfinished, stages, lead, ...row }) => ({
+  return rows.map(({ part, unfinished, stages, steps, lead, ...row }) => ({
     ...row,
-    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, lead }, today[row.kata]),
+    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, steps, lead }, today[row.kata]),
   }));
 }
 

@@ -1,5 +1,6 @@
 /** Finds the counterexample that a learner asks to play again. */
 import type { ReplayChoice, ReplayOrder } from '#contract/verdict/replay.ts';
+import { asLesson } from '#contract/verdict/steps.ts';
 import { type Counterexample, type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -13,7 +14,7 @@ import { maySeeOldWork } from '../visibility/policy.ts';
 export async function selectOptionalReplayOrder(
   actor: Actor,
   kata: string,
-  { submission, rule }: ReplayChoice,
+  { submission, rule, ofStep }: ReplayChoice,
 ): Promise<ReplayOrder | null> {
   const laterClock = {
     kata,
@@ -23,12 +24,13 @@ export async function selectOptionalReplayOrder(
   } as const;
   const row = await database().submission.findUnique({
     where: { id: submission, accountId: actor.id, kata, account: { attempts: { none: laterClock } } },
-    select: { attemptId: true, verdict: true },
+    select: { attemptId: true, verdict: true, attempt: { select: { mode: true } } },
   });
   if (row === null) return null;
   if (maySeeOldWork(await listHidings(actor), { kata, attempt: row.attemptId }).kind === 'denied') return null;
   const verdict = verdictSchema.safeParse(row.verdict).data;
-  const counterexample = verdict && counterexampleOf(verdict, rule);
+  const isLesson = ofStep && row.attempt.mode === 'practice';
+  const counterexample = verdict && counterexampleOf(isLesson ? asLesson(verdict) : verdict, rule);
   if (!verdict || !counterexample) return null;
   const { seed, schedule } = counterexample;
   return { seed: verdict.seed, part: verdict.part, replay: { seed, schedule, invariant: rule } };

@@ -12,13 +12,12 @@ import {
   type Explained,
 } from '#contract/job/progress.ts';
 import { languageSchema } from '#contract/language/languages.ts';
-import { baselineSchema, type Change, changesSince } from '#contract/verdict/change.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { asLesson } from '#contract/verdict/steps.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
-import { database } from '#server/database.ts';
 import { maySeeRules, type Hiding } from '../visibility/policy.ts';
+import { selectHeadway } from './headway.ts';
 import { placeOf } from './line.ts';
 import { readVerdictMaterial } from './rule-titles.ts';
 
@@ -32,22 +31,26 @@ export async function shownState(
 ): Promise<SubmissionState> {
   const state = await submissionState(row, placeSince);
   if (state.kind !== 'done') return state;
-  const { verdict } = state;
+  const { isLesson, changes, lesson } = await selectHeadway(row, state.verdict);
+  const seesRules = maySeeRules(hidings, row).kind === 'allowed';
+  const verdict = isLesson && seesRules ? state.verdict : withoutSteps(state.verdict);
   const rules = rulesOf(verdict);
-  const changes = await selectChanges(row, verdict);
-  const told = changes.length > 0 ? { ...state, changes } : state;
+  const told = { ...state, verdict, ...(changes.length > 0 && { changes }) };
   // A rule's explanation restates the prompt, so an attempt from memory gets none.
-  if (maySeeRules(hidings, row).kind === 'denied') return rules ? { ...told, ...withheld(verdict, rules) } : told;
-  return { ...told, explained: await explain(row, verdict) };
+  if (!seesRules) return rules ? { ...told, ...withheld(verdict, rules) } : told;
+  return { ...told, ...(lesson && { lesson }), explained: await explain(row, verdict) };
 }
+
+/** Timed attempts and exams keep the whole task, and their verdicts know nothing of steps. */
+const withoutSteps = (verdict: Verdict): Verdict => ('steps' in verdict ? { ...verdict, steps: undefined } : verdict);
 
 /** For a former learner's work: the previous submission may be from before they joined. */
 export const withoutChanges = (state: SubmissionState): SubmissionState =>
-  state.kind === 'done' ? { ...state, changes: undefined } : state;
+  state.kind === 'done' ? { ...state, changes: undefined, lesson: undefined } : state;
 
 /** Covers only the rules that the verdict shows with a counterexample. Undefined if there are none. */
 async function explain({ kata, language }: ShownRow, verdict: Verdict): Promise<Explained | undefined> {
-  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  const shown = new Set(violationsOf(asLesson(verdict)).map(({ invariant }) => invariant));
   if (shown.size === 0) return undefined;
   const material = await readVerdictMaterial(kata, verdict.version);
   const worded = [...shown].flatMap((id) => findRule(material, id, languageSchema.parse(language)) ?? []);
@@ -67,26 +70,6 @@ function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionSta
   for (const rule of rules) if (!rule.bonus && !isNamed(rule)) counts[rule.outcome] += 1;
   const named = 'rules' in verdict ? { ...verdict, rules: rules.filter(isNamed) } : verdict;
   return { kind: 'done', verdict: named, ruleNotes: { kind: 'withheld', counts } };
-}
-
-/**
- * Compares a verdict with the last one that ran the rules, in the same attempt and language. Other code is no edit of
- * this.
- */
-async function selectChanges({ id, createdAt, language }: ShownRow, verdict: Verdict): Promise<Change[]> {
-  if (stagesOf(verdict).length === 0) return [];
-  const [before] = await database().$queryRaw<unknown[]>`
-    select v.suite, v.schedules, v.stages,
-      jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' as lead
-    from (
-      select verdict from "Submission"
-      where "attemptId" = (select "attemptId" from "Submission" where id = ${id}::uuid)
-        and language = ${language} and outcome in ('passed', 'failed', 'crashed')
-        and ("createdAt", id) < (${createdAt}, ${id}::uuid)
-      order by "createdAt" desc, id desc
-      limit 1) as previous,
-    jsonb_to_record(verdict) as v(suite text, schedules int, stages jsonb, violations jsonb)`;
-  return changesSince(baselineSchema.safeParse(before).data, verdict);
 }
 
 export type StateRow = Pick<Submission, 'id' | 'kata' | 'state' | 'schedulesExplored' | 'schedulesPlanned' | 'verdict'>;

@@ -3,9 +3,10 @@ import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
-import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
-import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
+import { shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
+import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { readVerdictMaterial } from './rule-titles.ts';
 
@@ -15,6 +16,8 @@ export interface Gist {
   part: string | null;
   unfinished: true | null;
   stages: StageResult[] | null;
+  /** Only in practice, and without counterexamples. */
+  steps?: StepChecks | null;
   /** The violation that it opens with, and the title that it stores for that rule. */
   lead: { rule: string; headline: string | null; title: string | null } | null;
 }
@@ -29,11 +32,25 @@ export const leadColumn = Prisma.sql`(
     v.violations->0)) as opening(invariant text, headline text)
   where invariant is not null) as lead`;
 
+/** A gist's `steps`. The query unpacks them as `v`, and `attempt` is the id of the submission's attempt. */
+export const stepsColumn = (attempt: Prisma.Sql): Prisma.Sql => Prisma.sql`
+  case when v.steps is not null and (select mode from "Attempt" where id = ${attempt}) = 'practice'
+    then v.steps #- '{within,shortfall,violation,counterexample}' #- '{within,shortfall,counterexample}' end as steps`;
+
+type Summary = Pick<SubmissionRow, 'shown' | 'headway' | 'steps' | 'summary'>;
+
 /** `rules`: the kata's rules today, for a verdict that stores no headlines. */
-export function summaryOf(
-  gist: Gist,
-  rules: readonly RuleWords[] = [],
-): Pick<SubmissionRow, 'shown' | 'headway' | 'summary'> {
+export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Summary {
+  const result = { ...gist, kind: gist.outcome };
+  const whole = summaryOfWhole(gist, rules);
+  const steps = stepsPassed(result);
+  if (steps === null) return whole;
+  const shortfall = shortfallOf(result);
+  const summary = shortfall?.kind === 'violation' ? shortfall.violation.headline : undefined;
+  return { ...whole, steps, headway: shownHeadwayOf(result), summary: summary ?? whole.summary };
+}
+
+function summaryOfWhole(gist: Gist, rules: readonly RuleWords[]): Summary {
   const { outcome, part, unfinished, stages, lead } = gist;
   if (outcome !== null && unfinished && stages)
     return { shown: shownOutcome({ kind: outcome, unfinished, stages }), summary: notStartedSentence(stages) };
@@ -42,7 +59,7 @@ export function summaryOf(
   const today = rules.find(({ id }) => id === lead.rule);
   return {
     shown: outcome,
-    headway: headwayOf({ kind: outcome, stages }),
+    headway: shownHeadwayOf({ kind: outcome, stages }),
     summary:
       lead.headline ?? today?.headline ?? headlineFromTitle(lead.title ?? today?.title ?? titleFromId(lead.rule)),
   };

@@ -1,0 +1,79 @@
+/** What a verdict means after the one before it: what the edit changed, and in practice where the lesson stands. */
+import { addsNoCode } from '#content/attempt/beyond-starter.ts';
+import { textsIn } from '#content/kata-files/material.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { baselineSchema, type Change, changesSince } from '#contract/verdict/change.ts';
+import { type Lesson, lessonOf } from '#contract/verdict/lesson.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { stepsPassed } from '#contract/verdict/steps.ts';
+import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
+import type { Submission } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { readVerdictMaterial } from './rule-titles.ts';
+
+type Row = Pick<Submission, 'id' | 'kata' | 'language'>;
+
+export interface Headway {
+  /** Whether the verdict has steps, and its attempt is practice. */
+  isLesson: boolean;
+  changes: Change[];
+  lesson?: Lesson | undefined;
+}
+
+/** The verdict before, whose fields are all null if there is none. */
+interface Earlier {
+  isLesson: boolean;
+  /** This submission's own, if it passes no step. */
+  source: Uint8Array | null;
+  kind: Verdict['kind'] | null;
+  stages: StageResult[] | null;
+  steps: StepChecks | null;
+}
+
+export async function selectHeadway(row: Row, verdict: Verdict): Promise<Headway> {
+  const earlier = stagesOf(verdict).length > 0 ? await selectEarlier(row, verdict) : undefined;
+  if (!earlier) return { isLesson: false, changes: [] };
+  const { isLesson } = earlier;
+  const changes = changesSince(baselineSchema.safeParse(earlier).data, verdict);
+  return { isLesson, changes, lesson: isLesson ? await lessonAfter(earlier, row, verdict) : undefined };
+}
+
+/**
+ * Finds the last verdict that ran the rules, in the same attempt and language. Other code is no edit of this. A lesson
+ * skips equal code, so that submitting again does not make an unwritten step look tried.
+ */
+async function selectEarlier({ id }: Row, verdict: Verdict): Promise<Earlier | undefined> {
+  const steps = stepsPassed(verdict);
+  const [earlier] = await database().$queryRaw<Earlier[]>`
+    select "isLesson", case when "isLesson" and ${steps?.passed === 0} then own.source end as source,
+      v.kind, v.suite, v.schedules, v.stages, v.steps #- '{within,shortfall}' as steps,
+      case when not "isLesson" or v.steps #> '{within,shortfall}' is null
+        then jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' end as lead
+    from "Submission" as own
+    cross join lateral (
+      select ${steps !== null} and mode = 'practice' as "isLesson" from "Attempt" where id = own."attemptId") as attempt
+    left join lateral (
+      select verdict from "Submission"
+      where "attemptId" = own."attemptId" and language = own.language and outcome in ('passed', 'failed', 'crashed')
+        and ("createdAt", id) < (own."createdAt", own.id)
+        and (not "isLesson" or source <> own.source and (outcome = 'passed' or progress is not null))
+      order by "createdAt" desc, id desc
+      limit 1) as previous on true
+    left join lateral jsonb_to_record(previous.verdict)
+      as v(kind text, suite text, schedules int, stages jsonb, steps jsonb, violations jsonb) on true
+    where own.id = ${id}::uuid`;
+  return earlier;
+}
+
+async function lessonAfter(earlier: Earlier, row: Row, verdict: Verdict): Promise<Lesson | undefined> {
+  const material = await readVerdictMaterial(row.kata, verdict.version);
+  if (!material) return undefined;
+  const language = languageSchema.parse(row.language);
+  const titles = textsIn(language, material).steps.map(({ title }) => title);
+  const starter = material.texts.starters[language] ?? '';
+  return lessonOf(verdict, titles, {
+    before: earlier.kind === 'passed' ? titles.length : (stepsPassed(earlier)?.passed ?? 0),
+    isUntouched: earlier.source !== null && addsNoCode(decodeText(earlier.source), starter, language),
+  });
+}

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { failedAt, failedAtStep } from '../testing/verdicts.ts';
+import { executionOf, stepName } from './execution.ts';
+import { leadOf } from './lead.ts';
+import { lessonOf, showsUnwritten } from './lesson.ts';
+import { asLesson, shownHeadwayOf, stepsPassed } from './steps.ts';
+import type { StageResult, Verdict } from './verdict.ts';
+
+const titles = ['a', 'b', 'c', 'd', 'e'];
+const after = (before: number, verdict: Verdict, isUntouched = false) => {
+  const lesson = lessonOf(verdict, titles, { before, isUntouched });
+  return [lesson?.turn, showsUnwritten(verdict, lesson)];
+};
+const withOutcomes = (verdict: ReturnType<typeof failedAt>, ...outcomes: StageResult['outcome'][]) => ({
+  ...verdict,
+  stages: verdict.stages!.map((stage, index) => ({ ...stage, outcome: outcomes[index]! })),
+});
+
+test('a verdict counts its checks and its stages as steps', () => {
+  expect([0, 1, 2, 3, 4].map((passed) => stepsPassed(failedAtStep(passed))?.passed)).toEqual([0, 1, 2, 3, 4]);
+  expect(shownHeadwayOf(failedAtStep(2))).toBe('2 of 5 steps passed');
+  expect(shownHeadwayOf(failedAt(2, ['a']))).toBe('2 of 3 stages passed');
+});
+
+test('a static rule breaks only the last step of its stage', () => {
+  const verdict = withOutcomes(failedAtStep(3, [3, 2, 1]), 'broken', 'broken', 'broken');
+  expect(stepsPassed(verdict)?.passed).toBe(2);
+  expect(executionOf(verdict, stepName)).toBeNull();
+});
+
+test('a lesson opens with the current step’s shortfall, and the stored verdict keeps its own lead', () => {
+  const verdict = failedAtStep(1);
+  expect(leadOf(asLesson(verdict))?.invariant).toBe('step');
+  expect(executionOf(verdict, stepName)).toMatchObject({ violation: { invariant: 'step' } });
+  expect(leadOf(verdict)?.invariant).toBe('later');
+  expect(leadOf(asLesson(failedAtStep(2)))?.invariant).toBe('later');
+});
+
+test('only a step that was tried, or that broke again, is a mistake', () => {
+  expect(after(0, failedAtStep(0), true)).toEqual(['untried', true]);
+  expect(after(3, failedAtStep(0), true)).toEqual(['untried', true]);
+  expect(after(0, failedAtStep(1))).toEqual(['gained', true]);
+  expect(after(2, failedAtStep(3))).toEqual(['gained', true]);
+  expect(after(0, failedAtStep(0))).toEqual(['tried', false]);
+  expect(after(3, failedAtStep(3))).toEqual(['tried', false]);
+  expect(after(3, failedAtStep(1))).toEqual(['lost', false]);
+});
+
+test('a mistake in a later step stays one, although the current step is not started', () => {
+  const verdict = withOutcomes(failedAtStep(3), 'held', 'not-started', 'broken');
+  expect(after(2, verdict)).toEqual(['gained', false]);
+  expect(after(3, verdict)).toEqual([undefined, false]);
+});
+
+test('a verdict with other steps, or none, is no lesson', () => {
+  expect(after(0, failedAtStep(1, [2, 1, 1]))).toEqual([undefined, false]);
+  expect(after(0, failedAt(1, ['a']))).toEqual([undefined, false]);
+});
