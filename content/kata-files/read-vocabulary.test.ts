@@ -24,11 +24,12 @@ describe.each(
   const material = await readShippedMaterial(slug);
   const { texts, rules } = material;
   const worded = textsIn(language, material);
+  const stepTexts = ({ steps }: Pick<typeof worded, 'steps'>) => steps.flatMap(({ title, text }) => [title, text]);
   const javaScriptIn = (text: string) =>
     (text.replaceAll(attribute, '').match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
 
-  test('the prompt and the hints use no JavaScript terms', () => {
-    expect(javaScriptIn([worded.prompt, ...worded.hints].join('\n'))).toEqual([]);
+  test('the prompt, the hints and the steps use no JavaScript terms', () => {
+    expect(javaScriptIn([worded.prompt, ...worded.hints, ...stepTexts(worded)].join('\n'))).toEqual([]);
   });
 
   test('the rules use no JavaScript terms', () => {
@@ -56,13 +57,17 @@ describe.each(
       expect(declared).toEqual(expect.arrayContaining(name.match(/\w+/g)!));
   });
 
-  test('every phrase that the vocabulary rewords occurs in the prompt or a hint', () => {
+  test('every phrase that the vocabulary rewords occurs in the prompt, a hint or a step', () => {
     for (const phrase of Object.keys(readTable(folder, language).texts))
-      expect([texts.prompt, ...texts.hints].join('\n')).toContain(phrase);
+      expect([texts.prompt, ...texts.hints, ...stepTexts(material)].join('\n')).toContain(phrase);
   });
 
   test('TypeScript’s texts stay as they are written', () => {
-    expect(textsIn('typescript', material)).toEqual({ prompt: texts.prompt, hints: texts.hints });
+    expect(textsIn('typescript', material)).toEqual({
+      prompt: texts.prompt,
+      hints: texts.hints,
+      steps: material.steps,
+    });
   });
 });
 

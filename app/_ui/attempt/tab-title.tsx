@@ -3,9 +3,8 @@
 import { useSelectedLayoutSegments } from 'next/navigation';
 import { memo, useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Followed } from '../job/job.ts';
-import { outcomes } from '../signs/status.tsx';
+import { verdictSignOf } from '../verdict/verdict-sign.ts';
 import { minutesLeft, type Countdown } from './countdown.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import type { PageClock } from './server-clock.ts';
@@ -68,6 +67,5 @@ export const tabClock = (countdown: Countdown): string =>
  */
 export function tabVerdict(followed: Followed<SubmissionState> | null, startedAt: number): string | null {
   if (followed?.state.kind !== 'done' || followed.subject.createdAt < startedAt) return null;
-  const { verdict } = followed.state;
-  return headwayOf(verdict) ?? outcomes[shownOutcome(verdict)].word;
+  return verdictSignOf(followed.state).word;
 }

@@ -1,12 +1,16 @@
 /** The places on a kata's page that a verdict links to, and their fragments in its address. */
 
-export type Place = { kind: 'rule'; rule: string } | { kind: 'hint'; hint: number };
+export type Place = { kind: 'rule'; rule: string } | { kind: 'hint'; hint: number } | { kind: 'step' };
 
 /** Also the id of the place's element. */
-export const anchorOf = (place: Place): string => (place.kind === 'rule' ? `rule-${place.rule}` : `hint-${place.hint}`);
+export function anchorOf(place: Place): string {
+  if (place.kind === 'step') return 'step';
+  return place.kind === 'rule' ? `rule-${place.rule}` : `hint-${place.hint}`;
+}
 
 /** `hash` starts with `#`. Null if it names no place. */
 export function placeOf(hash: string): Place | null {
+  if (hash === '#step') return { kind: 'step' };
   const [, rule, hint] = /^#(?:rule-([\w-]+)|hint-([1-9]\d?))$/.exec(hash) ?? [];
   if (rule !== undefined) return { kind: 'rule', rule };
   return hint === undefined ? null : { kind: 'hint', hint: Number(hint) };

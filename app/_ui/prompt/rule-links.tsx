@@ -25,3 +25,15 @@ export function RuleLinks({ rule, className = '' }: { rule: string; className?: 
     </p>
   );
 }
+
+/** Only for a small window, which shows the verdict in place of the step. */
+export function StepLink() {
+  const guide = use(Guide);
+  return (
+    guide && (
+      <a className="py-2 wide:hidden print:hidden" href={`/katas/${guide.kata}#${anchorOf({ kind: 'step' })}`}>
+        Read the step
+      </a>
+    )
+  );
+}

@@ -54,8 +54,14 @@ export function Status({ tone, glyph: Glyph, children, wordHidden, small, classN
 /** What a submission's verdict is called, or its state before a verdict. */
 export type Outcome = ShownOutcome | 'queued' | 'running';
 
-/** Glyph, tone and word of each outcome, the same on every page. */
-export const outcomes: Record<Outcome, { tone: Tone; glyph: LucideIcon; word: string }> = {
+export interface Sign {
+  tone: Tone;
+  glyph: LucideIcon;
+  word: string;
+}
+
+/** The same on every page. */
+export const outcomes: Record<Outcome, Sign> = {
   passed: { tone: 'held', glyph: CircleCheck, word: 'Passed' },
   'right-so-far': { tone: 'met', glyph: Check, word: 'Right so far' },
   'not-started': { tone: 'none', glyph: CircleDashed, word: 'Not started' },
@@ -77,7 +83,7 @@ export const runSigns: Record<RunSummary['outcome'], { tone: Tone; glyph: Lucide
 };
 
 /** A failure in which some stages hold shows as progress. `headway` comes from `headwayOf`. */
-export const signOf = (outcome: Outcome, headway: string | null | undefined): (typeof outcomes)[Outcome] =>
+export const signOf = (outcome: Outcome, headway: string | null | undefined): Sign =>
   headway ? { tone: 'met', glyph: ChartNoAxesColumnIncreasing, word: headway } : outcomes[outcome];
 
 interface OutcomeStatusProps extends Pick<StatusProps, 'wordHidden' | 'small'> {

@@ -1,6 +1,7 @@
-/** How far a program has come: its kata's stages as a row of steps, and what the last edit changed. */
+/** How far a program has come: its kata's stages, in practice their steps, and what the last edit changed. */
 import { Check, CircleDashed, CircleDot, type LucideIcon } from 'lucide-react';
 import { type Change, changeWords } from '#contract/verdict/change.ts';
+import type { Lesson } from '#contract/verdict/lesson.ts';
 import { shownStages, stageWords } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withCode } from '../execution/story/cited-sentence.tsx';
@@ -16,17 +17,42 @@ const glyphs: Record<StageResult['outcome'], LucideIcon> = {
   'not-started': CircleDashed,
 };
 
-export function StageRow({ stages }: { stages: readonly StageResult[] }) {
+type Outcome = StageResult['outcome'];
+
+export function Meter({ outcomes }: { outcomes: readonly Outcome[] }) {
+  return (
+    <div className="stage-meter" aria-hidden="true">
+      {outcomes.map((outcome, index) => (
+        <i key={index} data-stage={outcome} />
+      ))}
+    </div>
+  );
+}
+
+/** The outcomes of `count` steps, of which the one at index `passed` is the `current` one. */
+export const stepOutcomes = (count: number, passed: number, current: Outcome): Outcome[] =>
+  Array.from({ length: count }, (_, index) => (index < passed ? 'held' : index === passed ? current : 'not-reached'));
+
+const currentOf = ({ turn }: Lesson): Outcome => (turn === 'tried' || turn === 'lost' ? 'broken' : 'started');
+
+/** The current step's stage shares its outcome, and the later ones are still to come. */
+function inLesson(stages: readonly StageResult[], lesson: Lesson): StageResult[] {
+  const open = stages.find(({ outcome }) => outcome !== 'held');
+  return stages.map((stage) =>
+    stage.outcome === 'held' ? stage : { ...stage, outcome: stage === open ? currentOf(lesson) : 'not-reached' },
+  );
+}
+
+export function StageRow({ stages, lesson }: { stages: readonly StageResult[]; lesson?: Lesson | undefined }) {
   // A single stage would only repeat the heading.
   if (stages.length < 2) return null;
-  const shown = shownStages(stages);
+  const shown = lesson ? inLesson(stages, lesson) : shownStages(stages);
+  const outcomes = lesson
+    ? stepOutcomes(lesson.titles.length, lesson.passed, currentOf(lesson))
+    : shown.map(({ outcome }) => outcome);
   return (
     <>
-      <div className="stage-meter" aria-hidden="true">
-        {shown.map(({ id, outcome }) => (
-          <i key={id} data-stage={outcome} />
-        ))}
-      </div>
+      <Meter outcomes={outcomes} />
       <ol className="stage-row" aria-label="Stages">
         {shown.map(({ id, title, outcome }) => {
           const Glyph = glyphs[outcome];

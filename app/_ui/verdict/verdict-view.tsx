@@ -6,18 +6,21 @@ import { costInWords } from '#content/words/cost.ts';
 import type { Explained, RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Change } from '#contract/verdict/change.ts';
-import { crashName, sampleName } from '#contract/verdict/execution.ts';
-import { headwayOf, shownOutcome, stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { crashName, sampleName, stepName } from '#contract/verdict/execution.ts';
+import { type Lesson, showsUnwritten } from '#contract/verdict/lesson.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
+import { asLesson, shortfallOf } from '#contract/verdict/steps.ts';
 import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
 import { TraceLogs } from '#ui/execution/logs/trace-logs.tsx';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { withCode } from '../execution/story/cited-sentence.tsx';
-import { signOf, Status } from '../signs/status.tsx';
+import { Status } from '../signs/status.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
+import { CurrentStep } from './current-step.tsx';
 import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { findingsOf, foldedRules, type Finding } from './findings.ts';
@@ -27,6 +30,7 @@ import { countRules } from './rule-groups.ts';
 import { Bonuses } from './rule-list.tsx';
 import { Changes, StageRow } from './stage-row.tsx';
 import { StepThrough } from './step-through.tsx';
+import { verdictSignOf } from './verdict-sign.ts';
 import { ViolationView } from './violation-view.tsx';
 import { headingOf, seconds, summarisePassed, summariseUnfinished } from './words.ts';
 
@@ -37,6 +41,7 @@ export interface VerdictViewProps extends LineLinks {
   ruleNotes?: RuleNotes;
   explained?: Explained;
   changes?: readonly Change[];
+  lesson?: Lesson;
   /** When it was submitted, in milliseconds since the epoch. */
   createdAt: number;
   /** Lines of the source edited since. */
@@ -46,8 +51,11 @@ export interface VerdictViewProps extends LineLinks {
 }
 
 export function VerdictView(props: VerdictViewProps) {
-  const { verdict, ruleNotes, explained, changes, createdAt, edited, tool, ...links } = props;
-  const { tone, glyph } = signOf(shownOutcome(verdict), headwayOf(verdict));
+  const { verdict: given, ruleNotes, explained, changes, lesson, createdAt, edited, tool, ...links } = props;
+  const verdict = useMemo(() => asLesson(given), [given]);
+  const { tone, glyph, word } = verdictSignOf({ verdict: given, lesson });
+  const isUnwritten = showsUnwritten(given, lesson);
+  const ownName = shortfallOf(given) && stepName;
   const findings = findingsOf(verdict, explained);
   const fold = (table: ReactNode) => (
     <>
@@ -60,11 +68,11 @@ export function VerdictView(props: VerdictViewProps) {
     </>
   );
   return (
-    <div key={links.submission} data-verdict={verdict.kind}>
+    <div key={links.submission} data-verdict={verdict.kind} data-unwritten={isUnwritten || undefined}>
       <div className="verdict-head">
         <h2>
           <Status tone={tone} glyph={glyph}>
-            {headingOf(verdict)}
+            {lesson ? word : headingOf(verdict)}
           </Status>
         </h2>
         <p className="text-12 text-ink-3">
@@ -73,16 +81,19 @@ export function VerdictView(props: VerdictViewProps) {
         </p>
         {tool}
       </div>
-      <StageRow stages={stagesOf(verdict)} />
+      <StageRow stages={stagesOf(verdict)} lesson={lesson} />
       <Changes changes={changes} />
-      <Summary verdict={verdict} ruleNotes={ruleNotes} {...links} />
+      {lesson && <CurrentStep lesson={lesson} />}
+      {isUnwritten && !isUnfinished(verdict) && <p className="quiet-h">Why it does not pass yet</p>}
+      {!(lesson && isUnfinished(verdict)) && <Summary verdict={verdict} ruleNotes={ruleNotes} {...links} />}
       {findings.lead ? (
-        <Lead finding={findings.lead} verdict={verdict} fold={fold} {...links} />
+        <Lead finding={findings.lead} name={ownName} verdict={verdict} fold={fold} {...links} />
       ) : verdict.kind === 'crashed' && verdict.counterexample ? (
         <UpToTheThrow
           kata={verdict.kata}
           counterexample={verdict.counterexample}
           submission={links.submission}
+          name={ownName}
           fold={fold}
         />
       ) : (
@@ -119,9 +130,13 @@ function Summary({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
 interface Folding {
   /** The rest of the verdict, around its counterexample's table. */
   fold(table: ReactNode): ReactNode;
+  /** The execution's name in the viewer, if it is not the usual one. */
+  name: string | undefined;
 }
 
-function Lead({ finding, verdict, submission, ...rest }: BodyProps<Verdict['kind']> & Folding & { finding: Finding }) {
+type LeadProps = BodyProps<Verdict['kind']> & Folding & { finding: Finding };
+
+function Lead({ finding, verdict, submission, name, ...rest }: LeadProps) {
   const { invariant: rule, cause } = finding.violation;
   return (
     <article>
@@ -130,7 +145,7 @@ function Lead({ finding, verdict, submission, ...rest }: BodyProps<Verdict['kind
         {...finding}
         kata={verdict.kata}
         first
-        stepThrough={<StepThrough submission={submission} name={rule} first />}
+        stepThrough={<StepThrough submission={submission} name={name ?? rule} first />}
         notes={
           <>
             {cause && <NotesOn rule={cause.invariant} />}
@@ -180,7 +195,7 @@ interface UpToTheThrowProps extends Folding {
   submission: string;
 }
 
-function UpToTheThrow({ kata, counterexample, submission, fold }: UpToTheThrowProps) {
+function UpToTheThrow({ kata, counterexample, submission, name = crashName, fold }: UpToTheThrowProps) {
   const [active, setActive] = useState<number | null>(null);
   const trimming = useTrimming(kata, counterexample);
   return (
@@ -193,7 +208,7 @@ function UpToTheThrow({ kata, counterexample, submission, fold }: UpToTheThrowPr
       active={active}
       setActive={setActive}
     >
-      <StepThrough submission={submission} name={crashName} first />
+      <StepThrough submission={submission} name={name} first />
     </InlineExecution>
   );
 }

@@ -81,7 +81,9 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const shown = texts.kind === 'shown' ? texts : null;
   const first = workOf(kata, { ...work, language: language ?? work.language });
   const languages = [first.language, cookieStore.get(textsCookie)?.value];
-  const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory' });
+  const mode = attempt?.mode;
+  const needs = { languages, fromMemory: mode === 'from-memory', inPractice: mode === 'practice' };
+  const carried = renderTexts(kata, texts, needs);
   const starters = first.language && carried[first.language]?.starters;
   const pageAttempt = attempt && pageAttemptOf(kata, await startClock(attempt));
   const about = asksAbout(query, pageAttempt);

@@ -9,7 +9,11 @@ import { Markdown } from './markdown.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { promptParts } from './prompt.tsx';
 
-const shownOf = (texts: KataTexts) => ({ kind: 'shown' as const, ...texts, inWordsOf: () => texts });
+const shownOf = (texts: KataTexts) => ({
+  kind: 'shown' as const,
+  ...texts,
+  inWordsOf: () => ({ ...texts, steps: [] }),
+});
 
 const prompt = `# Title
 

@@ -52,6 +52,7 @@ export function SubmissionView({ subject, state, leftOut, discussion }: Submissi
               ruleNotes={followed.state.ruleNotes}
               explained={followed.state.explained}
               changes={followed.state.changes}
+              lesson={followed.state.lesson}
               createdAt={createdAt}
               edited={0}
               lineNow={(line) => line}

@@ -1,6 +1,7 @@
 /** A submission's source as lines to show, and the line that its verdict blames. Pure. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
+import { asLesson } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { lineOf } from '#ui/verdict/words.ts';
 
@@ -28,11 +29,11 @@ export const isWorthColouring = (lines: readonly string[]): boolean =>
 /** The mistake's line, or else where its function is first named, or else 1. `verdict` is null while it is judged. */
 export function blamedLine(verdict: Verdict | null, lines: readonly string[]): number {
   if (verdict === null) return 1;
-  const lead = leadOf(verdict);
+  const lead = leadOf(asLesson(verdict));
   const violation = lead?.cause ?? lead;
   const name = violation?.within?.match(/[\w$]+/g)?.at(-1);
   const named = name === undefined ? 0 : lines.findIndex((line) => line.includes(`${name}(`)) + 1;
-  const line = violation?.line ?? lineOf(verdict)?.line ?? named;
+  const line = violation?.line ?? lineOf(asLesson(verdict))?.line ?? named;
   return Math.min(Math.max(line, 1), lines.length);
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
-import { textsIn, type KataTexts } from '#content/kata-files/material.ts';
+import { textsIn, type KataTexts, type Worded } from '#content/kata-files/material.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -48,7 +48,7 @@ export async function selectOptionalAttempt(actor: Actor, id: string): Promise<A
 }
 
 export type SeenTexts =
-  | ({ kind: 'shown'; inWordsOf(language: Language): Pick<KataTexts, 'prompt' | 'hints'> } & KataTexts)
+  | ({ kind: 'shown'; inWordsOf(language: Language): Worded } & KataTexts)
   /** `contracts` have no comments, and only an attempt from memory at this kata gets any. */
   | ({ kind: 'hidden'; message: string } & Pick<KataTexts, 'signatures' | 'contracts'>);
 

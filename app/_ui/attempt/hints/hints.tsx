@@ -22,31 +22,13 @@ interface HintsProps {
 }
 
 export function Hints({ hints, note, ref }: HintsProps) {
-  const [pressed, setPressed] = useState<readonly number[]>([]);
+  const [pressed, open] = usePressed({ hints, note, ref });
   const numbers = hints.map((_, index) => index + 1);
   const opened = numbers.filter((hint) => pressed.includes(hint) || note?.opened.includes(hint));
-  const closed = numbers.filter((hint) => !opened.includes(hint));
-  const [next] = closed;
-  const open = (hint: number) => {
-    if (!closed.includes(hint)) return;
-    setPressed([...pressed, hint]);
-    note?.open(hint);
-  };
-  useImperativeHandle(ref, () => ({ open: (hint) => flushSync(() => open(hint)) }));
+  const next = numbers.find((hint) => !opened.includes(hint));
   return (
     <>
-      <ol aria-live="polite">
-        {opened.map((hint) => (
-          <li key={hint} className="mb-4 border-b border-line pb-4">
-            <div id={anchorOf({ kind: 'hint', hint })}>
-              <h2 className="mb-2 text-12 font-normal text-ink-3">
-                Hint {hint} of {hints.length}
-              </h2>
-              <div className="prose prose-close wrap-break-word">{hints[hint - 1]}</div>
-            </div>
-          </li>
-        ))}
-      </ol>
+      <OpenedHints hints={hints} opened={opened} />
       {next === undefined ? (
         <p className="text-13 text-ink-3">No more hints.</p>
       ) : (
@@ -56,9 +38,63 @@ export function Hints({ hints, note, ref }: HintsProps) {
       )}
       <p className="mt-3 text-12 text-ink-3">
         {note
-          ? `Hints you open are recorded with the attempt, but never scored.${opened.length > 0 ? ` Used so far: ${opened.length}.` : ''}`
+          ? `${recorded}${opened.length > 0 ? ` Used so far: ${opened.length}.` : ''}`
           : 'Hints are only recorded during an attempt.'}
       </p>
     </>
+  );
+}
+
+const recorded = 'Hints you open are recorded with the attempt, but never scored.';
+
+interface StepHintsProps extends HintsProps {
+  /** The step's own hint. The others follow it. */
+  first: number;
+  /** Further help, once a hint has not been enough. */
+  children: ReactNode;
+}
+
+/** Shows only the hints that the learner asks for at this step, so give each step a key. */
+export function StepHints({ hints, note, ref, first, children }: StepHintsProps) {
+  const [opened, open] = usePressed({ hints, note, ref });
+  if (hints.length === 0) return null;
+  const next = hints.map((_, index) => ((first - 1 + index) % hints.length) + 1).find((hint) => !opened.includes(hint));
+  return (
+    <>
+      <OpenedHints hints={hints} opened={opened} />
+      {next !== undefined && (
+        <Button onClick={() => open(next)}>{opened.length === 0 ? 'Show a hint' : 'Show another hint'}</Button>
+      )}
+      <p className="mt-3 text-12 text-ink-3">{recorded}</p>
+      {opened.length > 0 && children}
+    </>
+  );
+}
+
+function usePressed({ hints, note, ref }: HintsProps): [readonly number[], (hint: number) => void] {
+  const [pressed, setPressed] = useState<readonly number[]>([]);
+  const open = (hint: number) => {
+    if (hint > hints.length || pressed.includes(hint)) return;
+    setPressed([...pressed, hint]);
+    if (!note?.opened.includes(hint)) note?.open(hint);
+  };
+  useImperativeHandle(ref, () => ({ open: (hint) => flushSync(() => open(hint)) }));
+  return [pressed, open];
+}
+
+function OpenedHints({ hints, opened }: { hints: HintsProps['hints']; opened: readonly number[] }) {
+  return (
+    <ol aria-live="polite">
+      {opened.map((hint) => (
+        <li key={hint} className="mb-4 border-b border-line pb-4">
+          <div id={anchorOf({ kind: 'hint', hint })}>
+            <h2 className="mb-2 text-12 font-normal text-ink-3">
+              Hint {hint} of {hints.length}
+            </h2>
+            <div className="prose prose-close wrap-break-word">{hints[hint - 1]}</div>
+          </div>
+        </li>
+      ))}
+    </ol>
   );
 }

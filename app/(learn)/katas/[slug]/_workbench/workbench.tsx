@@ -8,7 +8,6 @@ import { GradesBar } from '#app/(learn)/_course/grades-bar.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
-import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
 import { useInstructorNotes } from '#ui/announcement/use-instructor-notes.ts';
@@ -18,9 +17,10 @@ import type { PaneTab } from '#ui/controls/pane-switch.tsx';
 import { AttemptBar } from '#ui/desk/attempt-bar.tsx';
 import { Desk, useFront, type Front } from '#ui/desk/desk.tsx';
 import { ExamSeat } from '#ui/exam/exam-seat.tsx';
-import { OutcomeStatus } from '#ui/signs/status.tsx';
+import { outcomes, Status } from '#ui/signs/status.tsx';
 import { PrintedText } from '#ui/text/printed-text.tsx';
 import { InAttempt } from '#ui/verdict/step-through.tsx';
+import { verdictSignOf } from '#ui/verdict/verdict-sign.ts';
 import { AttemptDialogs } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './buttons.tsx';
 import { EditorPane } from './editor/editor-pane.tsx';
@@ -36,6 +36,7 @@ import type { WorkbenchProps } from './props/workbench-props.ts';
 import { StartPage } from './start-page.tsx';
 import { firstLanguage } from './start-panel.tsx';
 import { TaskNote } from './task-note.tsx';
+import { currentStepOf } from './texts/current-step.ts';
 import { PromptPane } from './texts/prompt-pane.tsx';
 import { useTexts } from './texts/use-texts.tsx';
 import { useCommands, type Commands } from './use-commands.ts';
@@ -154,15 +155,18 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
 
 function tabsOf({ jobs }: WorkbenchState): PaneTab<PaneName>[] {
   const state = jobs.submission.followed?.state;
-  const outcome = state?.kind === 'done' ? shownOutcome(state.verdict) : state?.kind;
-  const headway = state?.kind === 'done' ? headwayOf(state.verdict) : null;
+  const sign = state && (state.kind === 'done' ? verdictSignOf(state) : outcomes[state.kind]);
   return [
     { name: 'prompt', label: 'Task' },
     { name: 'code', label: 'Code' },
     {
       name: 'verdict',
       label: 'Verdict',
-      badge: outcome && <OutcomeStatus outcome={outcome} headway={headway} small wordHidden />,
+      badge: sign && (
+        <Status tone={sign.tone} glyph={sign.glyph} small wordHidden>
+          {sign.word}
+        </Status>
+      ),
     },
   ];
 }
@@ -189,6 +193,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
   const prompt = (
     <PromptPane
       shown={texts}
+      step={currentStepOf(jobs.submissions, controls.attempt?.id, solution.language, texts?.steps.length ?? 0)}
       contract={contract}
       taskNote={<TaskNote kata={kata} workbench={workbench} />}
       note={workbench.hintNotes}

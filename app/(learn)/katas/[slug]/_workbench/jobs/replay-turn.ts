@@ -3,17 +3,21 @@ import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
+import { asLesson, shortfallOf } from '#contract/verdict/steps.ts';
 import { type Followed, isUnderWay, type Job } from '#ui/job/job.ts';
 import type { JobRequest } from '#ui/job/send-job.ts';
 
 /** The counterexample that the submission's verdict opens with, if it has one. */
 export function replayChoiceOf(followed: Followed<SubmissionState> | null): ReplayChoice | undefined {
   if (followed?.state.kind !== 'done') return undefined;
-  const { verdict } = followed.state;
-  const submission = followed.subject.id;
-  if (verdict.kind === 'crashed') return verdict.counterexample && { submission };
+  const verdict = asLesson(followed.state.verdict);
+  const choice = {
+    submission: followed.subject.id,
+    ...(shortfallOf(followed.state.verdict) && { ofStep: true as const }),
+  };
+  if (verdict.kind === 'crashed') return verdict.counterexample && choice;
   const lead = leadOf(verdict);
-  return lead && { submission, rule: lead.invariant };
+  return lead && { ...choice, rule: lead.invariant };
 }
 
 /** Null unless the job's last request has its report. */

@@ -2,6 +2,8 @@
 /** Connects the shown submission to the URL and the editor's markers. */
 import { useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
+import { showsUnwritten } from '#contract/verdict/lesson.ts';
+import { asLesson } from '#contract/verdict/steps.ts';
 import type { Followed } from '#ui/job/job.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
 import { markerOf } from '#ui/verdict/words.ts';
@@ -26,8 +28,9 @@ export function useRemarks({ editor, ready, language }: Solution, followed: Foll
     editor.clearRemarks();
     if (done?.state.kind !== 'done' || done.subject.language !== language) return;
     const { subject, state } = done;
-    const marker = markerOf(state.verdict);
-    if (!marker) return;
+    const verdict = asLesson(state.verdict);
+    const marker = markerOf(verdict);
+    if (!marker || (verdict.kind === 'failed' && showsUnwritten(state.verdict, state.lesson))) return;
     const line = compareLines(subject.source, editor.source(language) ?? '').lineNow(marker.line);
     if (line !== null) editor.remark([{ ...marker, line }]);
   }, [editor, ready, language, done]);

@@ -50,6 +50,7 @@ export function VerdictPane(props: VerdictPaneProps) {
             ruleNotes={state.ruleNotes}
             explained={state.explained}
             changes={state.changes}
+            lesson={state.lesson}
             tool={state.verdict.kind !== 'passed' && rest.ask}
             createdAt={subject.createdAt}
             {...links}

@@ -4,7 +4,7 @@ import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
 import { textMemo } from '#app/(learn)/katas/_prompt/text-memo.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { KataTexts } from '#content/kata-files/material.ts';
+import type { Worded } from '#content/kata-files/material.ts';
 import { flowingContract } from '#content/source/flowing-contract.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { SeenTexts } from '#server/work/attempt/queries.ts';
@@ -15,17 +15,23 @@ interface Needs {
   languages: readonly unknown[];
   /** The signatures replace the starters. They do so even in overtime, which hides nothing. */
   fromMemory: boolean;
+  /** Only practice has steps. */
+  inPractice?: boolean;
 }
 
 /** A family shares one object, which React sends once. */
-export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory }: Needs): TextsByLanguage {
+export function renderTexts(kata: Kata, seen: SeenTexts, needs: Needs): TextsByLanguage {
+  const { languages, fromMemory, inPractice } = needs;
   const shown = seen.kind === 'shown' ? seen : null;
   const starters = shown && !fromMemory ? shown.starters : seen.signatures;
   const textsOf = (family: readonly Language[], first = family[0]!): FamilyTexts => {
     const contract = seen.contracts[first] ?? '';
     const listing = listingOf(first, contract);
+    const worded = shown?.inWordsOf(first);
     return {
-      rendered: shown && render(shown.inWordsOf(first), listing, kata.own !== undefined),
+      rendered: !worded
+        ? null
+        : render(inPractice ? worded : { ...worded, steps: [] }, listing, kata.own !== undefined),
       listing,
       contract,
       starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
@@ -51,12 +57,9 @@ const listingOf = (language: Language, contract: string): ReactNode =>
     return <Markdown text={`${fence}${languageTraits[language].grammar}\n${code}\n${fence}`} />;
   });
 
-const render = (
-  { prompt, hints }: Pick<KataTexts, 'prompt' | 'hints'>,
-  contract: ReactNode,
-  untrusted: boolean,
-): RenderedTexts => ({
+const render = ({ prompt, hints, steps }: Worded, contract: ReactNode, untrusted: boolean): RenderedTexts => ({
   prompt: promptParts(prompt, untrusted),
   contract,
   hints: hints.map((hint, index) => <Markdown key={index} text={hint} untrusted={untrusted} />),
+  steps: steps.map(({ title, hint, text }) => ({ title, hint, body: <Markdown text={text} untrusted={untrusted} /> })),
 });

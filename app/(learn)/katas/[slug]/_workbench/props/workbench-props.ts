@@ -25,6 +25,15 @@ export interface RenderedTexts {
   prompt: PromptParts;
   contract: ReactNode;
   hints: readonly ReactNode[];
+  /** Empty except in practice. */
+  steps: readonly RenderedStep[];
+}
+
+export interface RenderedStep {
+  /** Code is in backticks. */
+  title: string;
+  hint: number | null;
+  body: ReactNode;
 }
 
 /** Everything of a kata that differs between families of languages. */

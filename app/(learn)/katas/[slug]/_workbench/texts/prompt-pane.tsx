@@ -1,20 +1,23 @@
 'use client';
-/** The task, the contract and the hints, which open one by one. A verdict's links lead here. */
+/** The task, the contract and the hints, or in practice the current step first. A verdict's links lead here. */
 import { useRef, useState, type ReactNode, type Ref } from 'react';
 import { flushSync } from 'react-dom';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
-import { Hints, type HintsHandle } from '#ui/attempt/hints/hints.tsx';
+import { Hints, StepHints, type HintsHandle } from '#ui/attempt/hints/hints.tsx';
 import type { HintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Tabs } from '#ui/controls/tabs.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import type { RenderedTexts } from '../props/workbench-props.ts';
+import { StepView } from './step-view.tsx';
 
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */
   shown: RenderedTexts | null;
+  /** The current step's index, if the texts have steps. */
+  step: number;
   contract: ReactNode;
   /** Stands above the task. */
   taskNote: ReactNode;
@@ -29,24 +32,42 @@ interface PromptPaneProps {
   bodyRef: Ref<HTMLDivElement>;
 }
 
+type TabName = 'step' | 'prompt' | 'contract' | 'hints';
+
 export function PromptPane(props: PromptPaneProps) {
-  const { shown, contract, taskNote, note, kata, solutions, inExam, onShow, bodyRef } = props;
-  const [selected, select] = useState<'prompt' | 'contract' | 'hints'>('prompt');
+  const { shown, step, contract, taskNote, note, kata, solutions, inExam, onShow, bodyRef } = props;
+  const steps = shown?.steps ?? [];
+  const isLesson = steps.length > 0;
+  const [selected, select] = useTab(isLesson, step);
   const hints = useRef<HintsHandle>(null);
-  usePlaces(hints, (place) => {
-    flushSync(() => select(place.kind === 'rule' ? 'prompt' : 'hints'));
+  usePlaces(hints, ({ kind }) => {
+    const ofStep = isLesson ? 'step' : kind === 'hint' ? 'hints' : 'prompt';
+    flushSync(() => select(kind === 'rule' ? 'prompt' : ofStep));
     onShow();
   });
-  const prompt =
-    shown === null ? (
-      <HiddenPrompt kata={kata} inExam={inExam} />
-    ) : (
-      <>
-        {taskNote}
-        <PromptView parts={shown.prompt} />
-      </>
-    );
   const offered = shown?.hints ?? [];
+  const toSolutions = solutions && (
+    <p className="mt-4 border-t border-line pt-4 text-13 text-ink-2">
+      Still stuck? <Link href={`/katas/${kata.slug}/passed#solutions`}>See the solutions</Link>
+    </p>
+  );
+  const task = shown === null ? <HiddenPrompt kata={kata} inExam={inExam} /> : <PromptView parts={shown.prompt} />;
+  const ofStep = (
+    <StepHints key={step} ref={hints} hints={offered} first={steps[step]?.hint ?? 1} note={note}>
+      {toSolutions}
+    </StepHints>
+  );
+  const firstTab = {
+    name: isLesson ? 'step' : 'prompt',
+    label: isLesson ? 'Step' : 'Task',
+    kept: true,
+    panel: (
+      <>
+        {shown && taskNote}
+        {isLesson ? <StepView steps={steps} current={step} hints={ofStep} /> : task}
+      </>
+    ),
+  } as const;
   const hintsTab = {
     name: 'hints',
     label: 'Hints',
@@ -54,14 +75,11 @@ export function PromptPane(props: PromptPaneProps) {
     panel: (
       <>
         <Hints ref={hints} hints={offered} note={note} />
-        {solutions && (
-          <p className="mt-4 border-t border-line pt-4 text-13 text-ink-2">
-            Still stuck? <Link href={`/katas/${kata.slug}/passed#solutions`}>See the solutions</Link>
-          </p>
-        )}
+        {toSolutions}
       </>
     ),
   } as const;
+  const hasHintsTab = !isLesson && (offered.length > 0 || (solutions && !kata.own));
   return (
     <section className="pane h-full" aria-label="Task">
       <Tabs
@@ -70,9 +88,10 @@ export function PromptPane(props: PromptPaneProps) {
         onSelect={select}
         bodyRef={bodyRef}
         tabs={[
-          { name: 'prompt', label: 'Task', panel: prompt, kept: true },
+          firstTab,
           { name: 'contract', label: 'Contract', panel: <div className="contract">{contract}</div>, kept: true },
-          ...(offered.length > 0 || (solutions && !kata.own) ? [hintsTab] : []),
+          ...(isLesson ? [{ name: 'prompt' as const, label: 'Whole task', panel: task, kept: true }] : []),
+          ...(hasHintsTab ? [hintsTab] : []),
         ]}
         foot={
           kata.source !== undefined && (
@@ -84,4 +103,11 @@ export function PromptPane(props: PromptPaneProps) {
       />
     </section>
   );
+}
+
+/** A new step comes to the front, unless the learner prefers to read the whole task. */
+function useTab(isLesson: boolean, step: number): [TabName, (name: TabName) => void] {
+  const [chosen, choose] = useState<{ name: TabName; at: number } | null>(null);
+  const stands = chosen && (!isLesson || chosen.at === step || chosen.name === 'prompt');
+  return [stands ? chosen.name : isLesson ? 'step' : 'prompt', (name) => choose({ name, at: step })];
 }

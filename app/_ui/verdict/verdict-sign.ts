@@ -1,0 +1,31 @@
+/** The glyph, tone and words that stand for a verdict: in its heading, on its tab and in the window's title. */
+import { CircleCheck } from 'lucide-react';
+import type { Lesson } from '#contract/verdict/lesson.ts';
+import { asLesson } from '#contract/verdict/steps.ts';
+import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { outcomes, type Sign, signOf } from '../signs/status.tsx';
+
+export function verdictSignOf({ verdict, lesson }: { verdict: Verdict; lesson?: Lesson | undefined }): Sign {
+  if (lesson) return lessonSignOf(lesson);
+  const shown = asLesson(verdict);
+  return signOf(shownOutcome(shown), headwayOf(shown));
+}
+
+function lessonSignOf({ turn, before, passed }: Lesson): Sign {
+  switch (turn) {
+    case 'gained':
+      return { tone: 'held', glyph: CircleCheck, word: `${stepsNamed(before + 1, passed)} passed` };
+    case 'untried':
+      return outcomes[passed === 0 ? 'not-started' : 'right-so-far'];
+    case 'tried':
+      return { ...outcomes.failed, word: `Step ${passed + 1} failed` };
+    case 'lost':
+      return { ...outcomes.failed, word: `Step ${passed + 1} broke again` };
+  }
+}
+
+function stepsNamed(first: number, last: number): string {
+  if (first === last) return `Step ${last}`;
+  return `Steps ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
+}

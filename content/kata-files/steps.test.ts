@@ -1,0 +1,81 @@
+import { describe, expect, test } from 'vitest';
+import type { SessionResult } from '#contract/judge/judge-session.ts';
+import { byDepth } from '#contract/testing/depth.ts';
+import { stepChecksOf } from '#grader/kit/step-checks.ts';
+import type { KitSuite } from '#grader/kit/suite.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
+import { bespokeKatas, judgedKatas } from '../catalogue.ts';
+import { countWords } from '../prose/prose.ts';
+import { solutionsOf } from '../testing/solutions.ts';
+import { readShippedMaterial, textsIn } from './material.ts';
+import { parseMarkdown, plainText } from './prompt-outline.ts';
+import { lessonSteps, writtenSteps } from './steps.ts';
+
+test('a step takes its family’s text and settings, and adds its own', () => {
+  const family = writtenSteps('## Claim\n\n<!-- stage: retries; hint: 2 -->\n\nShared.\n\n## Unused\n\nNo.');
+  const own = writtenSteps(
+    '<!-- family: x -->\n\n## Claim\n\n<!-- hint: 3 -->\n\nOwn.\n\n## Last\n<!-- stage: end -->\nAll.',
+  );
+  expect(lessonSteps(own, family)).toEqual([
+    { title: 'Claim', stage: 'retries', hint: 3, text: 'Shared.\n\nOwn.' },
+    { title: 'Last', stage: 'end', hint: null, text: 'All.' },
+  ]);
+});
+
+describe.each(judgedKatas)('the lesson of $slug', ({ slug, languages }) => {
+  test('every stage has steps, in order, and each step a hint', async () => {
+    const { steps, stages, texts } = await readShippedMaterial(slug);
+    const order = steps.map(({ stage }) => stage).filter((stage, index, all) => stage !== all[index - 1]);
+    expect(order).toEqual(stages.map(({ id }) => id));
+    expect(steps.filter(({ hint }) => hint === null || hint > texts.hints.length)).toEqual([]);
+  });
+
+  test.each(languages)('a step takes about 60 words in %s', async (language) => {
+    const { steps } = textsIn(language, await readShippedMaterial(slug));
+    const counts = steps.map(({ text }) => countWords(plainText(parseMarkdown(text))));
+    expect(Math.min(...counts)).toBeGreaterThan(25);
+    expect(Math.max(...counts)).toBeLessThanOrEqual(85);
+  });
+
+  test.each(languages)('the prompt counts the stages that a verdict counts in %s', async (language) => {
+    const material = await readShippedMaterial(slug);
+    const count = ['four', 'five', 'six', 'seven'][material.stages.length - 4];
+    expect(textsIn(language, material).prompt).toMatch(new RegExp(`in ${count} \\**stages`));
+  });
+});
+
+// `kata check` tests the same for a kata in a folder.
+describe.each(bespokeKatas)('the checks of $slug', async ({ slug }) => {
+  const suite = ((await import(`../katas/${slug}/suite/index.ts`)) as { default: KitSuite }).default;
+
+  test('each step but a stage’s last has a check', async () => {
+    const { steps } = await readShippedMaterial(slug);
+    expect(suite.stages.some(({ checks }) => checks)).toBe(true);
+    expect(suite.stages.flatMap(({ id, checks = [] }) => [id, ...checks.map(() => id)])).toEqual(
+      steps.map(({ stage }) => stage),
+    );
+  });
+
+  test('every solution passes every check @slow', { timeout: 60_000 }, async () => {
+    for (const { file, source } of solutionsOf(slug)) {
+      const program = inProcessProgram(source, { inSteps: true });
+      for (const seed of byDepth([1], [1, 20, 300, 4_000]))
+        for (const { id: stage, checks = [] } of suite.stages.filter((one) => one.checks?.length)) {
+          const stages = suite.stages.map(({ id }) => ({ id, outcome: id === stage ? 'broken' : 'held' }));
+          const options = {
+            ...suite,
+            harms: new Set<string>(),
+            unfinishedAs: 'failed' as const,
+            evidence: undefined,
+            program,
+            subject: subjectOf(program),
+            seed,
+          };
+          const steps = await inTime(stepChecksOf(options, { kind: 'explored', stages } as SessionResult), suite);
+          expect(steps?.within, `${file} with seed ${seed}`).toEqual({ stage, held: checks.length });
+        }
+    }
+  });
+});
