@@ -26,12 +26,27 @@ test('a table may make its keys unique in any way that PostgreSQL offers', async
   expect(await tableProblem(table({ key: 'id bigserial PRIMARY KEY, key uuid UNIQUE' }))).toBeNull();
 });
 
-test('a key that can be inserted twice is rejected', async () => {
-  const key = 'key text NOT NULL';
-  expect(await tableProblem(table({ key }))).toContain('no column for the key');
-  expect(await tableProblem(table({ key }, ', UNIQUE (key, request_hash)'))).toContain('no column for the key');
-  const partialIndex = "CREATE UNIQUE INDEX ON keys (key) WHERE status = 'x';";
-  expect(await tableProblem(`${table({ key })} ${partialIndex}`)).toContain('no column for the key');
+const plainKey = { key: 'key text NOT NULL' };
+
+test.each([
+  ['a key that is not unique', table(plainKey), 'The column key of the table keys is not unique'],
+  [
+    'a unique hash beside such a key',
+    table(plainKey, ', UNIQUE (request_hash)'),
+    'key of the table keys is not unique',
+  ],
+  ['a key in a unique pair', table(plainKey, ', UNIQUE (key, request_hash)'), 'only together with request_hash'],
+  [
+    'a key with a partial index',
+    `${table(plainKey)} CREATE UNIQUE INDEX ON keys (key) WHERE status = 'x';`,
+    'has only a partial index',
+  ],
+  ['a numeric key', table({ key: 'key integer PRIMARY KEY' }), 'Give it the type text'],
+  ['a table without a key', table({ key: '' }), 'has no text column that is the primary key'],
+  ['a creation time that is a date', table({ created: 'created_at date' }), 'created_at of the table keys has a type'],
+  ['a status under another name', table({ status: 'stage text' }), 'It goes by names, so call one status'],
+])('the verdict names what is wrong with %s', async (_, schema, words) => {
+  expect(await tableProblem(schema)).toContain(words);
 });
 
 test('a table that refuses two keys with one body is rejected', async () => {

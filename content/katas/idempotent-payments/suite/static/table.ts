@@ -52,6 +52,8 @@ const otherTypes = {
  */
 interface Part {
   what: string;
+  /** A name that the judge recognises, to suggest. */
+  example: string;
   name: RegExp;
   not?: RegExp;
   types?: readonly string[];
@@ -59,18 +61,25 @@ interface Part {
 
 /** The columns that a table of idempotency keys needs besides the key. */
 const parts = {
-  hash: { what: 'the body’s hash', name: /hash|fingerprint|digest|checksum|sha/i },
+  hash: { what: 'the body’s hash', example: 'request_hash', name: /hash|fingerprint|digest|checksum|sha/i },
   response: {
     what: 'the response',
+    example: 'response',
     name: /response|reply|answer|result|body/i,
     not: /hash|fingerprint|digest|checksum/i,
   },
   status: {
     what: 'the status',
+    example: 'status',
     name: /status|state|phase|progress|complete|finished|done/i,
     not: /response|reply|answer|http/i,
   },
-  time: { what: 'the creation time', name: /creat|claim|insert|start|time|since|at$/i, types: timeTypes },
+  time: {
+    what: 'the creation time',
+    example: 'created_at',
+    name: /creat|claim|insert|start|time|since|at$/i,
+    types: timeTypes,
+  },
 } satisfies Record<string, Part>;
 
 const serves = (column: Column, { name, not, types }: Part): boolean =>
@@ -118,8 +127,6 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>, claim: Claim | 
     (column) =>
       isTextual(column.type) && unique.some((together) => together.length === 1 && together[0] === column.name),
   );
-  if (keys.length === 0)
-    return `The table ${name} has no column for the key. Add a text column that is the primary key or unique on its own.`;
   const lacking = keys.map(firstLacking);
   const complete = keys.filter((_, index) => lacking[index] === undefined).map((column) => column.name);
   if (complete.length > 0) {
@@ -135,5 +142,35 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>, claim: Claim | 
     if (together === null) return misfitOf(table, { key, hash, status, response, time: serving(parts.time) }, claim);
     return `The table ${name} allows each ${together.join(' with ')} only once, regardless of the key. If two customers pay the same amount at the same time, the second is refused. Only the key should be unique on its own.`;
   }
-  return `The table ${name} has no column for ${lacking[0]!.what} that the judge can recognise by name and type.`;
+  // Another unique column, such as the body's hash, may have been taken for the key. Its own part then seems to lack.
+  const meant = columns.filter((column) => keyNames.test(column.name));
+  const key = meant.length > 0 ? meant.find((column) => keys.includes(column)) : keys[0];
+  if (key) return partProblem(table, key, firstLacking(key)!);
+  return keyProblem(table, meant.find(({ type }) => isTextual(type)) ?? meant[0], isTextual);
+}
+
+/** Says why no column serves as the key. `meant` is the one whose name suggests it. */
+function keyProblem(table: Table, meant: Column | undefined, isTextual: (type: string) => boolean): string {
+  if (!meant)
+    return `The table ${table.name} has no text column that is the primary key or unique on its own. The key needs one.`;
+  const column = `The column ${meant.name} of the table ${table.name}`;
+  if (!isTextual(meant.type)) return `${column} cannot hold a key, which is any text. Give it the type text.`;
+  const advice = 'Make it the primary key, or UNIQUE on its own.';
+  const group = table.unique.find((together) => together.includes(meant.name));
+  if (group) {
+    const others = group.filter((name) => name !== meant.name).join(' and ');
+    return `${column} is unique only together with ${others}, so two requests could both claim one key. ${advice}`;
+  }
+  if (table.exclusive.some((together) => together.includes(meant.name)))
+    return `${column} has only a partial index, an index on an expression or an exclusion constraint. ${advice}`;
+  return `${column} is not unique, so two requests could both claim one key. ${advice}`;
+}
+
+/** Says whether the part's column has the wrong type, or no column has a name that fits. */
+function partProblem({ name, columns }: Table, key: Column, part: Part): string {
+  const isFree = (column: Column) => column !== key && !Object.values(parts).some((other) => serves(column, other));
+  const mistyped = columns.find((column) => isFree(column) && serves(column, { ...part, types: undefined }));
+  return mistyped
+    ? `The column ${mistyped.name} of the table ${name} has a type that cannot hold ${part.what}. Use timestamptz or bigint.`
+    : `The judge finds no column for ${part.what} in the table ${name}. It goes by names, so call one ${part.example}.`;
 }
