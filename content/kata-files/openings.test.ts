@@ -20,7 +20,8 @@ test.each(opened)('the stored opening of $slug has its script’s words', async 
 test.each(opened)(
   'the opening of $slug is short enough for one screen',
   ({ opening: { paragraphs, steps, trace } }) => {
-    expect(countWords(paragraphs.join(' '))).toBeLessThanOrEqual(140);
+    expect(countWords(paragraphs.join(' '))).toBeLessThanOrEqual(105);
+    expect(countWords(steps.map(({ sentence }) => sentence).join(' '))).toBeLessThanOrEqual(115);
     expect(steps.filter(({ sentence }) => sentence.length > 160)).toEqual([]);
     expect(trace.events.length).toBeLessThanOrEqual(20);
   },

@@ -4,7 +4,7 @@ import { traceSchema } from '#contract/verdict/trace.ts';
 import { conceptId } from '../concepts/concept.ts';
 
 export const openingSchema = z.object({
-  /** Markdown, about 120 words in all: the problem, the idea, and the task's terms in bold. */
+  /** Markdown, about 95 words in all: the problem, the idea, and the task's terms in bold. */
   paragraphs: z.array(z.string()).min(1),
   concepts: z.array(conceptId).min(1).max(3),
   /** What the execution shows, in a few words of plain text. */

@@ -7,8 +7,8 @@ const request = { kind: 'request', arrives: 'after', key: 'order-81', body: 0, r
 export const script: Script = {
   paragraphs: [
     'A customer pays, and no answer comes. Did the money move? Their app, the **client**, cannot know, so it **retries**. Your handler must be **idempotent**: a repeated request has no further effect.',
-    'The client gives each payment a unique **key**. Your handler first **claims** that key in the **store**, a database that your servers share. The claim is **atomic**: one insert that fails if the key exists. With a read and then a write, two requests could both find it free. The winner asks the card **processor** to charge, and stores the answer for retries, even if the card is declined.',
-    'The processor’s answer can be lost too, after the money moved. So every charge passes the same key on, **downstream**, and the processor recognises a repeat.',
+    'Each payment has a unique **key**. Your handler **claims** it in the **store**, a shared database, with one **atomic** insert that fails if the key exists. The winner asks the card **processor** to charge, and stores the answer for retries.',
+    'The processor’s answer can be lost too. So every charge passes the key on, **downstream**, and the processor recognises a repeat.',
   ],
   concepts: ['idempotency', 'failure-models'],
   caption: 'A lost answer, a retry, one charge',
@@ -23,7 +23,7 @@ export const script: Script = {
   steps: [
     {
       event: { node: store, sent: [{ to: 0, type: 'insert → true' }], state: { 'order-81': 'in_progress' } },
-      sentence: 'Request A brings the key “order-81”, and claims it with an insert before any money moves.',
+      sentence: 'Request A claims the key “order-81” before any money moves.',
     },
     {
       event: {
@@ -31,24 +31,23 @@ export const script: Script = {
         message: { body: { idempotencyKey: 'order-81' } },
         ledger: { moved: { charge: 'ch_1' } },
       },
-      sentence: 'It passes the key on to the processor, which moves the money and names this charge ch_1.',
+      sentence: 'It passes the key to the processor, which moves the money as charge ch_1.',
     },
     {
       event: { node: store, ledger: { record: { status: 'completed', response: '201, ch_1' } } },
-      sentence: 'Before it responds, request A stores its answer under the key: status 201, paid with ch_1.',
+      sentence: 'Before it responds, it stores its answer: status 201, paid with ch_1.',
     },
     {
       event: { node: 0, state: { answer: 201, lost: true } },
-      sentence: 'The network loses the response, so the client cannot tell whether it has paid.',
+      sentence: 'The response is lost, so the client cannot tell whether it has paid.',
     },
     {
       event: { node: store, message: { body: { key: 'order-81' } }, sent: [{ to: 1, type: 'insert → false' }] },
-      sentence: 'The client retries with the same key, as request B, whose insert fails because the key is taken.',
+      sentence: 'It retries as request B, whose insert fails because the key is taken.',
     },
     {
       event: { node: 1, state: { answer: 201, body: { id: 'ch_1' } } },
-      sentence:
-        'Request B does not charge, but reads and repeats the stored answer: the request arrived twice, and the money moved once.',
+      sentence: 'Request B repeats the stored answer. The request arrived twice, and the money moved once.',
     },
   ],
 };

@@ -2,9 +2,9 @@ import type { Script } from '#content/opening/script.ts';
 
 export const script: Script = {
   paragraphs: [
-    'Two computers’ clocks never quite agree, so in their logs an answer can come before its question. Logical clocks ignore the time of day, and order things by cause.',
-    'A **process** is one running program. An **event** is one thing that it does: local work, a send or a receive. Each process counts its events, and its messages carry the count. A receiver continues from the larger count, plus one. This **Lamport time** is always smaller for a cause than for its effect, but a smaller time does not prove a cause.',
-    'A **vector**, with one count per process, can prove it. It also reveals **concurrent** events, where neither could have influenced the other. An event’s Lamport time and vector are its **stamp**.',
+    'Computers’ clocks never quite agree, so in their logs an answer can precede its question. Logical clocks order things by cause.',
+    'A **process** is a running program. An **event** is its local work, a send or a receive. Each process counts its events, and messages carry the count. This **Lamport time** is always smaller for a cause than for its effect.',
+    'A smaller time proves no cause, but a **vector**, with one count per process, can. It also reveals **concurrent** events: neither influenced the other. Both clocks make an event’s **stamp**.',
   ],
   concepts: ['happens-before', 'vector-clocks'],
   caption: 'An answer overtakes its question',
@@ -20,38 +20,31 @@ export const script: Script = {
   steps: [
     {
       event: { node: 0, kind: 'send', message: { to: 2 }, state: { lamport: 1, vector: [1, 0, 0] } },
-      sentence:
-        'Process 0 sends a question to process 2, stamped with Lamport time 1 and vector [1,0,0], but the network delays it.',
+      sentence: 'Process 0 sends process 2 a question, stamped 1 and [1,0,0]. The network delays it.',
     },
     {
       event: { node: 0, kind: 'send', message: { to: 1 }, state: { lamport: 2, vector: [2, 0, 0] } },
-      sentence:
-        'It asks process 1 too, and like every event, that adds one to its Lamport time and to its own entry in the vector.',
+      sentence: 'It asks process 1 too. Every event adds one to its own counts.',
     },
     {
       event: { node: 1, kind: 'receive', state: { lamport: 3, vector: [2, 1, 0] } },
-      sentence:
-        'Process 1 takes the larger of its Lamport time 0 and the message’s 2, and adds one, so the receive is later than both.',
+      sentence: 'Process 1 takes the larger Lamport time, the message’s 2, and adds one.',
     },
     {
       event: { node: 2, kind: 'local', state: { lamport: 1, vector: [0, 0, 1] } },
-      sentence:
-        'Process 2 works alone: its Lamport time 1 is less than 3, but [0,0,1] and [2,1,0] each have a larger entry, so the events are concurrent.',
+      sentence: 'Process 2 works alone. [0,0,1] and [2,1,0] each have a larger entry, so they are concurrent.',
     },
     {
       event: { node: 1, kind: 'send', message: { to: 2 }, state: { vector: [2, 2, 0] } },
-      sentence:
-        'Process 1 sends its answer to process 2 with [2,2,0]: it knows of two events at process 0, and two of its own.',
+      sentence: 'Process 1 sends its answer to process 2, with [2,2,0].',
     },
     {
       event: { node: 2, kind: 'receive', message: { from: 1 }, state: { vector: [2, 2, 2] } },
-      sentence:
-        'The answer arrives before the question, and process 2 takes the larger value of each entry, then adds one to its own.',
+      sentence: 'Process 2 takes the larger of each entry, then adds one to its own.',
     },
     {
       event: { node: 2, kind: 'receive', message: { from: 0, body: { vector: [1, 0, 0] } } },
-      sentence:
-        'The question arrives last, but no entry of its [1,0,0] exceeds the answer’s [2,2,0], so process 2 can tell that it was sent first.',
+      sentence: 'The question arrives last, but [1,0,0] nowhere exceeds the answer’s [2,2,0], so it was sent first.',
     },
   ],
 };

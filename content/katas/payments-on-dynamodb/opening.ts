@@ -6,9 +6,9 @@ const request = { kind: 'request', arrives: 'after', key: 'order-81', body: 0, r
 
 export const script: Script = {
   paragraphs: [
-    'A client that gets no answer to a payment **retries**, and must not pay twice. So it gives each payment a unique **key**. Your handler **claims** the key, with a write that fails if it exists. Then it asks the card **processor** to charge, and stores the answer for retries.',
-    'Here each key is an **item**, a row in a table of **DynamoDB**, Amazon’s key-value database. A write can have a **condition**, such as “this key is free”. A read can be **stale**: it may come from a copy that lacks the latest writes.',
-    'DynamoDB’s own library, the SDK, retries too, so your claim can arrive twice and find the key taken, by itself. Put a random id in the claim, and you can recognise your own.',
+    'A client that gets no answer **retries**, and must not pay twice. So your handler **claims** the payment’s unique **key**, asks the card **processor** to charge, and stores the answer for retries.',
+    'Here each key is an **item**, a row in **DynamoDB**, Amazon’s key-value database. A write can have a **condition**, such as “this key is free”. A read can be **stale**, and lack the latest writes.',
+    'DynamoDB’s library, the SDK, retries too, so your claim can arrive twice and find the key taken, by itself. A random id lets you recognise your own.',
   ],
   concepts: ['idempotency', 'replication'],
   caption: 'A claim arrives twice',
@@ -25,33 +25,31 @@ export const script: Script = {
   steps: [
     {
       event: { node: table, sent: [{ arrives: [] }], ledger: { record: { key: 'order-81', by: 'A' } } },
-      sentence:
-        'Request A claims the key “order-81” with an item that holds a random id, but DynamoDB’s reply is lost.',
+      sentence: 'Request A claims the key “order-81” with a random id, but DynamoDB’s reply is lost.',
     },
     {
       event: { node: table, message: { from: 0 }, ledger: { refused: true, found: 'A’s claim' } },
-      sentence: 'The SDK sends the write again, and this time its condition fails, because the key is taken.',
+      sentence: 'The SDK writes again. The key is taken, so the condition fails.',
     },
     {
       event: { node: 0, message: { type: 'ConditionalCheckFailedException' }, sent: [{ to: processor }] },
-      sentence: 'The error includes the item, where request A finds its own id, so it knows that it may charge.',
+      sentence: 'The error includes the item. Request A finds its own id there, so it may charge.',
     },
     {
       event: { node: processor, ledger: { moved: { charge: 'ch_1' } } },
-      sentence: 'The processor moves the money, and names this charge ch_1.',
+      sentence: 'The processor moves the money, as charge ch_1.',
     },
     {
       event: { node: 0, state: { answer: 201, lost: true } },
-      sentence: 'Request A stores its answer and responds, but the network loses the response.',
+      sentence: 'Request A stores its answer, but its response is lost.',
     },
     {
       event: { node: table, message: { from: 1 }, ledger: { refused: true, found: 'A’s answer' } },
-      sentence:
-        'The client’s retry, request B, fails the same condition, but finds another request’s id and a stored answer.',
+      sentence: 'The retry, request B, fails the condition, and finds another id and a stored answer.',
     },
     {
       event: { node: 1, state: { answer: 201, body: { id: 'ch_1' } } },
-      sentence: 'It repeats that answer: three claims arrived, and the money moved once.',
+      sentence: 'It repeats that answer. Three claims arrived, and the money moved once.',
     },
   ],
 };

@@ -6,9 +6,9 @@ const request = { kind: 'request', arrives: 'after', key: 'order-81', body: 0, r
 
 export const script: Script = {
   paragraphs: [
-    'A client that gets no answer to a payment **retries**, and must not pay twice. So it gives each payment a unique **key**. Your handler **claims** the key, with a write that fails if it exists. Then it asks the card **processor** to charge, and stores the answer for retries.',
-    'Here the keys are in **Redis**, a fast key-value store that deletes each after its **time to live**. Redis confirms a write first, and copies it to a spare server later. In a **failover** the spare takes over, and the latest writes can vanish.',
-    'A retry may then find its key free, although the money has moved. So every charge also passes the key on, **downstream**, and the processor recognises a repeat.',
+    'A client that gets no answer **retries**, and must not pay twice. So your handler **claims** the payment’s unique **key**, asks the card **processor** to charge, and stores the answer for retries.',
+    '**Redis** is a fast store that deletes each key after its **time to live**. It confirms a write before copying it to a spare server. In a **failover** the spare takes over, and the latest writes can vanish.',
+    'A retry may then find its key free. So every charge passes the key on, **downstream**, and the processor recognises a repeat.',
   ],
   concepts: ['idempotency', 'replication'],
   caption: 'Redis forgets a payment',
@@ -30,8 +30,7 @@ export const script: Script = {
         message: { body: { options: { NX: true } } },
         ledger: { record: { key: 'order-81', by: 'A' } },
       },
-      sentence:
-        'Request A claims the key “order-81” with SET and its option NX, which writes only if the key does not exist.',
+      sentence: 'Request A claims the key “order-81” with SET NX, which writes only a new key.',
     },
     {
       event: {
@@ -39,28 +38,27 @@ export const script: Script = {
         message: { body: { idempotencyKey: 'order-81' } },
         ledger: { moved: { charge: 'ch_1' } },
       },
-      sentence: 'It passes the key on to the processor, which moves the money and names this charge ch_1.',
+      sentence: 'It passes the key to the processor, which moves the money as charge ch_1.',
     },
     {
       event: { node: redis, kind: 'restart', ledger: { undone: ['A’s claim', 'A’s answer'] } },
-      sentence:
-        'Request A stores its answer, but Redis fails over to a server that has neither the claim nor the answer.',
+      sentence: 'Request A stores its answer, but a failover loses the claim and the answer.',
     },
     {
       event: { node: 0, state: { answer: 201, lost: true } },
-      sentence: 'The network loses the response too, so the client will retry.',
+      sentence: 'The response is lost too, so the client retries.',
     },
     {
       event: { node: redis, ledger: { record: { status: 'in_progress', by: 'B' } } },
-      sentence: 'The retry, request B, finds the key free and claims it, as if the payment were new.',
+      sentence: 'The retry, request B, finds the key free and claims it.',
     },
     {
       event: { node: processor, sent: [{ to: 1, type: 'create → ch_1' }], state: { 'money moved': 1 } },
-      sentence: 'It asks for a charge, but the processor knows the key, and returns ch_1 without moving any money.',
+      sentence: 'The processor knows the key, and returns ch_1 without moving money.',
     },
     {
       event: { node: 1, state: { answer: 201, body: { id: 'ch_1' } } },
-      sentence: 'Request B stores that answer and responds: Redis forgot the payment, yet the money moved once.',
+      sentence: 'Request B stores that answer. Redis forgot the payment, yet the money moved once.',
     },
   ],
 };

@@ -2,9 +2,9 @@ import type { Script } from '#content/opening/script.ts';
 
 export const script: Script = {
   paragraphs: [
-    'To survive a crash, a database runs on several servers: a **cluster** of **nodes**, each with a copy of the **log**, the list of all changes. One node, the **leader**, decides what goes into the log. Two leaders would make the copies disagree.',
-    'Raft is a way to elect that leader. The others, its **followers**, expect a regular message from it, a **heartbeat**. A follower that hears none for too long becomes a **candidate**: it starts a new **term**, a numbered round of voting, and asks the other nodes, its **peers**, for votes.',
-    'Each node votes once per term, and the winner needs a **majority**: more than half of all nodes, reachable or not. Any two majorities share a node, so no term can have two leaders.',
+    'A database runs on a **cluster** of servers, or **nodes**. One, the **leader**, decides what goes into the **log** of changes. Two leaders would disagree.',
+    'In Raft, **followers** expect a regular message from the leader, a **heartbeat**. One that hears none becomes a **candidate**: it starts a new **term**, a numbered round of voting, and asks the other nodes, its **peers**, for votes.',
+    'Each node votes once per term, and the winner needs a **majority**: more than half of all nodes, reachable or not. Any two majorities share a node, so no term has two leaders.',
   ],
   concepts: ['leader-election', 'quorums', 'partitions'],
   caption: 'Two candidates, one crash, one leader',
@@ -35,13 +35,11 @@ export const script: Script = {
   steps: [
     {
       event: { node: 0, kind: 'timer', state: { state: 'Candidate', currentTerm: 1, votedFor: 0 } },
-      sentence:
-        'Node 0 has heard from no leader when its timer runs out, so it starts term 1, votes for itself and asks its peers for their votes.',
+      sentence: 'Node 0’s timer runs out. It starts term 1, votes for itself and asks its peers.',
     },
     {
       event: { node: 1, ledger: { disk: { votedFor: 0 } }, sent: [{ to: 0, body: { voteGranted: true } }] },
-      sentence:
-        'Node 1 votes for the first candidate that asks, node 0, and saves that vote to disk before it replies.',
+      sentence: 'Node 1 votes for node 0, and saves that vote before it replies.',
     },
     {
       event: {
@@ -50,27 +48,23 @@ export const script: Script = {
         ledger: { votes: { held: [0, 1] } },
         sent: [{ to: 1 }, { to: 2, arrives: [] }],
       },
-      sentence:
-        'Two votes of three are a majority, so node 0 leads and sends heartbeats, but the network keeps losing its messages to node 2.',
+      sentence: 'Two of three are a majority, so node 0 leads. Its heartbeat to node 2 is lost.',
     },
     {
       event: { node: 1, kind: 'restart', state: { currentTerm: 1, votedFor: 0 } },
-      sentence: 'Node 1 crashes and loses its memory, but when it restarts, its disk says that it has voted in term 1.',
+      sentence: 'Node 1 crashes and restarts. Its disk remembers the vote.',
     },
     {
       event: { node: 2, kind: 'timer', state: { state: 'Candidate', currentTerm: 1 } },
-      sentence:
-        'Node 2 has heard nothing, so it becomes a candidate in term 1 too, and one more vote would make it a second leader.',
+      sentence: 'Node 2 has heard nothing, and becomes a candidate in term 1 too.',
     },
     {
       event: { node: 1, sent: [{ to: 2, body: { voteGranted: false } }] },
-      sentence:
-        'Both majorities would need node 1, which refuses, because it has already used its one vote in this term.',
+      sentence: 'It needs node 1, which refuses: it has already voted in this term.',
     },
     {
       event: { node: 2, message: { type: 'AppendEntries' }, state: { state: 'Follower', currentTerm: 1 } },
-      sentence:
-        'At last a heartbeat reaches node 2, and it follows: despite lost messages and a crash, term 1 has one leader.',
+      sentence: 'At last a heartbeat arrives, and node 2 follows. Term 1 has one leader.',
     },
   ],
 };

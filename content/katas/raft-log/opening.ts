@@ -6,8 +6,8 @@ const c = { term: 2, command: 'c' };
 
 export const script: Script = {
   paragraphs: [
-    'A cluster has elected its leader. Now its nodes must carry out the same **commands** in the same order, so each keeps a **replica** of one list, the **log**. An **entry** holds a command and the term of the leader that added it. Its position is its **index**.',
-    'The leader sends its entries to the followers. Once a majority has saved an entry of the leader’s term, the leader **commits** that entry and all before it: they are final. Any other entry may still be replaced.',
+    'Nodes must carry out the same **commands** in the same order, so each keeps a **replica** of one list, the **log**. An **entry** holds a command and its leader’s term. Its position is its **index**.',
+    'Once a majority has saved an entry of its own term, the leader **commits** it and all before it: they are final.',
     'A node votes only for a log at least as **up to date** as its own: the higher last term wins, then the longer log. Any two majorities share a node, so every new leader has every committed entry.',
   ],
   concepts: ['replication', 'consensus', 'quorums'],
@@ -31,34 +31,31 @@ export const script: Script = {
   steps: [
     {
       event: { node: 0, state: { state: 'Leader', log: [a] } },
-      sentence: 'Node 0 leads term 1. A client proposes the command “a”, and node 0 adds it to its log as entry 1.',
+      sentence: 'Node 0 leads term 1, and adds a client’s command “a” as entry 1.',
     },
     {
       event: { node: 1, ledger: { disk: { log: [a] } }, sent: [{ to: 0, body: { success: true } }] },
-      sentence: 'Node 1 receives the entry, saves it and then acknowledges it. The network loses the copy for node 2.',
+      sentence: 'Node 1 saves it, and replies with an “ack”, an acknowledgement. Node 2’s copy is lost.',
     },
     {
       event: { node: 0, state: { commitIndex: 1 } },
-      sentence: 'Two nodes of three have saved “a”. That is a majority, so node 0 commits it.',
+      sentence: 'Two of three have saved “a”, so node 0 commits it.',
     },
     {
       event: { node: 0, kind: 'crash', ledger: { disk: { log: [a, b] } } },
-      sentence:
-        'Node 0 adds “b”, but crashes before it can send it. It keeps its log and forgets how far it had committed, yet “a” stays final.',
+      sentence: 'Node 0 adds “b”, but crashes before sending it. “a” stays final.',
     },
     {
       event: { node: 1, state: { state: 'Leader', currentTerm: 2, log: [a] } },
-      sentence: 'Node 1 wins term 2. Node 2 could not have won: it lacks “a”, so node 1 would not have voted for it.',
+      sentence: 'Node 1 wins term 2. Node 2 lacks “a”, so it could not have won.',
     },
     {
       event: { node: 0, state: { state: 'Follower', log: [a, c] } },
-      sentence:
-        'Node 1 adds “c” as entry 2, and sends it. Node 0 is back with another term at that index, so it replaces “b” with “c”.',
+      sentence: 'Node 1 sends “c” as entry 2. Node 0 is back, and replaces “b” with it.',
     },
     {
       event: { node: 1, state: { log: [a, c], commitIndex: 2 } },
-      sentence:
-        'A majority has an entry of term 2, so node 1 commits up to there. “a” has survived, and node 2 will catch up once messages reach it.',
+      sentence: 'A majority has this entry of term 2, so node 1 commits it. “a” has survived.',
     },
   ],
 };
