@@ -119,6 +119,6 @@ test('an instructor sees which concepts a cohort misses', async ({ signedIn: pag
   const answer = { accountId: other.id, story: 'room-b', picked: ['partitions'], right: false };
   await database.spotting.create({ data: { ...answer, answeredAt: new Date() } });
   await page.goto(`/cohorts/${cohort}/concepts`);
-  await expect(page.getByRole('row', { name: /Quorums and membership.*1 ?of 1/ })).toContainText('Partitions and CAP');
+  await expect(page.getByRole('row', { name: /Quorums and membership.*1 ?of 1/ })).toContainText('Network partitions');
   await takeScreenshots(page, 'cohort-concepts', expectAccessible);
 });

@@ -2,7 +2,7 @@ import type { Concept } from './concept.ts';
 
 export const consensus: Concept = {
   id: 'consensus',
-  name: 'Consensus and FLP',
+  name: 'Consensus',
   definition:
     'Several nodes settle on one value: no two decide differently, the chosen value was proposed by someone, and every node that does not fail eventually decides. Fischer, Lynch and Paterson (FLP) proved that with no bound on delays no deterministic protocol can promise all three if even one node may crash. Real protocols, such as Raft and Paxos, always preserve agreement, and give up progress while the network misbehaves or a majority is missing.',
   atWorkWhere: 'several parties must settle on one value, but settle on two or never settle',

@@ -2,7 +2,7 @@ import type { Concept } from './concept.ts';
 
 export const partitions: Concept = {
   id: 'partitions',
-  name: 'Partitions and CAP',
+  name: 'Network partitions',
   definition:
     'A partition splits nodes into groups that work but cannot reach each other. While it lasts, a node that is asked must either answer from what its side knows, or refuse: no system answers as a single copy would (consistency) and from every node (availability) during a partition, which is the CAP theorem. When nothing is split the same trade-off remains in milder form, between speed and consistency: a node that answers without asking the remote copy is faster but may be wrong.',
   atWorkWhere: 'a node must choose between answering now from local data and waiting for nodes it can’t reach',

@@ -2,7 +2,7 @@
 import { Fragment } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { numberOf, sequelsOf } from '#content/kata-definition/numbering.ts';
-import { isVariant, kataFamily, onService } from '#content/kata-definition/variants.ts';
+import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 
@@ -26,11 +26,11 @@ function Relatives({ kata }: { kata: Kata }) {
   if (shown.length === 0) return null;
   return (
     <span className="print:hidden">
-      {isVariant(kata) ? ' · The same problem as ' : ' · The same problem '}
+      {isVariant(kata) ? ' · The same problem as ' : ' · The same problem on a data store: '}
       {shown.map((other, index) => (
         <Fragment key={other.slug}>
           {index > 0 && ' or '}
-          <Link href={`/katas/${other.slug}`}>{isVariant(other) ? onService(other) : other.title}</Link>
+          <Link href={`/katas/${other.slug}`}>{isVariant(other) ? other.shortTitle : other.title}</Link>
         </Fragment>
       ))}
     </span>

@@ -71,7 +71,7 @@ const levels: Level[] = [
   },
   {
     id: 'earlier-term-counted',
-    title: 'Figure 8: commit an entry on a majority, then lose it',
+    title: 'Commit an entry on a majority, then lose it',
     goal: 'lost-entry',
     setup: nodes([1], [], [2]),
     edits: [{ right: '    if (this.termAt(i) !== this.currentTerm)\n      return;\n', wrong: '' }],

@@ -61,7 +61,7 @@ export const commitNeedsMajority = commitRule({
 export const commitOwnTerm = commitRule({
   id: 'commit-own-term',
   title: 'A leader counts copies only for entries of its own term',
-  headline: 'A leader counted copies of an earlier term’s entry (Figure 8)',
+  headline: 'A leader counted copies of an earlier term’s entry',
   explanation:
     'Voters compare last terms, so a node with a newer entry can still beat a majority that holds an older one: the paper’s Figure 8. An entry of the leader’s own term beats every rival, and commits all before it.',
   source: 'Raft, Figure 8 and §5.4.2',
