@@ -33,9 +33,9 @@ test('an attempt from memory sends no prompt or hints, and refuses text from els
 }) => {
   const workbench = new Workbench(signedIn);
   await signedIn.goto('/katas/logical-clocks');
-  await expect(
-    workbench.start.getByRole('radio', { name: /^From memory.*only the first stage, Process/ }),
-  ).toBeVisible();
+  await workbench.showChoices();
+  await takeScreenshots(signedIn, 'start-choices', expectAccessible);
+  await expect(workbench.choice(/^From memory.*only the first stage, Process/)).toBeVisible();
   await workbench.ask('from-memory');
   await expect(signedIn.getByRole('dialog')).toContainText(
     /only the first stage, Process.*you can paste only your own text/,
@@ -99,7 +99,7 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
     await signedIn.goto(path, { waitUntil: 'commit' });
   };
   await goBeforeScripts('/katas/logical-clocks?start=timed&language=javascript');
-  await expect(workbench.start.getByRole('radio', { name: 'JavaScript' })).toBeChecked();
+  await expect(workbench.choice('JavaScript')).toBeChecked();
   await workbench.start.getByRole('button', { name: 'Start the 20-minute clock' }).click();
   await expect(workbench.editor).toBeVisible();
   arrive();
@@ -114,7 +114,7 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
 
   // The button follows a choice made before the scripts arrive, and the choice outlasts their arrival.
   await goBeforeScripts('/katas/logical-clocks');
-  await workbench.start.getByRole('radio', { name: /^From memory/ }).check();
+  await workbench.pick(/^From memory/);
   await expect(workbench.start.getByRole('button', { name: 'Start the 20-minute clock' })).toBeVisible();
   const editorAhead = signedIn.waitForRequest('**/static/editor/**');
   arrive();
@@ -124,7 +124,7 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
   expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(1);
 
   await goBeforeScripts('/katas/outage-postmortem/github-2012-12-22');
-  await workbench.start.getByRole('radio', { name: /^Practice/ }).check();
+  await workbench.pick(/^Practice/);
   await workbench.start.getByRole('button', { name: 'Start practice' }).click();
   await expect(signedIn.getByRole('region', { name: 'Analysis' })).toBeVisible();
   arrive();
@@ -139,9 +139,10 @@ test('a learner starts and ends an attempt by keyboard, and the focus follows wh
 }) => {
   const workbench = new Workbench(page);
   await page.goto('/katas/logical-clocks');
-  await expect(workbench.start.getByRole('radio', { name: /^Practice/ })).toBeChecked();
-  await workbench.start.getByRole('radio', { name: /^Practice/ }).press('ArrowDown');
-  await workbench.start.getByRole('radio', { name: 'TypeScript' }).press('ArrowRight');
+  await workbench.start.getByText('Other modes and languages').press('Enter');
+  await expect(workbench.choice(/^Practice/)).toBeChecked();
+  await workbench.choice(/^Practice/).press('ArrowDown');
+  await workbench.choice('TypeScript').press('ArrowRight');
   expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(0);
   await workbench.start.getByRole('button', { name: 'Start the 20-minute clock' }).press('Enter');
   await workbench.untilReady();
@@ -166,10 +167,10 @@ test('a learner starts and ends an attempt by keyboard, and the focus follows wh
   await expect(page.locator('main')).toBeFocused();
   await page.unrouteAll();
   await page.goto('/katas/raft-election');
-  await expect(workbench.start.getByRole('radio', { name: 'JavaScript' })).toBeChecked();
+  await expect(workbench.choice('JavaScript')).toBeChecked();
 });
 
-test('a beginner steps through the idea, wins the first level and comes back to the task', async ({
+test('a beginner steps through the idea, wins the first level and comes back to the kata', async ({
   signedIn: page,
 }) => {
   await page.goto('/katas/election-on-etcd?start=practice');
@@ -189,11 +190,14 @@ test('a beginner steps through the idea, wins the first level and comes back to 
   await page.keyboard.type('01a\n');
   await expect(page.getByRole('link', { name: 'Next level' })).toHaveAttribute('href', /2\?from=election-on-etcd$/);
   await takeScreenshots(page, 'first-level-won', expectAccessible);
-  await page.getByRole('link', { name: 'Go to the task' }).click();
-  await expect(page).toHaveURL('/katas/election-on-etcd#task');
+  await page.getByRole('link', { name: 'Go to the kata' }).click();
+  await expect(page).toHaveURL('/katas/election-on-etcd');
   await expect(page.getByRole('button', { name: 'Start practice' })).toBeInViewport();
+  await page.getByText('The whole task').click();
   await takeScreenshots(page, 'task');
-  await new Workbench(page).begin('practice');
+  for (let step = 1; step < 8; step += 1) await figure.getByRole('button', { name: 'Next step' }).click();
+  await figure.getByRole('button', { name: 'Now write it' }).click();
+  await new Workbench(page).untilReady();
   await expect(page).toHaveURL('/katas/election-on-etcd');
 });
 
@@ -216,7 +220,7 @@ test('a clock replaces practice only once its code is saved', async ({ signedIn:
   await page.setViewportSize({ width: 390, height: 844 });
   await workbench.toAbout();
   await page.unrouteAll();
-  await workbench.start.getByRole('radio', { name: 'JavaScript' }).check();
+  await workbench.pick('JavaScript');
   await workbench.begin('timed');
   await expect(workbench.editor.getByRole('combobox', { name: 'Language' })).toHaveValue('javascript');
   await expect(workbench.editor.getByRole('textbox').first()).toBeFocused();

@@ -1,15 +1,39 @@
 // @slow
-import { catalogue } from '#content/catalogue.ts';
+import { catalogue, judgedKatas } from '#content/catalogue.ts';
+import { readOpening } from '#content/kata-files/read-kata.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { requestFor } from '#ops/build/judge-example.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expectPlainWords, listControls } from './harness/browser/plainness.ts';
+import {
+  expectPlainWords,
+  expectStartOnFirstScreen,
+  listControls,
+  wordsIn,
+  wordsOn,
+} from './harness/browser/plainness.ts';
 import { correctElection } from './harness/data/sources.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 // A lone learner has installed the site, and so operates it.
 test.use({ operator: true });
+
+test('every code kata opens with its idea and one button, and few words lead there', async ({ signedIn: page }) => {
+  await page.goto('/');
+  const home = await wordsOn(page);
+  for (const { slug } of judgedKatas) {
+    const steps = (await readOpening(slug))?.steps ?? [];
+    await page.goto(`/katas/${slug}`);
+    await expect(page.locator('main .btn-primary')).toHaveText([/^Start practice/]);
+    await expect(page.getByRole('radio').or(new Workbench(page).prompt)).toHaveCount(0);
+    await expectStartOnFirstScreen(page, steps.length > 0 ? ['.opening-text', '.opening-example'] : ['.opening-text']);
+    // The page shows the first caption already.
+    const words = (await wordsOn(page)) + steps.slice(1).reduce((sum, { sentence }) => sum + wordsIn(sentence), 0);
+    // Other katas also link to their relatives and to a level.
+    expect.soft(words, slug).toBeLessThanOrEqual(slug === 'logical-clocks' ? Math.min(300, 450 - home) : 380);
+    await takeScreenshots(page, `beginner-start-${slug}`);
+  }
+});
 
 test('a beginner plays Raft, then writes it, among few controls and terms', async ({ signedIn: page }) => {
   const workbench = new Workbench(page);
@@ -76,6 +100,7 @@ test('a beginner plays Raft, then writes it, among few controls and terms', asyn
     await page.getByRole('link', { name: 'Raft leader election', exact: true }).click();
     await expect(workbench.prompt).toBeInViewport();
     await expect(page.getByRole('region', { name: 'The idea' })).toBeHidden();
+    await expectStartOnFirstScreen(page);
     await look('task');
   });
 

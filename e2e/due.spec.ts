@@ -147,6 +147,7 @@ test('an instructor sets one kata in Python and opens another later, and the lea
   await expect(page.getByRole('button', { name: /^Start/ })).toBeEnabled();
   await takeScreenshots(page, 'start-early', expectAccessible);
   await page.goto('/katas/raft-election');
+  await page.getByText('Other modes and languages').click();
   await expect(page.getByRole('radio', { name: 'Python' })).toBeChecked();
   await page.getByRole('radio', { name: 'TypeScript' }).check();
   const warning = 'TypeScript earns no points in your course. Use Python.';

@@ -30,7 +30,7 @@ test('a learner fails and then passes the election on etcd in Go @go', async ({ 
 
   await test.step('starting the clock from practice keeps Go', async () => {
     await workbench.toAbout();
-    await expect(workbench.start.getByRole('radio', { name: 'Go', exact: true })).toBeChecked();
+    await expect(workbench.choice('Go')).toBeChecked();
     await workbench.begin('timed');
     await expect(workbench.editor).toContainText('solution.go');
   });

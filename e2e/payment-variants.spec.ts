@@ -24,7 +24,7 @@ test('a learner finds DynamoDB under payments, passes without an argument, and s
     .locator('[data-kata=idempotent-payments]')
     .getByRole('link', { name: /on DynamoDB$/ })
     .click();
-  await workbench.start.getByRole('radio', { name: 'JavaScript' }).check();
+  await workbench.pick('JavaScript');
   await takeScreenshots(page, 'dynamodb-start');
   await workbench.begin('timed');
   await takeScreenshots(page, 'dynamodb-workbench');

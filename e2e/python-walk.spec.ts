@@ -124,8 +124,8 @@ test('home leads a learner who met the standard to Python, and on to Fluent @ful
   const workbench = new Workbench(page);
   const fluent = page.getByRole('region', { name: 'Fluent' });
   const pass = async (kata: string) => {
-    await expect(workbench.start.getByRole('radio', { name: 'Python' })).toBeChecked();
-    await expect(workbench.start.getByRole('radio', { name: /^Timed/ })).toBeChecked();
+    await expect(workbench.choice('Python')).toBeChecked();
+    await expect(workbench.choice(/^Timed/)).toBeChecked();
     await workbench.begin('timed');
     await workbench.judge(solutionOf(kata), 'passed');
     if (kata === 'idempotent-payments') {

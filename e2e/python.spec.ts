@@ -23,7 +23,7 @@ test('a learner writes, runs, submits and steps through Raft in Python', async (
 
   await test.step('the chosen language opens with its starter', async () => {
     await page.goto('/katas/raft-election');
-    await workbench.start.getByRole('radio', { name: 'Python' }).check();
+    await workbench.pick('Python');
     await expect(workbench.start).toContainText('voted_for');
     await takeScreenshots(page, 'python-start');
     await workbench.begin('practice');
@@ -69,6 +69,6 @@ test('a learner writes, runs, submits and steps through Raft in Python', async (
     await expect(main.locator('.hljs-keyword').filter({ hasText: /^def$/ }).first()).toBeVisible();
     await takeScreenshots(page, 'python-solutions');
     await page.goto('/katas/logical-clocks');
-    await expect(workbench.start.getByRole('radio', { name: 'Python' })).toBeChecked();
+    await expect(workbench.choice('Python')).toBeChecked();
   });
 });

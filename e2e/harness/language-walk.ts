@@ -90,7 +90,7 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
 
   await test.step(`a timed attempt opens with ${name}’s prompt and starter, which a reset brings back`, async () => {
     await page.goto(`/katas/${kata}`);
-    await workbench.start.getByRole('radio', { name, exact: true }).check();
+    await workbench.pick(name);
     await expect(workbench.start).toContainText(told);
     await main.locator('details').evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute('open', '')));
     await expectOwnWords(main);
@@ -124,7 +124,7 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
 
   await test.step('from memory, the editor has the signatures and types, and the server sends nothing else', async () => {
     await page.goto(`/katas/${kata}`);
-    await expect(workbench.start.getByRole('radio', { name, exact: true })).toBeChecked();
+    await expect(workbench.choice(name)).toBeChecked();
     await workbench.begin('from-memory');
     await expect(workbench.text).toContainText(signed);
     await expect(workbench.prompt).toContainText('hidden until this attempt ends');

@@ -22,7 +22,7 @@ it('a new learner starts in practice, unless the link asks for another mode and 
   const page = await readKata(learner);
   expect(page.checked()).toEqual(['typescript', 'practice']);
   expect(page.text).toMatch(
-    /Your first attempt .*Practice · begin here no clock .*Timed 20 min .*A pass within the limit earns “in time”\./,
+    /Other modes and languages.*Practice · begin here no clock .*Timed 20 min .*A pass within the limit earns “in time”\./,
   );
   expect(page.text).not.toMatch(/see the solutions|The time limit is|Your best time/);
   expect((await readKata(learner, '/?start=timed&language=javascript')).checked()).toEqual(['javascript', 'timed']);

@@ -4,7 +4,14 @@ import { Fold } from '../prompt/prompt-view.tsx';
 
 const title = 'The idea';
 
-export function OpeningFrame({ example, children }: { example?: ReactNode; children: ReactNode }) {
+interface OpeningFrameProps {
+  example?: ReactNode;
+  /** Where to read on. In one column it follows the example, which then begins on the first screen. */
+  more?: ReactNode;
+  children: ReactNode;
+}
+
+export function OpeningFrame({ example, more, children }: OpeningFrameProps) {
   return (
     <section className="opening" aria-label={title}>
       <div className="opening-parts">
@@ -13,6 +20,7 @@ export function OpeningFrame({ example, children }: { example?: ReactNode; child
           {children}
         </div>
         {example && <div className="opening-example">{example}</div>}
+        {more && <p className="opening-more text-13 text-ink-3 print:hidden">{more}</p>}
       </div>
     </section>
   );

@@ -22,11 +22,13 @@ interface StepBarProps {
   /** One for each step. */
   sentences: readonly ReactNode[];
   /** The forward button's label at the last step. */
-  again?: string;
+  atEnd?: string;
+  /** What that button then does, instead of going back to the first step. */
+  onEnd?(): void;
   className?: string;
 }
 
-export function StepBar({ stepping, sentences, again = 'From the start', className = '' }: StepBarProps) {
+export function StepBar({ stepping, sentences, atEnd = 'From the start', onEnd, className = '' }: StepBarProps) {
   const { index, isLast, back, forward } = stepping;
   const awake = useAwake();
   const onKeyDown = (event: KeyboardEvent) => {
@@ -52,12 +54,12 @@ export function StepBar({ stepping, sentences, again = 'From the start', classNa
         Back
       </Button>
       <Button
-        onClick={forward}
+        onClick={isLast && onEnd ? onEnd : forward}
         onKeyDown={onKeyDown}
         disabled={!awake}
         className="min-w-37 border-ai text-ai max-wide:flex-1"
       >
-        {isLast ? again : 'Next step'}
+        {isLast ? atEnd : 'Next step'}
         <ChevronRight {...smallIcon} />
       </Button>
       <div className="grid *:[grid-area:1/1] max-wide:w-full wide:ml-2 wide:flex-1 wide:items-center">

@@ -48,7 +48,7 @@ export function usePlaces(
 }
 
 function reveal(block: HTMLElement): void {
-  block.closest('details')?.setAttribute('open', '');
+  for (const fold of document.querySelectorAll('details')) if (fold.contains(block)) fold.open = true;
   document.querySelector('[data-linked]')?.removeAttribute('data-linked');
   block.setAttribute('data-linked', '');
   block.tabIndex = -1;

@@ -5,7 +5,7 @@ import { expect, type Page } from '@playwright/test';
 import { isFull } from '#contract/testing/depth.ts';
 import { findViolations } from './axe.ts';
 
-const sizes = [
+export const sizes = [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ];

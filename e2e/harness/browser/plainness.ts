@@ -1,5 +1,6 @@
-/** Measures what a page asks of a beginner: its controls, and our own terms. */
+/** Measures what a page asks of a beginner: its controls, its words, and our own terms. */
 import { expect, type Page } from '@playwright/test';
+import { sizes } from './looks.ts';
 
 /** The names of all that can be clicked or tabbed to, in view or not. Folds stay closed, and the editor is one. */
 export const listControls = (page: Page): Promise<string[]> =>
@@ -10,6 +11,25 @@ export const listControls = (page: Page): Promise<string[]> =>
         .filter((one) => one.checkVisibility() && !one.parentElement!.closest('.monaco-editor'))
         .map((one) => one.ariaLabel ?? one.textContent.slice(0, 40)),
     );
+
+/** Numbers count, and so does a vector such as [1,0,0], as one. */
+export const wordsIn = (text: string): number => text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+
+/** All that the page shows, in view or not. Folds stay closed. */
+export const wordsOn = async (page: Page): Promise<number> => wordsIn(await page.locator('body').innerText());
+
+/** Without scrolling, each size shows all of Start and a quarter of each of the `others`, which are selectors. */
+export async function expectStartOnFirstScreen(page: Page, others: readonly string[] = []): Promise<void> {
+  const before = page.viewportSize()!;
+  for (const size of sizes.toReversed()) {
+    await page.setViewportSize(size);
+    await page.evaluate(() => scrollTo(0, 0));
+    const where = `${page.url()} at ${size.width} px`;
+    await expect(page.locator('#start [type=submit]'), where).toBeInViewport({ ratio: 0.99 });
+    for (const other of others) await expect(page.locator(other), where).toBeInViewport({ ratio: 0.25 });
+  }
+  await page.setViewportSize(before);
+}
 
 /** Our terms that a lone learner must not meet. A word that the field also uses stands here in our phrases. */
 const keptBack = [

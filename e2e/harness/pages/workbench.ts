@@ -40,11 +40,28 @@ export class Workbench {
     await this.page.locator('[data-editor=ready]').waitFor({ timeout: timeoutMs });
   }
 
-  /** Chooses a mode and presses Start, on the start page or in a dialog. From memory, that only opens a question. */
-  async ask(mode: Mode, form: Locator = this.start): Promise<void> {
+  /** A mode or a language on the start page, even in a closed fold. */
+  choice(name: string | RegExp): Locator {
+    return this.start.getByRole('radio', { name, exact: true, includeHidden: true });
+  }
+
+  /** Opens the fold that holds the modes and languages on a first visit. */
+  async showChoices(): Promise<void> {
+    await this.start.waitFor();
+    for (const fold of await this.start.locator('.start-ways:not([open]) > summary').all()) await fold.click();
+  }
+
+  async pick(name: string | RegExp): Promise<void> {
+    if (await this.choice(name).isChecked()) return;
+    await this.showChoices();
+    await this.choice(name).check();
+  }
+
+  /** Chooses a mode and presses Start. From memory, that only opens a question. */
+  async ask(mode: Mode): Promise<void> {
     const names = { practice: /^Practice/, timed: /^Timed/, 'from-memory': /^From memory/ };
-    await form.getByRole('radio', { name: names[mode] }).check();
-    await form
+    await this.pick(names[mode]);
+    await this.start
       .getByRole('button', { name: /^(Start|Continue) (practice( \(no points\))?|the \d+-minute clock)$/ })
       .click();
   }

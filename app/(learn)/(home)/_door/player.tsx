@@ -71,7 +71,7 @@ export default function Player({ wrong, fixed }: Record<'wrong' | 'fixed', Versi
       <StepBar
         stepping={stepping}
         sentences={steps.map(timedSentence)}
-        again="Step through it"
+        atEnd="Step through it"
         className="text-13 wide:col-start-2"
       />
       <div

@@ -8,10 +8,10 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes, type Mode } from '#contract/attempt/attempt.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
-import { modeNames, type Offer, type OpenPoints } from '../mode-words.ts';
+import { modeNames, type OpenPoints } from '../mode-words.ts';
+import { Choices, type ChoicesProps } from './choices.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
-import { LanguageField } from './language-field.tsx';
+import { ChoicesLink } from './ways-to-start.tsx';
 
 /** How the form reaches the server without scripts. */
 interface StartPost {
@@ -20,32 +20,18 @@ interface StartPost {
   fields: Readonly<Record<string, string>>;
 }
 
-interface StartChoiceProps {
-  kata: Kata;
-  /** With any extra time. */
-  limitMinutes: number;
+interface StartChoiceProps extends ChoicesProps {
   points: OpenPoints;
   /** What to know before any clock starts. */
   clockWarning: ReactNode;
   /** The mode being started, if any. */
   starting: Mode | null;
   onStart(mode: Mode, language: Language | null): void;
-  offers: readonly Offer[];
-  /** The mode that is chosen at first. */
-  first: Mode;
   /** The mode that a link asked for. If it is from memory, its dialog opens at once. */
   asked?: Mode | null;
-  /** The language that is chosen at first. Without one, the form does not ask. */
-  language?: Language;
-  /** For each language that earns no points. */
-  warnings?: Partial<Record<Language, string>>;
-  /** Reports the chosen language, so that the page's texts can follow it. */
-  onLanguage?(language: Language): void;
   post: StartPost;
   /** Set if practice is open already. */
   continues?: boolean;
-  /** Recommends practice. */
-  firstTime?: boolean;
   /** Set if the screen has another filled button. */
   plain?: boolean;
   /** The page starts on Ctrl Enter. */
@@ -57,7 +43,7 @@ interface StartChoiceProps {
 }
 
 export function StartChoice(props: StartChoiceProps) {
-  const { kata, limitMinutes, starting, first, language, post, keyed } = props;
+  const { kata, limitMinutes, starting, first, post, keyed } = props;
   const form = useRef<HTMLFormElement>(null);
   const [asking, setAsking] = useState(props.asked === 'from-memory');
   const chosen = <Value extends string>(name: string, values: readonly Value[]) =>
@@ -79,15 +65,7 @@ export function StartChoice(props: StartChoiceProps) {
         {Object.entries(post.fields).map(([name, value]) => (
           <input key={name} type="hidden" name={name} value={value} />
         ))}
-        {language && (
-          <LanguageField
-            languages={kata.languages}
-            first={language}
-            warnings={props.warnings}
-            onChoose={props.onLanguage}
-          />
-        )}
-        <ModeField {...props} />
+        <Choices {...props} />
         <div className="start-actions">
           {props.clockWarning}
           {props.beside}
@@ -136,31 +114,10 @@ export function StartChoice(props: StartChoiceProps) {
   );
 }
 
-function ModeField({ offers, limitMinutes, first, firstTime }: StartChoiceProps) {
-  return (
-    <fieldset>
-      <legend>Mode</legend>
-      {offers.map(({ mode, line }) => (
-        <label key={mode} className="start-mode">
-          <input type="radio" name="mode" value={mode} defaultChecked={mode === first} />
-          <span>
-            <b>{modeNames[mode]}</b>
-            {firstTime && mode === 'practice' && <span className="text-13 text-ink-2"> · begin here</span>}
-          </span>{' '}
-          <span>{mode === 'practice' ? 'no clock' : `${limitMinutes} min`}</span>{' '}
-          <span>
-            <WithCode>{line}</WithCode>
-          </span>
-        </label>
-      ))}
-    </fieldset>
-  );
-}
-
 /** On a phone the button leaves the form for a bar under the thumb, so the bar names the choices. */
 export function Chosen({ kata }: { kata: Kata }) {
   return (
-    <a href="#start" className="start-chosen">
+    <ChoicesLink className="start-chosen">
       <b>
         {modes.map((mode) => (
           <span key={mode} data-if={mode}>
@@ -174,6 +131,6 @@ export function Chosen({ kata }: { kata: Kata }) {
         ))}
       </b>{' '}
       Change
-    </a>
+    </ChoicesLink>
   );
 }

@@ -12,7 +12,7 @@ interface StartLayoutProps {
   title: ReactNode;
   /** How the last attempt ended and what to do next. A print leaves them out. */
   notes: ReactNode;
-  /** Why the kata matters. It takes the page's whole width, above the task. */
+  /** Why the kata matters. It takes the page's whole width, so the form must be brief: it stands beside the title. */
   opening?: ReactNode;
   /** The form's heading. */
   attempt: string;
@@ -29,7 +29,7 @@ export function StartLayout({ person, kataLine, title, notes, opening, attempt, 
   return (
     <>
       <TopBar person={person} />
-      <main id="main" tabIndex={-1} className="page start-page outline-none" data-opening={opening ? true : undefined}>
+      <main id="main" tabIndex={-1} className="page start-page outline-none" data-brief={opening ? true : undefined}>
         <div className="start-head">
           {kataLine}
           <h1 className="mt-1 wrap-anywhere">{title}</h1>
@@ -39,13 +39,13 @@ export function StartLayout({ person, kataLine, title, notes, opening, attempt, 
             </a>
             {notes}
           </div>
-          {opening}
         </div>
+        {opening && <div className="start-opening">{opening}</div>}
         <div id="task" tabIndex={-1} className="start-task outline-none">
           {children}
         </div>
         <section ref={panel} id="start" tabIndex={-1} className="start-panel outline-none" aria-label="Start">
-          <h2>{attempt}</h2>
+          {!opening && <h2>{attempt}</h2>}
           {form}
         </section>
       </main>

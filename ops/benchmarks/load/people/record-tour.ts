@@ -22,6 +22,8 @@ export async function recordTour(page: Page, task: Task): Promise<Tour> {
   const others: Visit[] = [];
   for (const path of otherPages) others.push(await walk.follow(path));
   const enter = await walk.follow(address);
+  // A first visit folds the modes away.
+  for (const fold of await page.getByText('Other modes and languages').all()) await fold.click();
   await page.getByRole('radio', { name: /^Timed/ }).check();
   return { address, arrive, others, enter, ...(await walk.start(/^Start the \d+-minute clock$/)) };
 }

@@ -1,8 +1,7 @@
-/** Leads from a kata's opening to its family's first level. */
+/** Leads from a kata's opening to its family's first level, by a link, because Start is the page's one button. */
 import { Play } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
 import type { FoundLevel } from '#server/work/level/queries.ts';
-import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 
@@ -14,14 +13,14 @@ export function LevelCard({ level: { kata, name, title, best }, from }: { level:
         <h2 id="first-level">Break it: {title}</h2>
         <p className="text-ink-2">
           {best === null
-            ? `A short game${from === kata ? '' : ` from the ${name} kata`}, with no code to write. You steer a program with a bug until it goes wrong.`
+            ? `A short game${from === kata ? '' : ` from the ${name} kata`}: steer a faulty program until it goes wrong.`
             : `You won this level in ${counted(best, 'move')}.`}
         </p>
       </div>
       <Link
         href={`/break-it/${kata}/1${from === kata ? '' : `?from=${from}`}`}
         aria-describedby="first-level"
-        className={buttonClass({ size: 'big' }, 'flex-none border-ai text-ai wide:order-first')}
+        className="flex min-h-(--control) flex-none items-center gap-1.5 font-medium wide:order-first"
       >
         <Play {...smallIcon} /> Play
       </Link>

@@ -2,6 +2,7 @@
 /** Steps through a correct execution. It never plays by itself. Without scripts, and on paper, it shows every step. */
 import { useMemo } from 'react';
 import type { Opening } from '#content/opening/opening.ts';
+import { leadToStart } from '#ui/attempt/start/ways-to-start.tsx';
 import { LogBoxes } from '#ui/execution/logs/log-boxes.tsx';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
 import { Figure } from './figure.tsx';
@@ -19,10 +20,10 @@ export function Player({ caption, steps, drawings }: PlayerProps) {
   const sentences = steps.map(({ sentence }) => sentence);
   return (
     <figure className="@container flex flex-col">
-      <figcaption className="px-4 pt-4 pb-3">
+      <figcaption className="px-4 pt-4 pb-3 max-wide:py-2">
         <b className="text-16">{caption}</b>{' '}
         <span className="block text-13 text-ink-3">
-          An execution: one way that things can go. Time runs down, and arrows are messages.
+          One possible execution. Time runs down, and arrows are messages.
         </span>
       </figcaption>
       {logs && (
@@ -32,7 +33,13 @@ export function Player({ caption, steps, drawings }: PlayerProps) {
       )}
       <Figure layout={layouts.wide} event={event} className="@max-[36rem]:hidden" />
       <Figure layout={layouts.narrow} event={event} className="@min-[36rem]:hidden" />
-      <StepBar stepping={stepping} sentences={sentences} className="bottom-0 bg-panel wide:sticky" />
+      <StepBar
+        stepping={stepping}
+        sentences={sentences}
+        atEnd="Now write it"
+        onEnd={leadToStart}
+        className="bottom-0 bg-panel wide:sticky"
+      />
       <ol className="hidden list-decimal space-y-1 border-t border-line py-3 pr-4 pl-9 print:block noscript:block">
         {sentences.map((sentence) => (
           <li key={sentence}>{sentence}</li>

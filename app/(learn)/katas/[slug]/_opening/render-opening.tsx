@@ -14,52 +14,50 @@ import { drawingsOf } from './layouts.ts';
 import { LevelCard } from './level-card.tsx';
 import { Player } from './player.tsx';
 
-/** Null if the kata has neither an opening nor an open level. */
-export async function renderOpening(actor: Actor, kata: Kata): Promise<ReactNode> {
+export async function renderOpening(actor: Actor, kata: Kata): Promise<ReactElement> {
   const [idea, level] = await Promise.all([renderIdea(kata), findFirstLevel(actor, kata)]);
-  const isOpen = level?.access.kind === 'shown';
-  if (!idea && !isOpen) return null;
   return (
     <>
       {idea}
-      {isOpen && <LevelCard level={level} from={kata.slug} />}
+      {level?.access.kind === 'shown' && <LevelCard level={level} from={kata.slug} />}
     </>
   );
 }
 
-async function renderIdea(kata: Kata): Promise<ReactElement | null> {
-  const { slug, own, concepts } = kata;
+async function renderIdea(kata: Kata): Promise<ReactElement> {
+  const { slug, own, concepts, summary } = kata;
   const { opening, openingText } = await readMaterial(database(), kata);
-  if (openingText !== '') return <Idea text={openingText} untrusted={own !== undefined} concepts={concepts} />;
-  if (!opening) return null;
+  // A folder's opening is a text, and may be missing.
+  if (openingText !== '' || !opening)
+    return (
+      <Idea concepts={concepts}>
+        {openingText === '' ? <p>{summary}</p> : <Markdown text={openingText} untrusted={own !== undefined} />}
+      </Idea>
+    );
   const example = <Player caption={opening.caption} steps={opening.steps} drawings={drawingsOf(opening, slug)} />;
-  return <Idea text={opening.paragraphs.join('\n\n')} concepts={opening.concepts} example={example} />;
+  return (
+    <Idea concepts={opening.concepts} example={example}>
+      <Markdown text={opening.paragraphs.join('\n\n')} />
+    </Idea>
+  );
 }
 
 interface IdeaProps {
-  text: string;
-  untrusted?: boolean;
   concepts: readonly ConceptId[];
   example?: ReactNode;
+  children: ReactNode;
 }
 
-function Idea({ text, untrusted, concepts, example }: IdeaProps) {
+function Idea({ concepts, example, children }: IdeaProps) {
+  const links = concepts.map((id, index) => (
+    <Fragment key={id}>
+      {index > 0 && ' · '}
+      <Link href={`/concepts/${id}`}>{conceptOf(id).name}</Link>
+    </Fragment>
+  ));
   return (
-    <OpeningFrame example={example}>
-      <div className="prose wrap-break-word">
-        <Markdown text={text} untrusted={untrusted} />
-      </div>
-      {concepts.length > 0 && (
-        <p className="mt-4 text-13 text-ink-3 print:hidden">
-          Read more:{' '}
-          {concepts.map((id, index) => (
-            <Fragment key={id}>
-              {index > 0 && ' · '}
-              <Link href={`/concepts/${id}`}>{conceptOf(id).name}</Link>
-            </Fragment>
-          ))}
-        </p>
-      )}
+    <OpeningFrame example={example} more={links.length > 0 && <>Read more: {links}</>}>
+      <div className="prose wrap-break-word">{children}</div>
     </OpeningFrame>
   );
 }

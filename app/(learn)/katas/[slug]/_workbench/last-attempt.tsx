@@ -5,6 +5,7 @@ import { quotedLabel } from '#app/(learn)/_course/grade-words.ts';
 import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import { offersSolutions, type Kata } from '#content/kata-definition/kata.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
+import { ChoicesLink } from '#ui/attempt/start/ways-to-start.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { BackToCourse } from './exam/back-to-course.tsx';
@@ -17,7 +18,7 @@ const OtherSolutions = ({ kata }: { kata: Kata }) =>
 export const OpenPractice = ({ page: { kata, attempts } }: { page: WorkbenchProps }) => (
   <p className="mt-2 text-ink-2">
     Your practice is open. <Link href={`/katas/${kata.slug}`}>Go back to your code</Link>, or{' '}
-    <a href="#start">choose another mode</a>.{' '}
+    <ChoicesLink>choose another mode</ChoicesLink>.{' '}
     {attempts.some(({ passed }) => passed !== null) && <OtherSolutions kata={kata} />}
   </p>
 );

@@ -42,7 +42,13 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
   const step = asked.mode === null && !afterExam && !start.continues ? onward?.step : null;
   // The filled button stays with the form while this kata's points need another attempt.
   const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions) && openPointsOf(grades) === 'none';
-  const isFolded = landsOnTask(page);
+  // The page leads with either the opening or the task, and folds the other.
+  const brief = Boolean(opening) && !landsOnTask(page);
+  const task = (
+    <section className={brief ? undefined : 'start-sheet'} aria-label="Task">
+      {texts ? <Texts texts={texts} /> : <HiddenPrompt kata={kata} />}
+    </section>
+  );
   return (
     <StartLayout
       person={page.person}
@@ -64,7 +70,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
           <LeftList behind={start.behind} attempts={attempts} />
         </>
       }
-      opening={!isFolded && opening}
+      opening={brief && opening}
       attempt={start.continues ? 'Continue, or start afresh' : nextAttemptName(attempts[0])}
       form={
         kata.own?.withdrawn ? (
@@ -74,7 +80,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
         ) : page.terms.lock ? (
           <LockedStart lock={page.terms.lock} />
         ) : (
-          <StartPanel page={page} start={start} onLanguage={onLanguage} plain={leadsOn || afterExam} />
+          <StartPanel page={page} start={start} onLanguage={onLanguage} plain={leadsOn || afterExam} brief={brief} />
         )
       }
     >
@@ -83,10 +89,14 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
           {verdict}
         </Fold>
       )}
-      {isFolded && opening && <OpeningFold>{opening}</OpeningFold>}
-      <section className="start-sheet" aria-label="Task">
-        {texts ? <Texts texts={texts} /> : <HiddenPrompt kata={kata} />}
-      </section>
+      {!brief && opening && <OpeningFold>{opening}</OpeningFold>}
+      {brief ? (
+        <Fold title="The whole task" inside="with contract and hints" className="start-sheet">
+          {task}
+        </Fold>
+      ) : (
+        task
+      )}
     </StartLayout>
   );
 }

@@ -19,6 +19,8 @@ interface StartPanelProps {
   start: ReturnType<typeof useSavedStart>;
   /** Set if the page has another filled button. */
   plain: boolean;
+  /** Set if the page leads with the opening. */
+  brief: boolean;
   onLanguage(language: Language): void;
 }
 
@@ -26,7 +28,7 @@ interface StartPanelProps {
 export const firstLanguage = ({ asked, work, kata }: WorkbenchProps): Language =>
   asked.language ?? work.language ?? kata.languages[0]!;
 
-export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
+export function StartPanel({ page, start, plain, brief, ...props }: StartPanelProps) {
   const { attempts, asked, extraMinutes, grades } = page;
   const kata = useMemo(() => ({ ...page.kata, languages: page.terms.offered }), [page.kata, page.terms.offered]);
   const language = firstLanguage(page);
@@ -60,6 +62,7 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
       language={language}
       starting={starting}
       plain={plain}
+      brief={brief}
       continues={start.continues}
       onStart={(mode, chosen) => void begin(mode, chosen)}
       onLanguage={onLanguage}
@@ -74,20 +77,17 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
       // This form replaces an exam's editor, where the same keys submit.
       keyed={points !== 'exam' && attempts[0]?.examKind === undefined}
     >
-      <Terms page={page} start={start} />
+      <Terms page={page} start={start} brief={brief} />
     </StartChoice>
   );
 }
 
-function Terms({ page: { kata, attempts, extraMinutes }, start }: Pick<StartPanelProps, 'page' | 'start'>) {
+function Terms({ page, start, brief }: Pick<StartPanelProps, 'page' | 'start' | 'brief'>) {
+  const { kata, attempts, extraMinutes } = page;
   const bestMs = personalBestMs(attempts);
   return (
-    <p className="mt-3 text-13 text-ink-3">
-      {attempts.length === 0 && (
-        <span data-if="practice">
-          Submit as often as you like. A program, the judge, tests your code and shows any rule that it breaks.
-        </span>
-      )}
+    <p className={`text-13 text-ink-3 ${brief ? 'max-wide:mt-2' : 'mt-3'}`}>
+      {attempts.length === 0 && <span data-if="practice">No clock. A program, the judge, tests your code.</span>}
       <span data-if="timed from-memory">
         {start.continues && 'Starting the clock ends your practice, and your code stays in your history. '}
         {clockTerms}

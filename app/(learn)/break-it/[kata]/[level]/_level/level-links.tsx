@@ -53,8 +53,8 @@ export function Onward({ level, inClass, moves, onAgain }: OnwardProps) {
       {task && (
         <>
           <p className="basis-full max-wide:hidden">Now write a program that doesn’t break.</p>
-          <Link href={`/katas/${task}#task`} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
-            Go to the task
+          <Link href={`/katas/${task}`} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
+            Go to the kata
           </Link>
         </>
       )}
