@@ -2,7 +2,7 @@
  * The program protocol (docs/reference/protocol.md): how the judge talks to a program that is not JavaScript. A kata's
  * facade knows no language, an engine's transport knows no kata, and this file is all that they share.
  */
-import type { Blocked, ExportKind, Program, LocatedRemark, Missed } from './judge-session.ts';
+import type { Blocked, ExportKind, Program, LocatedRemark, Missed, OwnField } from './judge-session.ts';
 
 /** A symbol stands for a value that no frame can carry: see `foreignValue`. */
 export type Value = number | string | boolean | null | symbol | readonly Value[];
@@ -22,6 +22,11 @@ export interface Channel {
    * so that the engine learns where it idles.
    */
   blocked?(): Blocked | undefined;
+  /**
+   * Between events: see `Program.fieldsOf`, except that this may throw. `object` counts the life's objects from 0. It is
+   * no frame of the protocol, so only an engine has it.
+   */
+  fields?(object: number): OwnField[] | undefined;
   close(): void;
 }
 

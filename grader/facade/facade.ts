@@ -1,5 +1,5 @@
 /** Makes a program in any language look to a suite like a JavaScript module. */
-import type { CrashSite, Position } from '#contract/judge/judge-session.ts';
+import type { CrashSite, OwnField, Position } from '#contract/judge/judge-session.ts';
 import type { Facade } from '#contract/judge/program-protocol.ts';
 import { directMicrotasks } from './direct-promise.ts';
 import { Fault, type Followed, type Host, Life, type Watch } from './life.ts';
@@ -11,6 +11,8 @@ export interface FacadeModule {
   restart?(): void;
   /** See `Program.release`. */
   release?(environment: object): void;
+  /** The fields of the program's object for which this one stands in. The engine knows what was handed over. */
+  fieldsOf?(standIn: object): OwnField[] | undefined;
 }
 
 /** Starts a life. */
@@ -52,6 +54,7 @@ export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeMod
         return found && { error: describe(found.thrown).error, thrown: found.thrown };
       },
       release: (environment) => module.release?.(environment),
+      fieldsOf: (standIn) => module.fieldsOf?.(standIn),
       locate: (seen) =>
         typeof seen === 'function' && seen.name !== ''
           ? { line: 1, column: 1, ...positionOf(seen), within: seen.name }

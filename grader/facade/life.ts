@@ -1,5 +1,5 @@
 /** One process of the learner's, from its start to its crash or the end of the execution. Handles the common calls. */
-import type { Blocked } from '#contract/judge/judge-session.ts';
+import type { Blocked, OwnField } from '#contract/judge/judge-session.ts';
 import { type Channel, type Frame, lineIn, type Transport, type Value } from '#contract/judge/program-protocol.ts';
 import { Spin } from './spin.ts';
 
@@ -97,6 +97,15 @@ export class Life {
   /** See `Channel.blocked`. */
   blocked(): Blocked | undefined {
     return this.#channel.blocked?.();
+  }
+
+  /** See `Channel.fields`. They only illustrate a verdict, so no trouble with them may change it. */
+  fields(object = 0): OwnField[] | undefined {
+    try {
+      return this.#channel.fields?.(object);
+    } catch {
+      return undefined;
+    }
   }
 
   /** Frees the life before the execution ends, as after a crash. */

@@ -28,15 +28,20 @@ export const remoteFacade = (outline: Outline): Facade =>
       lives.set(environment, life);
       return { life, travelling: given.with(-1, life.constants) };
     };
+    const behind = new WeakMap<object, RemoteLife>();
     const exports = Object.fromEntries(
       Object.entries(outline).map(([name, exported]) => [
         name,
-        named(name, typeof exported === 'string' ? functionOf(name, exported, start) : classOf(name, exported, start)),
+        named(
+          name,
+          typeof exported === 'string' ? functionOf(name, exported, start) : classOf(name, exported, start, behind),
+        ),
       ]),
     );
     return {
       instantiate: () => exports,
       restart: () => void (lives = new Map()),
+      fieldsOf: (standIn) => behind.get(standIn)?.ownFields(),
       release(environment) {
         lives.get(environment)?.end();
         lives.delete(environment);
@@ -57,8 +62,13 @@ function functionOf(name: string, pace: Pace, start: Start): object {
   };
 }
 
-function classOf(name: string, { methods, fields = [] }: ClassOutline, start: Start): object {
-  const lives = new WeakMap<object, RemoteLife>();
+/** `lives` gets the life behind each of the class's objects. */
+function classOf(
+  name: string,
+  { methods, fields = [] }: ClassOutline,
+  start: Start,
+  lives: WeakMap<object, RemoteLife>,
+): object {
   class Remote {
     constructor(...given: unknown[]) {
       const { life, travelling } = start(given);

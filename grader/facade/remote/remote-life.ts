@@ -6,7 +6,7 @@
  * Calls: `call` (number, holder, name, …arguments), the question `ask` (holder, name, …arguments), `returned` (number,
  * value), and `done` (fields). Values are JSON in a string. An argument of the program's may also be a callback's id.
  */
-import type { JudgePromise, Resolvers } from '#contract/judge/judge-session.ts';
+import type { JudgePromise, OwnField, Resolvers } from '#contract/judge/judge-session.ts';
 import { foreignInJson, type Frame, type Value } from '#contract/judge/program-protocol.ts';
 import { DirectPromise } from '../direct-promise.ts';
 import type { Escape, Launch } from '../facade.ts';
@@ -68,6 +68,11 @@ export class RemoteLife {
     const number = this.#begin(invocation);
     this.#inMicrotask(() => this.#send(['invoke', this.#now(), number, name, jsonOf(given)]));
     return invocation.promise;
+  }
+
+  /** All of its object's fields, and not only those that the contract names. */
+  ownFields(): OwnField[] | undefined {
+    return this.#life.fields();
   }
 
   /** Frees the life and all that it holds. Its promises never settle. */

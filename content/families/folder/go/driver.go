@@ -22,6 +22,7 @@ type Receiver interface{ Receive(from int, message any) }
 func Serve(create func(*Env) Receiver) {
 	runtime.DojoShuffles = true
 	var node Receiver
+	wire.Made = &node
 	Operation("Node", func(given Arguments) {
 		env := &Env{}
 		given.Into(&env.given)

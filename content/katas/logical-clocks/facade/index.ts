@@ -17,6 +17,7 @@
  * modified a trace that it was given, counted from 0. `unwritten` says that the `failed` which follows comes from the
  * function's own placeholder.
  */
+import type { OwnField } from '#contract/judge/judge-session.ts';
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { defineFacade } from '#grader/facade/facade.ts';
 import type { Message, TraceEvent } from '../api.d.ts';
@@ -40,6 +41,10 @@ class AnyProcess {
     const lacking = this.#act(['newProcess', 0, id, processCount]);
     for (const name of methods)
       if (isList(lacking) && lacking.includes(name)) Object.defineProperty(this, name, { value: undefined });
+  }
+
+  static fieldsOf(this: void, process: object): OwnField[] | undefined {
+    return #instance in process ? process.#instance.fieldsOf(process.#number) : undefined;
   }
 
   localEvent(): unknown {
@@ -71,6 +76,7 @@ interface Module {
 }
 
 export default defineFacade((launch) => ({
+  fieldsOf: AnyProcess.fieldsOf,
   instantiate() {
     const instance = new Instance(launch);
     const module = { instance, kept: new Kept(instance) };

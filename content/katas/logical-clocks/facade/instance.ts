@@ -1,4 +1,5 @@
 /** One instance of the learner's module. Its life starts with its first event. */
+import type { OwnField } from '#contract/judge/judge-session.ts';
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { Fault, type Host, type Life, unknownCall } from '#grader/facade/life.ts';
 
@@ -40,6 +41,10 @@ export class Instance implements Host {
   endLife(): void {
     this.#life?.end();
     this.#life = undefined;
+  }
+
+  fieldsOf(process: number): OwnField[] | undefined {
+    return this.#life?.fields(process);
   }
 
   now(): number {

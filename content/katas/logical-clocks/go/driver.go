@@ -48,6 +48,8 @@ func init() {
 	var latest report = func() {}
 	wire.Handle = func(event wire.Word) { latest = handle(event) }
 	wire.Report = func() { latest() }
+	wire.Made = &processes
+	wire.Enumeration, wire.Constants = "clocks.Kind", []string{"Local", "Send", "Receive"}
 	wire.OnPlaceholder(func() {
 		wire.Begin(unwritten)
 		wire.End()

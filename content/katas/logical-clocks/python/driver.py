@@ -183,6 +183,9 @@ class Driver(Life):
                 wire.call(("changed", number, index))
         return ("done", pairs)
 
+    def made(self, number: int) -> object:
+        return self.processes[number]
+
     def end(self) -> None:
         super().end()
         self.processes, self.kept, self.given = [], [], []

@@ -6,6 +6,7 @@
  * A disk is a list of term, vote and log, and a log lists its entries' terms. A message is its type, then its fields
  * in the contract's order.
  */
+import type { OwnField } from '#contract/judge/judge-session.ts';
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { defineFacade } from '#grader/facade/facade.ts';
@@ -29,6 +30,10 @@ export default defineFacade((launch) => {
 
     constructor(environment: Environment) {
       this.#environment = environment;
+    }
+
+    static fieldsOf(this: void, node: object): OwnField[] | undefined {
+      return #life in node ? node.#life?.fields() : undefined;
     }
 
     start(): void {
@@ -74,7 +79,7 @@ export default defineFacade((launch) => {
   });
 
   const exports = { Node };
-  return { instantiate: () => exports, restart: () => lives.clear() };
+  return { instantiate: () => exports, restart: () => lives.clear(), fieldsOf: Node.fieldsOf };
 });
 
 function receiving(now: number, from: number, message: Message): Frame {

@@ -34,6 +34,8 @@ func Start[N raft.Node](given func(raft.Env) N) {
 func init() {
 	wire.Handle, wire.Observe, wire.Report = handle, observe, report
 	wire.HasTimers, wire.HasPauses = true, true
+	wire.Made = &node
+	wire.Enumeration, wire.Constants = "raft.State", []string{"Follower", "Candidate", "Leader"}
 	runtime.DojoShuffles = true
 }
 

@@ -129,6 +129,9 @@ class Driver(Life):
             synchronous(returned, "receive()")
         return self.report()
 
+    def made(self, number: int) -> object:
+        return self.node
+
     def report(self) -> Frame:
         node = self.node
         try:

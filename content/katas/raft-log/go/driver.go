@@ -12,6 +12,11 @@ import (
 
 var replica raftlog.Replica
 
+func init() {
+	wire.Made = &replica
+	wire.Enumeration, wire.Constants = "raftlog.State", []string{"Follower", "Leader"}
+}
+
 // NewReplica takes the learner's function of that name.
 func NewReplica[R raftlog.Replica](create func(raftlog.Env) R) {
 	runtime.DojoShuffles = true

@@ -70,6 +70,9 @@ func DojoNilPointers() (pointers []any) {
 	return pointers
 }
 
+// DojoTypes returns the address from which a type's descriptor counts the place of its name.
+func DojoTypes() uintptr { return firstmoduledata.types }
+
 // DojoWritable returns the first address that a program without package unsafe can change.
 func DojoWritable() uintptr { return firstmoduledata.noptrdata }
 

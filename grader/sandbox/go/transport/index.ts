@@ -2,6 +2,7 @@
 import type { Channel, Collapse, Frame, Listener } from '#contract/judge/program-protocol.ts';
 import type { OpenCompiled } from '../../admitted-program.ts';
 import { ownName } from '../own-name.ts';
+import { FieldReader } from './fields.ts';
 import { HastyTimers } from './hasty-timers.ts';
 import type { Instance } from './instance.ts';
 import { type Instances, startInstances } from './instances.ts';
@@ -19,6 +20,7 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
   const hastyTimers = new HastyTimers();
   let collapse: Collapse | undefined;
   let instances: Instances;
+  let fieldReader: FieldReader | undefined;
   let imports = 0;
   /** Each execution gets a new set. V8 would otherwise keep old members alive until its next full collection. */
   let open = new Set<Channel>();
@@ -82,6 +84,10 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
           end = { thrown };
           return undefined;
         }
+      },
+      fields(object) {
+        fieldReader ??= new FieldReader(instances.fieldLayout);
+        return end ? undefined : fieldReader.read(instance.views().bytes, object);
       },
       close() {
         if (!open.delete(channel)) return;

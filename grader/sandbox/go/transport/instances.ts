@@ -5,15 +5,19 @@
  * A bug in Go's compiler could let a life leave a note: in read-only data, if a later life erases it before the check,
  * or in grown memory, by understating how much it used.
  */
+import type { FieldLayout } from './fields.ts';
 import { Instance, type Shared } from './instance.ts';
 import { pageBytes, type Restore, Snapshot } from './snapshot.ts';
 
 export interface Instances {
+  readonly fieldLayout: FieldLayout;
   take(): Instance;
   giveBack(instance: Instance): void;
   /** Whether a life has changed memory that is never restored. Only a fault in Go's compiler would let it. */
   areTainted(): boolean;
 }
+
+type Layout = [writable: number, extentAt: number, fields: FieldLayout, ...words: string[]];
 
 /** The linker begins the segment of Go's variables at a multiple of this. */
 const segmentBytes = 4_096;
@@ -21,7 +25,7 @@ const segmentBytes = 4_096;
 export function startInstances(shared: Shared): Instances {
   const first = new Instance(shared);
   first.exports._initialize();
-  const [writable, extentAt, ...words] = first.ask(first.exports.layout) as [number, number, ...string[]];
+  const [writable, extentAt, fieldLayout, ...words] = first.ask(first.exports.layout) as Layout;
   shared.reader.words = words;
   shared.writer.learn(words);
 
@@ -42,6 +46,7 @@ export function startInstances(shared: Shared): Instances {
     return instance;
   };
   return {
+    fieldLayout,
     take() {
       const instance = idle.pop() ?? create();
       const { bytes, halves } = instance.views();

@@ -149,6 +149,9 @@ class RemoteLife(AsyncLife):
         except BaseException as error:
             self.failure = self.failure or failed(error)
 
+    def made(self, number: int) -> object:
+        return self.instance
+
     def report(self) -> Frame:
         last = super().report()
         if self.failure or last is not DONE:

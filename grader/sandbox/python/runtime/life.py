@@ -63,6 +63,10 @@ class Life:
         """The line on which a handler awaits its own tasks, and since when."""
         return None
 
+    def made(self, number: int) -> object:
+        """The object that the contract's class has made. A life that has several counts them from 0."""
+        return None
+
     def report(self) -> Frame:
         """The call that ends an event."""
         return DONE

@@ -3,6 +3,7 @@
 import gc
 import sys
 from collections.abc import Callable
+from contextlib import suppress
 from marshal import loads
 from types import ModuleType
 from typing import Any
@@ -13,9 +14,11 @@ import exports
 import forgotten
 import guard
 import identity
+import layouts
 import missing
 import namespaces
 import output
+import own_fields
 import own_logging
 import seeded_random
 import small_sys
@@ -107,12 +110,19 @@ def command() -> None:
                 _lives.pop(number).end()
         if name == "restart":
             missing.forget()
+            layouts.known.clear()
     elif name == "missed":
         calls.extend(missing.frames())
     elif name == "wait":
         life = _lives[arguments[0]]
         if wait := life.wait():
             calls.append(("done", wait[0], life.now - wait[1]))
+    elif name == "fields":
+        life_number, number, *limits = arguments
+        # An error here would stop the interpreter, and so change the verdict.
+        with suppress(Exception):
+            if fields := own_fields.Writer(*limits).fields(_lives[life_number].made(number)):
+                calls.append(fields)
     elif name == "remarks":
         remarks = (*_new_life().remarks(_source), *forgotten.remarks(), *identity.remarks())
         calls.extend(("remark", *remark) for remark in remarks)

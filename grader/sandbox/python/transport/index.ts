@@ -1,9 +1,10 @@
 /** Python's transport: all lives share one interpreter. Bundled into a script of its own, which runs in the isolate. */
-import type { Blocked, LocatedRemark, Missed } from '#contract/judge/judge-session.ts';
+import type { Blocked, LocatedRemark, Missed, OwnField } from '#contract/judge/judge-session.ts';
 import { type Frame, type Listener, type Refusal, stuckAfterMs, type Value } from '#contract/judge/program-protocol.ts';
 import type { OpenTransport } from '../../admitted-program.ts';
 import { readImage } from './image.ts';
 import { runtime, startInterpreter } from './interpreter.ts';
+import { fieldsIn, writerLimits } from './read-fields.ts';
 import { createReplays } from './replays.ts';
 
 const sharing =
@@ -60,6 +61,13 @@ const openTransport: OpenTransport = ({ module, image, source, own, limits }) =>
           let blocked: Blocked | undefined;
           if (alive.has(life)) command(['wait', 0, life], (call) => void (blocked ??= blockedOf(call)));
           return blocked;
+        },
+        // A command is no event, so no replay includes it.
+        fields(object) {
+          let fields: OwnField[] | undefined;
+          if (alive.has(life))
+            command(['fields', 0, life, object, ...writerLimits], (call) => void (fields ??= fieldsIn(call)));
+          return fields;
         },
         close() {
           if (alive.delete(life)) command(['end', 0, life]);
