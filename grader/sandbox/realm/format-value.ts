@@ -154,8 +154,8 @@ const holds = (check: () => unknown): boolean => {
   }
 };
 const getterOf = (holder: object, key: PropertyKey) => Object.getOwnPropertyDescriptor(holder, key)!.get!;
-const mapSize = getterOf(Map.prototype, 'size');
-const setSize = getterOf(Set.prototype, 'size');
+export const mapSize = getterOf(Map.prototype, 'size');
+export const setSize = getterOf(Set.prototype, 'size');
 const sizeOf = (value: object): number => (holds(() => mapSize.call(value)) ? mapSize : setSize).call(value) as number;
 const patternSource = getterOf(RegExp.prototype, 'source');
 /** The engine's own getters, because a pattern may override them. */
@@ -171,11 +171,11 @@ const patternFlags = [
 ].map(([flag, name]) => ({ flag, isSet: getterOf(RegExp.prototype, name!) }));
 const flagsOf = (pattern: object): string =>
   patternFlags.map(({ flag, isSet }) => (isSet.call(pattern) ? flag : '')).join('');
-const typedArrayLength = getterOf(Object.getPrototypeOf(Int8Array.prototype) as object, 'length');
+export const typedArrayLength = getterOf(Object.getPrototypeOf(Int8Array.prototype) as object, 'length');
 const typedArrayTag = getterOf(Object.getPrototypeOf(Int8Array.prototype) as object, Symbol.toStringTag);
 const isMap = (value: object): value is Map<unknown, unknown> => holds(() => mapSize.call(value));
 const isSet = (value: object): value is Set<unknown> => holds(() => setSize.call(value));
-const isTypedArray = (value: object): boolean => typedArrayTag.call(value) !== undefined;
+export const isTypedArray = (value: object): boolean => typedArrayTag.call(value) !== undefined;
 const mapEntries = (map: Map<unknown, unknown>): Iterable<[unknown, unknown]> =>
   Map.prototype.entries.call(map) as Iterable<[unknown, unknown]>;
 const dateValue = (value: object): number => {
@@ -195,7 +195,7 @@ const formatBigint = (value: bigint): string =>
 const errorNames = namesByPrototype();
 const quote = (text: string): string => JSON.stringify(text);
 /** Slicing a concatenated string makes the engine flatten all of it, so a giant one is shown only by its length. */
-const beginningOf = (text: string, units: number): string =>
+export const beginningOf = (text: string, units: number): string =>
   text.length > 100_000 ? `[text of ${text.length} characters]` : clip(text, units);
 const clip = (text: string, units: number): string => (text.length > units ? `${text.slice(0, units)}…` : text);
 

@@ -4,24 +4,42 @@ import { isPromising } from '../module-wrapper.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';
 import type { OwnRealm, ProgramModule } from './own-realm.ts';
+import { FieldReader } from './read-fields.ts';
 import type { VirtualWorld } from './virtual-world.ts';
 
 /** Creates a program whose instances share nothing with each other. */
 export function createProgram(evaluate: ProgramModule, world: VirtualWorld, output: Output, errors: Errors): Program {
+  const module = sourceOf.call(evaluate);
+  const ownTextOf = (made: object): string => {
+    const text = attemptText(made);
+    return module.includes(text) ? text : '';
+  };
+  let reader: FieldReader | undefined;
   return {
-    promising: isPromising(sourceOf.call(evaluate)),
+    promising: isPromising(module),
     instantiate: () => Object.freeze(evaluate()),
     handOver: (value) => value,
     Error,
     describe: errors.describe,
     locate: (seen) =>
       typeof seen === 'function'
-        ? beginningOf(seen, sourceOf.call(evaluate))
+        ? beginningOf(seen, module)
         : Error.isError(seen)
           ? errors.calledFrom(seen)
           : undefined,
-    // Only a proxy could notice being inspected, and the program cannot create one without using one of these names.
-    listen: (on) => output.listen(on, !/\b(?:Proxy|globalThis)\b/.test(sourceOf.call(evaluate))),
+    listen(on) {
+      // Only a proxy could notice being inspected, and the program cannot create one without using one of these names.
+      const mayInspect = on && !/\b(?:Proxy|globalThis)\b/.test(module);
+      output.listen(on, mayInspect);
+      reader = mayInspect ? new FieldReader(ownTextOf) : undefined;
+    },
+    fieldsOf(holder, handed) {
+      try {
+        return reader?.fieldsOf(holder, handed) ?? [['this', { unreadable: 'code' }]];
+      } catch {
+        return undefined;
+      }
+    },
     printed: output.captured,
     discardOutput: output.discard,
     reseed(seed) {
