@@ -6,7 +6,7 @@
 import type { Replay } from '../verdict/replay.ts';
 import type { RunSummary } from '../verdict/run-report.ts';
 import type { Trace } from '../verdict/trace.ts';
-import type { OwnValue } from '../verdict/variables.ts';
+import type { ActingLine, OwnValue } from '../verdict/variables.ts';
 import type {
   Cause,
   Cost,
@@ -165,6 +165,8 @@ export interface Program extends ProgramRealm {
    * be empty.
    */
   locate(seen: unknown): (Position & { within?: string }) | undefined;
+  /** Replaces `locate` for the Error of a call in a trace's `lines`, if a verdict may blame another line for that call. */
+  locateCall?(error: unknown): Position | undefined;
   /**
    * What a promise was rejected with since the last call, if the program did not handle that. `thrown` serves only for
    * `locate`. Unless the suite sets `hearsRejections`, such a rejection ends the job instead.
@@ -195,7 +197,7 @@ export interface Program extends ProgramRealm {
   /**
    * The own fields of an object that one of the program's classes constructed, in the program's order and within
    * `fieldLimits`. It leaves out fields that hold the object itself, anything in `handed`, or a part of that, such as an
-   * environment's `disk`. Call it only between the program's steps. It runs none of the program's code, changes nothing
+   * environment's `disk`. Call it only between the program's steps, while listening. It runs none of the program's code, changes nothing
    * and never throws. Undefined if the object cannot be read, as after its process has died.
    */
   fieldsOf?(holder: object, handed: readonly object[]): OwnField[] | undefined;
@@ -209,6 +211,8 @@ export interface Program extends ProgramRealm {
 
 /** A violation whose line, column and `within` are those of the generated module: see `Program.locate`. */
 export type LocatedViolation = Violation & { column?: number; cause?: Cause & { column?: number } };
+/** Inside the sandbox, a trace's `lines` are those of the generated module too. */
+export type LocatedLine = ActingLine & { column?: number };
 /** A remark whose line and column are those of the generated module. */
 export type LocatedRemark = Remark & { column?: number };
 

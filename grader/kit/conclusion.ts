@@ -3,18 +3,17 @@ import type { Program, LocatedViolation, SessionResult, SessionStage, Tally } fr
 import { chooseLead } from '#contract/verdict/lead.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
 import { notStartedId, notStartedSentence } from '#contract/verdict/stages.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
 import type { RuleResult } from '#contract/verdict/verdict.ts';
 import { violationsShown, violationWithoutExecution } from '#contract/verdict/violations.ts';
 import type { Steps } from '../check/steps.ts';
 import type { Broken } from './counterexample/breaches.ts';
 import { crashOf, endOf, violationOf, located, type Shrinking, type Told } from './counterexample/counterexample.ts';
 import { hiddenByDate, missingBehind } from './missing-facility.ts';
-import { playOnce } from './scenario/playing.ts';
+import { type First, firstShown, noSample, sampleOf } from './sample.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
 import { type Stage, stageOf } from './stages.ts';
-import { tallyLog } from './world/log.ts';
 import { Crash, type Subject } from './world/subject.ts';
+import { extents } from './world/variables.ts';
 
 /** The options of a session that its conclusion needs. */
 export interface Concluding {
@@ -41,8 +40,7 @@ export interface Found {
   /** By rule, bonuses included. */
   failures: ReadonlyMap<string, Broken>;
   crashed: { play: Play; seed: number; crash: Crash } | undefined;
-  /** The first schedule's trace. */
-  first: Trace;
+  first: First | undefined;
 }
 
 /** Executions, and events in them, spent on shrinking the counterexample that a verdict opens with. */
@@ -89,13 +87,14 @@ function* judged(options: Concluding, found: Found, failed: boolean) {
   const bonus = tally.rules
     .filter(({ id, bonus, outcome }) => bonus && (options.replay ? outcome === 'held' : !failures.has(id)))
     .map(({ id }) => id);
-  if (options.replay) return { kind: 'explored' as const, violations, sample: endOf(first), bonus };
-  const typical = failed ? null : yield* typicalSample(options);
+  const passing = options.replay ? firstShown(options, first, endOf) : sampleOf(options, first);
+  const sample = failed ? noSample : yield* passing;
+  if (options.replay) return { kind: 'explored' as const, violations, sample, bonus };
   // A shrunk execution may break a rule that no explored one did.
   const rules = tally.rules.map((rule): RuleResult =>
     failed && violations.some(({ cause }) => cause?.invariant === rule.id) ? { ...rule, outcome: 'broken' } : rule,
   );
-  return { kind: 'explored' as const, violations, rules, sample: fitting(typical ?? first), bonus };
+  return { kind: 'explored' as const, violations, rules, sample, bonus };
 }
 
 /** The worst broken rules, bonuses last. The lead and every harm are among them, even from far down the list. */
@@ -113,19 +112,24 @@ function* shownViolations(options: Concluding, { tally, failures }: Found): Step
   const worst = firstWith(replay?.invariant, ids, effort * violationsShown);
   const shown = broken.filter((rule) => worst.includes(rule.invariant) || rule.harm || rule === lead);
 
+  // A pass has no lead, but may show a missed bonus.
+  const opening = lead ?? shown[0];
+
   const shrinking = shrinkingOf(options);
   const told: Told[] = [];
   for (const rule of shown) {
     const breaches = failures.get(rule.invariant)!;
-    // A pass has no lead, but may show a missed bonus.
-    const isFirst = rule === (lead ?? shown[0]);
+    const isFirst = rule === opening;
     const shortest = isFirst ? breaches.shortest : breaches.shortest.slice(0, 1);
     const budget = isFirst ? shrinking : shrinkingOf(options, brief);
     told.push(yield* violationOf(budget, rule.invariant, { ...breaches, shortest }, rule.bonus));
   }
   const violations: LocatedViolation[] = [];
-  for (const [index, rule] of shown.entries())
-    violations.push({ ...(yield* located(shrinking, told[index]!)), ...rule, ...(rule === lead && { lead: true }) });
+  for (const [index, rule] of shown.entries()) {
+    const extent = rule === opening || rule.invariant === replay?.invariant ? extents.full : extents.brief;
+    const violation = yield* located(shrinking, told[index]!, extent);
+    violations.push({ ...violation, ...rule, ...(rule === lead && { lead: true }) });
+  }
   return violations;
 }
 
@@ -156,25 +160,6 @@ function* evidenceOf({ evidence, program, subject, seed }: Concluding): Steps<Pi
     return {};
   }
 }
-
-/**
- * The execution that a pass shows: the first typical schedule that keeps every rule and that its scenario wants to
- * show. It is played after the exploration, so it changes neither the verdict nor its trace hash.
- */
-function* typicalSample(sampling: Concluding): Steps<Trace | null> {
-  for (const [index, play] of sampling.scenarios.flatMap(({ typical }) => typical).entries()) {
-    // Each gets its own seed, or code that draws from Math.random would do the same in all of them.
-    const outcome = yield* playOnce(sampling, play, (sampling.seed + index) >>> 0, tallyLog(sampling.subject.meter));
-    const sample = outcome.kind === 'played' && outcome.findings.size === 0 ? outcome.sample() : null;
-    if (sample) return sample;
-  }
-  return null;
-}
-
-const sampleEventsMax = 2_000;
-
-/** Shortens a long sample, or a right program with a fast ticker would exceed the limit on output. */
-const fitting = (sample: Trace): Trace => (sample.events.length > sampleEventsMax ? endOf(sample) : sample);
 
 /** The first `count` ids. If `wanted` comes later, it takes the last place. */
 function firstWith(wanted: string | undefined, ids: readonly string[], count: number): string[] {

@@ -6,7 +6,6 @@
  * all: if idle slots shared them, a program that leaks memory would get another verdict on a busy machine.
  */
 import type { Exploration, Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
 import { atOnce, type Steps } from '../check/steps.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
@@ -17,6 +16,7 @@ import { maskedBreach } from './masked-breach.ts';
 import { repeatSheet } from './repeats.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
+import type { First } from './sample.ts';
 import { playOnce } from './scenario/playing.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { stageOf, type StageSheet, stageSheet } from './stages.ts';
@@ -64,7 +64,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   let crashed: Found['crashed'];
   let reached: CeilingReached | undefined;
   let busiest: (Scheduled & { events: number }) | undefined;
-  let first: Trace = { nodes: 1, events: [] };
+  let first: First | undefined;
   /** Known once the program has been asked which stages it has started. */
   let course: { staging: StageSheet; scheduleAt: (index: number) => Scheduled | null } | undefined;
   /** The index of the next schedule. It runs ahead of `explored` if a stage is not played. */
@@ -167,7 +167,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (staging.firstBroken() < brokenBefore)
       crashed = outcome.kind === 'crashed' ? { play, seed, crash: outcome.crash } : undefined;
     if (outcome.kind === 'crashed') return { broken: [Infinity], observed: outcome.crash.observed };
-    if (explored === 1) first = outcome.trace();
+    if (explored === 1) first = { play, seed, trace: outcome.trace() };
     for (const [id, finding] of outcome.findings) {
       const stage = stageOf(stages, play, id, finding);
       // A later stage's breach is never shown, and telling it is dear.

@@ -16,6 +16,7 @@ import type { Counterexample, Remark, Shortfall, StepChecks, Verdict, Violation 
 import type { SourcePositions } from './engine.ts';
 import { type Limits, totalCpuMsOf } from './limits.ts';
 import type { Outcome } from './outcome.ts';
+import { withOwnVariables } from './own-variables.ts';
 
 /** The fields that a verdict has however its job ended. */
 export type Provenance = Pick<Verdict, 'kata' | 'part' | 'suite' | 'seed' | 'elapsedMs' | 'invariants'> & Tally;
@@ -42,11 +43,12 @@ export function endingOf(outcome: Outcome, positions: SourcePositions, limits: L
       const violations = located.map((violation) => inOwnLines(violation, positions));
       return violations.some((violation) => !violation.bonus)
         ? { ...tally, kind: 'failed', violations, ...remarksIn(remarks, positions) }
-        : { ...tally, kind: 'passed', bonus, bonusViolations: violations, sample };
+        : { ...tally, kind: 'passed', bonus, bonusViolations: violations, sample: withOwnVariables(sample, positions) };
     }
     case 'ran': {
       const { remarks, console, steps: _, ...ran } = outcome;
-      return { ...ran, ...remarksIn(remarks, positions), ...consoleOf(console, positions, limits) };
+      const trace = withOwnVariables(ran.trace, positions);
+      return { ...ran, trace, ...remarksIn(remarks, positions), ...consoleOf(console, positions, limits) };
     }
     case 'crashed':
       return { ...crashEnding(outcome, positions, limits), ...consoleOf(outcome.console, positions, limits) };
@@ -135,7 +137,7 @@ function inOwnPlace<Breach extends Pick<LocatedViolation, 'line' | 'column' | 'w
 
 /** The submission's console output may name lines too. */
 function inOwnWords(counterexample: Counterexample, positions: SourcePositions): Counterexample {
-  const { trace } = counterexample;
+  const trace = withOwnVariables(counterexample.trace, positions);
   const events = trace.events.map(({ console, ...event }) =>
     console === undefined ? event : { ...event, console: printable(positions.rewrite(console), eventConsoleUnitsMax) },
   );

@@ -9,6 +9,7 @@ import { mayBeObserved, playedClosely, playOnce } from '../scenario/playing.ts';
 import type { Play, Shown } from '../scenario/scenario.ts';
 import { tallyLog } from '../world/log.ts';
 import type { Crash, Subject } from '../world/subject.ts';
+import { extents } from '../world/variables.ts';
 import { partOf } from '../world/with-events.ts';
 import { followWaits } from './blocked.ts';
 import type { Breach, Broken } from './breaches.ts';
@@ -94,7 +95,11 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
  * that broke the rule, if that is certain, and the details of its events. Call it after everything else is concluded.
  * It keeps nothing else, so a program that detects it can only hide or change its own lines and output.
  */
-export function* located(shrinking: Shrinking, { violation, last }: Told): Steps<LocatedViolation> {
+export function* located(
+  shrinking: Shrinking,
+  { violation, last }: Told,
+  extent = extents.full,
+): Steps<LocatedViolation> {
   if (last === null) return violation;
   const { program } = shrinking;
   const { by } = last.finding;
@@ -102,12 +107,12 @@ export function* located(shrinking: Shrinking, { violation, last }: Told): Steps
   if (typeof by === 'function') return placed(violation, program.locate(by), program.locate(by));
   if (by === undefined && !mayBeObserved(last.trace)) return violation;
   const withBlocked = followWaits(program, last);
-  const { outcome, origins } = yield* playedClosely(shrinking, last.play, last.seed);
+  const { counterexample } = violation;
+  const { outcome, origins } = yield* playedClosely(shrinking, last, counterexample.trace, extent);
   const same = seenIn(outcome, violation.invariant);
   if (same?.finding.message !== violation.message) return violation;
   if (same.cause?.finding.message !== violation.cause?.message) return violation;
-  const { counterexample } = violation;
-  const trace = withDetails(counterexample.trace, pictureOf(same).picture.trace);
+  const trace = withDetails(counterexample.trace, pictureOf(same).picture.trace, program, extent);
   const placeOf = (finding: Finding | undefined): Place => finding?.by && program.locate(origins.get(finding.by));
   const detailed = { ...violation, counterexample: { ...counterexample, trace } };
   return withBlocked(placed(detailed, placeOf(same.finding), placeOf(same.cause?.finding)), same, origins);
@@ -150,9 +155,11 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   );
   const { message: error, line, column, trace: whole } = smallest.shows;
   if (!whole || whole.events.length === 0) return { error, line, column };
-  const closer = mayBeObserved(whole) ? yield* playedClosely(shrinking, smallest.schedule, seed) : null;
+  const shown = endOf(whole);
+  const scheduled = { play: smallest.schedule, seed };
+  const closer = mayBeObserved(whole) ? yield* playedClosely(shrinking, scheduled, shown, extents.full) : null;
   const again = closer?.outcome.kind === 'crashed' ? closer.outcome.crash : undefined;
-  const trace = withDetails(endOf(whole), again?.trace && endOf(again.trace));
+  const trace = withDetails(shown, again?.trace && endOf(again.trace), shrinking.program, extents.full);
   // Behind the program protocol, a call has a line only while it is observed.
   const at = line === undefined && again?.message === error ? again : smallest.shows;
   const last = trace.events.length - 1;

@@ -1,5 +1,9 @@
-/** The details that only an observed execution records for each event: when timers are due, and console output. */
+/** The details that only an observed execution records: when timers are due, console output, variables and lines. */
+import type { Program } from '#contract/judge/judge-session.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { GlimpsedEvent } from '#grader/sim/inspector.ts';
+import { glimpsesIn, isRepeatedBy } from '../world/inspecting.ts';
+import { type Extent, withVariables } from '../world/variables.ts';
 
 /** UTF-16 units of console output in one event, and in one counterexample. */
 const eventUnitsMax = 2_000;
@@ -7,14 +11,18 @@ const unitsMax = 16_000;
 
 /**
  * Adds the details from `closer` if its events are otherwise identical. A program that detects the observation can thus
- * change only its own output.
+ * change only its own output and variables.
  */
-export function withDetails(trace: Trace, closer: Trace | undefined): Trace {
-  if (closer === undefined || JSON.stringify(closer.events.map(plain)) !== JSON.stringify(trace.events)) return trace;
-  return { ...trace, events: withinBounds(closer.events) };
+export function withDetails(
+  trace: Trace,
+  closer: Trace | undefined,
+  program: Pick<Program, 'locate'>,
+  extent: Extent,
+): Trace {
+  if (closer === undefined || !isRepeatedBy(trace, closer)) return trace;
+  const events = withinBounds(closer.events.map(({ glimpse: _, ...event }: GlimpsedEvent) => event));
+  return withVariables({ ...trace, events }, glimpsesIn(closer), program, extent);
 }
-
-const plain = ({ timers: _, console: __, ...event }: TraceEvent): TraceEvent => event;
 
 /** The last events matter most. Once their output fills the limit, earlier output becomes an ellipsis. */
 function withinBounds(events: readonly TraceEvent[]): TraceEvent[] {

@@ -1,15 +1,11 @@
 /** Plays one schedule, normally or under observation. */
-import type { Program, Origins } from '#contract/judge/judge-session.ts';
+import type { Origins } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
+import { inspecting, type Played } from '../world/inspecting.ts';
 import { type Log, tallyLog } from '../world/log.ts';
-import type { Subject } from '../world/subject.ts';
+import type { Extent } from '../world/variables.ts';
 import type { Outcome, Play } from './scenario.ts';
-
-interface Played {
-  program: Program;
-  subject: Subject;
-}
 
 /**
  * Reseeds the program's virtual randomness and dates, then plays the schedule, so that earlier schedules cannot affect
@@ -34,19 +30,19 @@ export function playOnce(
 export const mayBeObserved = ({ events }: Trace): boolean => events.length <= 5_000;
 
 /**
- * Plays a schedule and records which code did what, when timers are due, and console output. Use it only for executions
- * that a verdict shows.
+ * Plays a schedule and records which code did what, when timers are due, console output, and the variables at the last
+ * events of `shown`. Use it only for executions that a verdict shows.
  */
 export function* playedClosely(
-  { program, subject }: Played,
-  play: Play,
-  seed: number,
+  played: Played,
+  { play, seed }: { play: Play; seed: number },
+  shown: Trace,
+  extent: Extent,
 ): Steps<{ outcome: Outcome; origins: Origins }> {
+  const { subject } = played;
   const origins: Origins = new Map();
   subject.origins = origins;
-  program.listen(true);
-  const outcome = yield* playOnce({ program, subject }, play, seed, tallyLog(subject.meter));
-  program.listen(false);
+  const outcome = yield* inspecting(played, shown, extent, playOnce(played, play, seed, tallyLog(subject.meter)));
   subject.origins = null;
   return { outcome, origins };
 }

@@ -4,6 +4,7 @@
  */
 import type { Microtasks, Program, ProgramRealm, Origins } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import type { Inspector } from '#grader/sim/inspector.ts';
 import type { Census } from '#grader/sim/world/census.ts';
 import { type Meter, meterOf } from './meter.ts';
 
@@ -47,6 +48,8 @@ export interface Subject extends ProgramRealm {
   origins: Origins | null;
   /** Null except in the one execution that looks for the source of too many events. */
   census: Census | null;
+  /** Null except while an execution that a learner will see is played again. */
+  inspector: Inspector | null;
   readonly meter: Meter;
   /** See `Program.escaped`. Throws a `Crash` if the suite does not hear rejections. */
   escaped: NonNullable<Program['escaped']>;
@@ -95,6 +98,7 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
     microtasks: program.microtasks ?? ofJavaScript,
     origins: null,
     census: null,
+    inspector: null,
     meter: meterOf(program, executionCeiling),
     escaped: () => touch(escaped),
     release: (environment) => program.release?.(environment),
@@ -103,20 +107,23 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
 }
 
 /**
- * Wraps one of the program's objects so that each method call records which function ran. Looks the method up once per
- * call, as a plain call does.
+ * In an observed execution, wraps one of the program's objects so that each method call records which function ran.
+ * Looks the method up once per call, as a plain call does. `key` is for `origins`.
  */
-export function seen<Name extends string>(
-  origins: Origins,
+export function seen<Holder extends object>(
+  { origins, inspector }: Pick<Subject, 'origins' | 'inspector'>,
   key: object,
-  holder: object,
-  names: readonly Name[],
-): Record<Name, (...args: unknown[]) => unknown> {
-  const call = (name: Name, args: unknown[]): unknown => {
+  holder: Holder,
+  names: readonly string[],
+): Holder {
+  if (origins === null && inspector === null) return holder;
+  const call = (name: string, args: unknown[]): unknown => {
     const method = Reflect.get(holder, name) as (...args: unknown[]) => unknown;
-    origins.set(key, method);
+    origins?.set(key, method);
+    inspector?.runs(method);
     return Reflect.apply(method, holder, args);
   };
-  const wrapped = names.map((name) => [name, (...args: unknown[]) => call(name, args)]);
-  return Object.fromEntries(wrapped) as ReturnType<typeof seen<Name>>;
+  const wrapper = Object.fromEntries(names.map((name) => [name, (...args: unknown[]) => call(name, args)]));
+  inspector?.wraps(wrapper, holder);
+  return wrapper as Holder;
 }

@@ -1,7 +1,9 @@
 /** Run, for the judge and for browsers. Browsers download all that this imports, so it knows nothing of sessions. */
 import type { ExportKind, Program, KataWorld, RunResult } from '#contract/judge/judge-session.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { atOnce, isSteps, type Steps } from '#grader/check/steps.ts';
+import { inspected } from './inspecting.ts';
 import { unstartedOf, type WorldStage } from './started.ts';
 import { Crash, type Subject, subjectOf } from './subject.ts';
 
@@ -51,15 +53,23 @@ function* running(definition: WorldDefinition, program: Program, { seed }: { see
       outcome: unstarted.has(id) ? ('not-started' as const) : ('started' as const),
     }));
   const staged = stages.length > 0 && { stages };
-  program.discardOutput?.();
-  program.reseed(seed);
-  try {
-    const showing = definition.visible(subject, seed, (stage) => !unstarted.has(stage));
-    const shown = isSteps(showing) ? yield* showing : showing;
-    if (shown) return { ...shown, ...staged };
-    return { kind: 'crashed', error: notStartedSentence(stages), ...staged, unfinished: true };
-  } catch (error) {
-    if (!(error instanceof Crash)) throw error;
-    return { kind: 'crashed', error: error.message, line: error.line, column: error.column, ...staged };
+  function* play(): Steps<RunResult | null> {
+    program.reseed(seed);
+    try {
+      const showing = definition.visible(subject, seed, (stage) => !unstarted.has(stage));
+      return isSteps(showing) ? yield* showing : showing;
+    } catch (error) {
+      if (!(error instanceof Crash)) throw error;
+      return { kind: 'crashed', error: error.message, line: error.line, column: error.column };
+    }
   }
+  function* again(): Steps<Trace | null> {
+    const result = yield* play();
+    return result?.kind === 'ran' ? result.trace : null;
+  }
+  program.discardOutput?.();
+  const shown = yield* play();
+  if (!shown) return { kind: 'crashed', error: notStartedSentence(stages), ...staged, unfinished: true };
+  if (shown.kind === 'crashed') return { ...shown, ...staged };
+  return { ...shown, trace: yield* inspected({ program, subject }, shown.trace, again()), ...staged };
 }

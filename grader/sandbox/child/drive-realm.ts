@@ -3,6 +3,7 @@ import type ivm from 'isolated-vm';
 import type { Missed } from '#contract/judge/judge-session.ts';
 import type { ChildReply, Job, JudgeRequest } from '../child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
+import { withoutVariables } from '../own-variables.ts';
 import type { RealmCommand, RealmReply } from '../realm-protocol.ts';
 import { describeThrownOut } from './thrown-out.ts';
 
@@ -28,9 +29,8 @@ export async function driveRealm<Submission>(
   const output = async () => (job.kind === 'run' ? { console: await printed(ask) } : {});
   try {
     const opened = await ask({ kind: 'open', seed, consoleUnits, memoryMib: limits.memoryMib }, module);
-    const last = opened.kind === 'opened' ? await play() : opened;
-    if (JSON.stringify(last).length > limits.answerKib * 1024)
-      return { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
+    const last = fitting(opened.kind === 'opened' ? await play() : opened, limits.answerKib * 1024);
+    if (!last) return { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
     const outcome = asOutcome(last);
     // Only a session that concluded has a whole tally.
     if ('traceHash' in outcome && opened.kind === 'opened')
@@ -44,6 +44,13 @@ export async function driveRealm<Submission>(
     const error = `Unhandled promise rejection. ${site.error}`;
     return { kind: 'crashed', ...site, error, missed: await missed(ask), ...progress, ...(await output()) };
   }
+}
+
+/** Variables must not cost a learner the verdict. Undefined if the reply is too long even without them. */
+function fitting(reply: RealmReply, unitsMax: number): RealmReply | undefined {
+  if (JSON.stringify(reply).length <= unitsMax) return reply;
+  const bare = withoutVariables(reply);
+  return JSON.stringify(bare).length <= unitsMax ? bare : undefined;
 }
 
 async function grade(

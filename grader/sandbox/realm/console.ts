@@ -41,7 +41,8 @@ export function installConsole(): Output {
       try {
         listener.write(values, indent);
       } catch {}
-    if (kept === null) return;
+    // A run is played twice, and has kept its output from the first time.
+    if (kept === null || listener !== null) return;
     const text = values.map(formatValue).join(' ');
     kept.write(indent === '' ? text : indent + text.replaceAll('\n', `\n${indent}`));
   };

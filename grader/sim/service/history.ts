@@ -1,5 +1,6 @@
 /** What a world records of an execution. Rules and traces read nothing else. */
 import type { NodeFaultKind } from '#contract/verdict/faults.ts';
+import type { Glimpse } from '../inspector.ts';
 import type { Types } from './service.ts';
 
 /** One run of a client's program, from its start to its crash. */
@@ -60,6 +61,7 @@ export interface Turn<T extends Types> {
   sent: CallMessage<T>[];
   /** Only in an execution that is observed. */
   printed: string;
+  glimpse?: Glimpse | undefined;
 }
 
 /** The service changes, or answers. */

@@ -65,6 +65,10 @@ export class Process<T extends Types> {
     return this.#world.programs.census;
   }
 
+  get inspector(): Programs['inspector'] {
+    return this.#world.programs.inspector;
+  }
+
   /** For the promises that the program gets. */
   get Promise(): PromiseMaker {
     return this.#world.programs.microtasks.Promise;
@@ -95,6 +99,7 @@ export class Process<T extends Types> {
   ask<Read>(read: () => Read, act: (read: Read) => void, action?: (read: Read) => Action<T>): void {
     const { programs, asksMax } = this.#world;
     if (this.asked.length > asksMax) return;
+    programs.inspector?.called();
     let given: Read;
     try {
       if (this.asked.length === asksMax) throw new Misuse(tooMany(asksMax));

@@ -1,5 +1,6 @@
 /** The parts of a world that its processes and lines use: its clock, its history and the code that it runs. */
 import type { Microtasks, Origins } from '#contract/judge/judge-session.ts';
+import type { Inspector } from '../inspector.ts';
 import type { Census } from '../world/census.ts';
 import type { History } from './history.ts';
 import type { Types } from './service.ts';
@@ -17,6 +18,7 @@ export interface Programs {
   readonly microtasks: Microtasks;
   readonly origins: Origins | null;
   readonly census?: Census | null;
+  readonly inspector?: Inspector | null;
   crash(thrown: unknown): Error;
   misuse(message: string, by: unknown): Error;
   escaped(): { error: string; thrown: unknown } | undefined;

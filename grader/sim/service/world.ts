@@ -186,7 +186,8 @@ export class World<T extends Types> implements WorldContext<T> {
 
   #begin(process: Process<T>, { cause, message, handle }: Arrival<T>): Turn<T> {
     const { life } = process;
-    process.turn = { kind: 'turn', at: this.now, life, cause, message, actions: [], sent: [], printed: '' };
+    const glimpse = this.programs.inspector?.begin(life.client, this.now);
+    process.turn = { kind: 'turn', at: this.now, life, cause, message, actions: [], sent: [], printed: '', glimpse };
     if (!this.#setting.brief) this.history.events.push(process.turn);
     handle();
     return process.turn;

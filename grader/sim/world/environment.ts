@@ -7,6 +7,7 @@
  */
 import type { ProgramRealm } from '#contract/judge/judge-session.ts';
 import { described } from '../described.ts';
+import type { Inspector } from '../inspector.ts';
 import { draw } from './draw.ts';
 import type { Guard } from './guard.ts';
 import { Misuse, type Protocol, type Referee, type WorldSchedule } from './schedule.ts';
@@ -21,7 +22,7 @@ export interface Host<M, D> {
   readonly now: number;
   readonly guard: Guard;
   readonly protocol: Protocol<M, D>;
-  readonly realm: ProgramRealm;
+  readonly realm: ProgramRealm & { inspector?: Inspector | null };
   readonly schedule: WorldSchedule<D>;
   send(slot: Slot<M, D>, to: number, message: M): void;
   setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number;
@@ -76,6 +77,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     }
     referee?.before('send');
     host.send(slot, target, message);
+    host.realm.inspector?.called();
     guard.inside = false;
   };
   const setTimer = (milliseconds: unknown, callback: unknown): number => {
@@ -87,6 +89,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
         `setTimer was called with ${described(callback)} as its callback: pass the delay in milliseconds, then a function.`,
       );
     const timer = host.setTimer(slot, milliseconds as number, callback as () => unknown);
+    host.realm.inspector?.called();
     guard.inside = false;
     return timer;
   };
@@ -94,6 +97,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     guard.enter(index, 'clearTimer');
     const found = typeof timer === 'number' ? slot.timers[timer - 1] : undefined;
     if (found?.live) host.clearTimer(found);
+    host.realm.inspector?.called();
     guard.inside = false;
   };
   const random = (): number => {
@@ -128,11 +132,12 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     }
     referee?.before('save');
     host.save(slot, state);
+    host.realm.inspector?.called();
     guard.inside = false;
   };
   const calls: { disk?: object } = host.realm.handOver({
     send,
-    ...(referee && refereedCalls(referee, guard, index)),
+    ...(referee && refereedCalls(referee, host, index)),
     ...(!protocol.passive && { setTimer, clearTimer, random, now }),
     ...(referee?.hasDisk !== false && { disk: { load, save } }),
   });
@@ -141,7 +146,8 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
 }
 
 /** Any error but a `Misuse` may have left a call half done, so the guard then finds it interrupted. */
-function refereedCalls<M, D>({ calls }: Referee<M, D>, guard: Guard, index: number): object {
+function refereedCalls<M, D>({ calls }: Referee<M, D>, host: Host<M, D>, index: number): object {
+  const { guard } = host;
   const guarded = Object.entries(calls).map(([name, call]) => [
     name,
     (first: unknown, second: unknown, third: unknown, fourth: unknown): void => {
@@ -152,6 +158,7 @@ function refereedCalls<M, D>({ calls }: Referee<M, D>, guard: Guard, index: numb
         if (thrown instanceof Misuse) guard.refuse(thrown.message);
         throw thrown;
       }
+      host.realm.inspector?.called();
       guard.inside = false;
     },
   ]);

@@ -1,6 +1,7 @@
 /** The world's types: schedules, steps and observers. */
 
 import type { NodeFaultKind } from '#contract/verdict/faults.ts';
+import type { Glimpse } from '../inspector.ts';
 import type { WorldFault } from './faults.ts';
 import type { Misused } from './guard.ts';
 
@@ -148,6 +149,8 @@ export interface Step<M, D> {
   call: Call | null;
   /** What the handler sent, in order. */
   sent: readonly Flight<M, D>[];
+  /** Only while the execution is inspected. */
+  glimpse?: Glimpse | undefined;
 }
 
 /** The kata's books and rules, which watch an execution. `afterStep` returns false to end it. */

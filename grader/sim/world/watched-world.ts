@@ -47,10 +47,7 @@ export class WatchedWorld<M, D> extends World<M, D> {
   }
 
   override setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number {
-    const number = super.setTimer(slot, milliseconds, () => {
-      this.#origins.set(this.step, callback);
-      return callback();
-    });
+    const number = super.setTimer(slot, milliseconds, callback);
     const timer = slot.timers[number - 1] as Timer;
     (this.#timers[slot.index] ??= []).push({ at: this.now + milliseconds, timer });
     if (number <= timersLocated) this.#origins.set(timer, new this.realm.Error());
@@ -60,6 +57,11 @@ export class WatchedWorld<M, D> extends World<M, D> {
   override clearTimer(timer: Timer): void {
     super.clearTimer(timer);
     if (this.#origins.has(timer)) this.#origins.set(timer, new this.realm.Error());
+  }
+
+  protected override firing(callback: () => unknown): void {
+    super.firing(callback);
+    this.#origins.set(this.step, callback);
   }
 
   /** When a node's timers are due, in virtual milliseconds, the next one first. */

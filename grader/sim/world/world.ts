@@ -9,6 +9,7 @@
  * It is one class for speed: handling steps in an object of their own makes Raft's verdicts about 5 % slower.
  */
 import type { ProgramRealm } from '#contract/judge/judge-session.ts';
+import type { Inspector } from '../inspector.ts';
 import type { Census } from './census.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
@@ -33,11 +34,22 @@ export class World<M, D> implements Host<M, D> {
   /** Events that have taken place in this schedule. */
   events = 0;
   readonly slots: Slot<M, D>[] = [];
-  readonly step: Step<M, D> = { at: 0, node: 0, kind: 'start', received: null, call: null, sent: nothing };
+  readonly step: Step<M, D> = {
+    at: 0,
+    node: 0,
+    kind: 'start',
+    received: null,
+    call: null,
+    sent: nothing,
+    glimpse: undefined,
+  };
   readonly guard = new Guard();
   readonly protocol: Protocol<M, D>;
   /** Where the nodes' code lives. */
-  realm: ProgramRealm & { census?: Census | null } = { handOver: (value) => value, Error };
+  realm: ProgramRealm & { census?: Census | null; inspector?: Inspector | null } = {
+    handOver: (value) => value,
+    Error,
+  };
   schedule!: WorldSchedule<D>;
   /** The timer that fired last. Its callback is blamed for a flood. */
   lastTimer: Timer | null = null;
@@ -130,6 +142,7 @@ export class World<M, D> implements Host<M, D> {
 
   /** Crashes the running node here: its handler's later messages and saves are lost, and a crash is the next step. */
   cutShort(): void {
+    this.realm.inspector?.cutShort();
     this.#cutShort ??= { disk: (this.slots[this.step.node] as Slot<M, D>).disk };
   }
 
@@ -212,6 +225,11 @@ export class World<M, D> implements Host<M, D> {
     yield;
     this.#returned = false;
     return this.#settle();
+  }
+
+  /** A timer is about to call the program. */
+  protected firing(callback: () => unknown): void {
+    this.realm.inspector?.runs(callback);
   }
 
   /** Removes and returns everything in the queue. */
@@ -334,6 +352,7 @@ export class World<M, D> implements Host<M, D> {
     timer.firedIn = this.#stepIndex;
     try {
       this.lastTimer = timer;
+      this.firing(callback);
       guard.returned(callback(), 'A timer callback', timer, 'callback');
     } catch (thrown) {
       return this.#threw(thrown);
@@ -394,13 +413,22 @@ export class World<M, D> implements Host<M, D> {
     step.received = received;
     step.call = null;
     step.sent = nothing;
+    step.glimpse = this.realm.inspector?.begin(slot.index, this.now);
     this.guard.active = slot.index;
+  }
+
+  /** The node's code has stopped running, or never ran in this step. */
+  #end(): void {
+    this.guard.active = -1;
+    if (this.step.glimpse === undefined) return;
+    const { instance, environment } = this.slots[this.step.node] as Slot<M, D>;
+    this.realm.inspector?.end(instance, environment);
   }
 
   /** Reports a step in which none of the node's code runs. */
   #note(slot: Slot<M, D>, kind: Step<M, D>['kind']): Ending | null {
     this.#begin(slot, kind, null);
-    this.guard.active = -1;
+    this.#end();
     return this.#observer.afterStep(this.step) ? null : stopped;
   }
 
@@ -413,7 +441,7 @@ export class World<M, D> implements Host<M, D> {
 
   /** Called once the handler and its promises have finished. */
   #settle(): Ending | null {
-    this.guard.active = -1;
+    this.#end();
     const misuse = this.guard.verdict();
     if (misuse !== null) return { kind: 'misused', ...misuse };
     if (this.#cutShort !== null) return this.#crashWithin(this.#cutShort.disk);
@@ -431,7 +459,7 @@ export class World<M, D> implements Host<M, D> {
   /** Called when a handler has thrown, either its own error or the guard's refusal. */
   #threw(thrown: unknown): Ending | null {
     if (this.guard.misuse !== null) return this.#settle();
-    this.guard.active = -1;
+    this.#end();
     return { kind: 'threw', thrown };
   }
 }

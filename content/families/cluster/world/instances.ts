@@ -53,6 +53,7 @@ export class Instances<M> {
     const { name, methods } = this.#class;
     const { load, touch } = this.#subject;
     const make = load()[name] as new (environment: object) => Instance<M>;
+    this.#subject.inspector?.runs(make);
     const made = touch(() => new make(environment));
     const missing = touch(() => methods.find((method) => typeof Reflect.get(made, method) !== 'function'));
     if (missing !== undefined) throw new Crash(`${name} has no ${missing}() method`);

@@ -84,9 +84,7 @@ export class Recorder<M, D, S> implements Observer<M, D> {
     const standIn = this.#director.standIn(node, environment);
     if (standIn) return standIn as Instance<M>;
     const made = this.#instances.create(node, environment);
-    const { origins } = this.#subject;
-    const called: object = origins ? seen(origins, this.world.step, made, this.#nodes.nodeClass.methods) : made;
-    return called as Instance<M>;
+    return seen(this.#subject, this.world.step, made, this.#nodes.nodeClass.methods);
   }
 
   moment(index: number): Iterator<Call> | void {
@@ -110,7 +108,7 @@ export class Recorder<M, D, S> implements Observer<M, D> {
   }
 
   #unchanged(step: Step<M, D>): TurnOf<M, D, S> {
-    const { at, node, kind, received, call, sent } = step;
+    const { at, node, kind, received, call, sent, glimpse } = step;
     const { emptyDisk, startedFrom } = this.#nodes;
     const { id, disk } = this.world.slots[node]!;
     const { origins } = this.#subject;
@@ -133,6 +131,7 @@ export class Recorder<M, D, S> implements Observer<M, D> {
       disk: disk ?? emptyDisk,
       malformed: null,
       printed: origins ? this.#subject.printed() : '',
+      glimpse,
     };
     this.#saves = [];
     if (received || call || kind === 'timer') origins?.set(turn, origins.get(step));

@@ -15,7 +15,7 @@ export function clusterTrace<M, D>(
   steps: readonly ShownStep<M, D>[],
 ): Trace {
   const arrivals = arrivalsOf(steps, fates ?? []);
-  const events = steps.map(({ at, node, kind, received, sent, ...shown }): TraceEvent => {
+  const events = steps.map(({ at, node, kind, received, sent, glimpse, ...shown }): TraceEvent => {
     const message = (flight: Flight<M, D>): TraceMessage => {
       const { type, ...body } = protocol.copyMessage(flight.message) as { type: string };
       // A scripted peer's message has no fate: it arrives as soon as it is sent.
@@ -29,6 +29,7 @@ export function clusterTrace<M, D>(
       ...(received !== null && { message: message(received) }),
       ...(sent.length > 0 && { sent: sent.map(message) }),
       ...shown,
+      ...(glimpse && { glimpse }),
     };
   });
   const hasOwnIds = ids.some((id, index) => id !== index);
@@ -45,7 +46,7 @@ export function recordedTrace<M, D, S>(
   show: (turn: TurnOf<M, D, S>) => Pick<TraceEvent, 'state' | 'ledger'>,
 ): Trace {
   const steps = turns.concat(crash?.turn ?? []).map((turn) => {
-    const { at, node, kind, received, sent, malformed, printed } = turn;
+    const { at, node, kind, received, sent, malformed, printed, glimpse } = turn;
     const shown = show(turn);
     const ledger = {
       ...shown.ledger,
@@ -53,7 +54,17 @@ export function recordedTrace<M, D, S>(
       ...(malformed !== null && { malformed: true }),
       ...(crash?.turn === turn && { unfinished: true }),
     };
-    return { at, node, kind, received, sent, state: shown.state, ledger, ...(printed && { console: printed }) };
+    return {
+      at,
+      node,
+      kind,
+      received,
+      sent,
+      glimpse,
+      state: shown.state,
+      ledger,
+      ...(printed && { console: printed }),
+    };
   });
   return clusterTrace(protocol, { ...world, fates }, steps);
 }

@@ -20,7 +20,11 @@ export function environmentOf(process: Process<ElectionTypes>, seed: number, own
   const later = (name: string, milliseconds: unknown, callback: unknown): number => {
     const id = ++timersSet;
     let action = (): unknown => (callback as () => void)();
-    const fire = (): void => void (timers.delete(id) && process.tell(action));
+    const fire = (): void => {
+      if (!timers.delete(id)) return;
+      if (name === 'setTimer') process.inspector?.runs(callback);
+      process.tell(action);
+    };
     timers.set(id, undefined);
     process.ask(
       () => {
@@ -42,6 +46,7 @@ export function environmentOf(process: Process<ElectionTypes>, seed: number, own
     sleep: (milliseconds: unknown) => new process.Promise<void>((resolve) => later('sleep', milliseconds, resolve)),
     setTimer: (milliseconds: unknown, callback: unknown) => later('setTimer', milliseconds, callback),
     clearTimer(id: unknown) {
+      process.inspector?.called();
       timers.get(id)?.cancel();
       timers.delete(id);
     },

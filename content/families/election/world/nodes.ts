@@ -1,5 +1,5 @@
 /** An election's nodes while it runs: it starts and stops their programs, and keeps track of who leads. */
-import type { Subject } from '#grader/kit/world/subject.ts';
+import { seen, type Subject } from '#grader/kit/world/subject.ts';
 import type { Turn } from '#grader/sim/service/history.ts';
 import { Misuse, type Process } from '#grader/sim/service/process.ts';
 import type { World } from '#grader/sim/service/world.ts';
@@ -7,6 +7,8 @@ import type { Coordination, ElectionTypes } from './coordination.ts';
 import { environmentOf } from './environment.ts';
 import { limits } from './limits.ts';
 import type { Blow, Schedule, Who } from './schedule.ts';
+
+const methods = ['start', 'stop'] as const;
 
 interface Candidate {
   start(): unknown;
@@ -69,9 +71,11 @@ export class Nodes {
       this.#await(
         node,
         () => {
-          const candidate = (node.candidate = new Candidate(environment));
-          const lacking = (['start', 'stop'] as const).find((name) => typeof candidate[name] !== 'function');
-          if (lacking === undefined) return candidate.start();
+          process.inspector?.runs(Candidate);
+          const candidate = new Candidate(environment);
+          node.candidate = seen(this.#subject, node, candidate, methods);
+          const lacking = methods.find((name) => typeof candidate[name] !== 'function');
+          if (lacking === undefined) return node.candidate.start();
           return process.ask(() => refuse(`Candidate has no ${lacking}() method.`), nothing);
         },
         nothing,
@@ -95,6 +99,7 @@ export class Nodes {
 
   afterTurn({ life, actions, at }: Turn<ElectionTypes>): void {
     const node = this.all[life.client]!;
+    this.#subject.inspector?.end(node.candidate, node.environment);
     for (const action of actions) {
       if (action.kind === 'request') node.requests.push(at);
       else if (action.kind === 'stopped') node.stoppedAt = at;

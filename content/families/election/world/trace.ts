@@ -91,7 +91,7 @@ class Tracer {
     return { node, kind, state: this.#nodes[node]!.standing };
   }
 
-  #turn({ at, life: { client }, cause, message, actions, sent, printed }: Turn<ElectionTypes>): Drawn {
+  #turn({ at, life: { client }, cause, message, actions, sent, printed, glimpse }: Turn<ElectionTypes>): Drawn {
     const node = this.#nodes[client]!;
     const restarts = cause === 'start' && node.standing.role === 'down';
     if (restarts) Object.assign(node, { standing: { role: 'follower' }, requests: [] });
@@ -126,6 +126,7 @@ class Tracer {
       ...this.#traffic(message, sent, at),
       ledger: { cause, deeds: done.slice(-listedMax), requests: node.requests.length },
       ...(printed && { console: printed }),
+      ...(glimpse && { glimpse }),
     };
   }
 

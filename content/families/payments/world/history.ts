@@ -1,4 +1,5 @@
 /** The history of an execution: requests, calls, money and events. Only the judge can write it. */
+import type { Glimpse } from '#grader/sim/inspector.ts';
 import type { Call, Run } from './runs.ts';
 import type { Schedule } from './schedule.ts';
 import type { Entry } from './store-service.ts';
@@ -46,6 +47,8 @@ export interface History {
   unwritten: ReadonlyMap<number, Unwritten>;
   /** What handlers printed, by event. Only recorded if the execution is observed. */
   printed: ReadonlyMap<Happening, string>;
+  /** Empty unless the execution is inspected. */
+  glimpses: ReadonlyMap<Happening, Glimpse>;
   /** Only recorded if the schedule has turns. */
   decisions: Decisions;
   /** Set if the schedule was played at another pace before. */

@@ -40,6 +40,7 @@ export function clientOf(world: World<EtcdTypes>, process: Process<EtcdTypes>): 
     const hear = (response: WatchResponse): void => {
       if (response.canceled) line!.close();
       const what = response.canceled ? response.code : response.events.at(-1)!.type;
+      process.inspector?.runs(listener);
       process.tell(() => (listener as (response: WatchResponse) => void)(copyOf(response)), what);
     };
     process.ask(
@@ -52,7 +53,9 @@ export function clientOf(world: World<EtcdTypes>, process: Process<EtcdTypes>): 
       () => request,
     );
     // The line closes before the process hears anything else.
-    return { cancel: () => process.ask(nothing, () => line?.close()) };
+    const watcher = { cancel: () => process.ask(nothing, () => line?.close()) };
+    process.inspector?.handed(watcher);
+    return watcher;
   }
 
   return Object.freeze({

@@ -126,16 +126,18 @@ export class Client {
   }
 
   #hear(event: WatchedEvent): void {
-    for (const watcher of this.#watchers.take(event)) this.#tell(() => watcher({ ...event }), event.type);
+    for (const watcher of this.#watchers.take(event)) this.#tell(watcher, { ...event }, event.type);
   }
 
   #announce(state: State): void {
-    const listener = this.#listener;
-    this.#tell(() => listener(state), state);
+    this.#tell(this.#listener, state, state);
   }
 
   /** The program may call `close` before this turn comes to the news. */
-  #tell(action: () => void, what: string): void {
-    if (this.stage !== 'closed') this.#host.process.tell(() => this.stage === 'closed' || action(), what);
+  #tell<News>(listener: (news: News) => void, news: News, what: string): void {
+    if (this.stage === 'closed') return;
+    const { process } = this.#host;
+    process.inspector?.runs(listener);
+    process.tell(() => this.stage === 'closed' || listener(news), what);
   }
 }

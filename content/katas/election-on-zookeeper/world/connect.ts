@@ -39,7 +39,7 @@ export function connectOn(host: Host): (listener: unknown) => object {
       process.request<Asked, Value>(name, read, (asked, to) => handle.client?.call(asked, to));
     const look = (name: 'exists' | 'getData' | 'getChildren') => (path: unknown, watcher: unknown) =>
       call(name, () => readLook(name, path, watcher));
-    return Object.freeze({
+    const session = Object.freeze({
       get sessionId() {
         return handle.client?.sessionId ?? null;
       },
@@ -50,5 +50,7 @@ export function connectOn(host: Host): (listener: unknown) => object {
       delete: (path: unknown, version: unknown) => call('delete', () => readDelete(path, version)),
       close: () => call('close', () => ({ operation: { name: 'close' } })),
     });
+    process.inspector?.handed(session);
+    return session;
   };
 }

@@ -1,5 +1,6 @@
 /** Draws events with the clocks that the submission gave them. */
 import type { TraceEvent } from '#contract/verdict/trace.ts';
+import type { Glimpse } from '#grader/sim/inspector.ts';
 import type { Happening } from './execution.ts';
 import { sameStamp, type Stamp } from './stamp.ts';
 
@@ -11,6 +12,7 @@ export interface ClockedEvent extends Happening {
   clock: Stamp;
   /** What the submission printed during the event. Only recorded if the execution is observed. */
   printed?: string;
+  glimpse?: Glimpse;
 }
 
 /** What to show beside an event's clocks. Only the suite knows the true ones. */
@@ -19,12 +21,13 @@ export type LedgerOf = (clock: Stamp, tick: number) => Pick<TraceEvent, 'ledger'
 /** Draws one event per tick. */
 export const drawEvents = (events: readonly ClockedEvent[], ledgerOf?: LedgerOf): TraceEvent[] =>
   events.map((event, tick) => {
-    const { clock, stamp, printed } = event;
+    const { clock, stamp, printed, glimpse } = event;
     return {
       ...drawHappening(event, tick, event.sentAt === undefined ? stamp : events[event.sentAt]!.stamp),
       state: { ...plain(clock), ...(sameStamp(stamp, clock) ? {} : { stamp: plain(stamp) }) },
       ...ledgerOf?.(clock, tick),
       ...(printed ? { console: printed } : {}),
+      ...(glimpse && { glimpse }),
     };
   });
 

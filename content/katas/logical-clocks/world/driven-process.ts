@@ -19,6 +19,8 @@ interface Answer {
 }
 
 export interface DrivenProcess {
+  /** For the subject's inspector. */
+  acting: object;
   clock(): Stamp;
   localEvent(): Answer;
   send(to: number): Sent;
@@ -43,14 +45,14 @@ export function driveProcess(subject: Subject, id: number, processes: number): D
     if (typeof subject.touch(() => process[method]) !== 'function')
       throw new Crash(`Process has no ${method}() method`);
 
-  const { origins } = subject;
-  origins?.set(subject, Process);
-  const acting = origins ? seen(origins, subject, process, ['localEvent', 'send', 'receive']) : process;
+  subject.origins?.set(subject, Process);
+  const acting = seen(subject, subject, process, ['localEvent', 'send', 'receive']);
   const read = (what: string, value: unknown) => readStamp(subject, what, value, processes);
   const keep = (value: unknown): KeptValue => ({ again: () => rereadStamp(subject, value, processes) });
   const answer = (value: unknown, what: string): Answer => ({ stamp: read(what, value), kept: keep(value) });
 
   return {
+    acting,
     clock: () => read('the process', process),
     localEvent: () =>
       answer(

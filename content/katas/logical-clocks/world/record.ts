@@ -3,6 +3,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import type { Log } from '#grader/kit/world/log.ts';
 import { Malformed } from '#grader/kit/world/reading.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
+import type { Glimpse } from '#grader/sim/inspector.ts';
 import { driveProcess, type DrivenProcess, type KeptValue } from './driven-process.ts';
 import { type Happening, play, type Witness } from './execution.ts';
 import { kindWords } from './kinds.ts';
@@ -28,7 +29,8 @@ export function record(
   const starts: Stamp[] = [];
   const events: Recorded[] = [];
   let during: Happening | null = null;
-  const { origins } = subject;
+  let glimpse: Glimpse | undefined;
+  const { origins, inspector } = subject;
   const see = <Action extends object>(action: Action): Action => {
     origins?.set(action, origins.get(subject));
     return action;
@@ -44,7 +46,11 @@ export function record(
       during = happening;
       // Discard earlier output, which belongs to no event.
       if (origins !== null) subject.printed();
-      const event = see(take(happening, made[happening.process]!, events));
+      const process = made[happening.process]!;
+      glimpse = inspector?.begin(happening.process, events.length);
+      const event = see(take(happening, process, events));
+      inspector?.end(process.acting);
+      if (glimpse) event.glimpse = glimpse;
       if (origins !== null) event.printed = subject.printed();
       events.push(event);
       log.event(kindWords[event.kind], event.process, event.stamp.lamport, ...event.stamp.vector);
@@ -58,11 +64,13 @@ export function record(
       if (event.keptMessage) event.messageAtEnd = event.keptMessage.again();
     }
   } catch (error) {
+    const unfinished = during as Happening | null;
+    if (unfinished) inspector?.end(made[unfinished.process]!.acting);
     const stopped = (because: string) => ({
       processes,
       starts,
       events,
-      stopped: see({ during, because, printed: subject.printed() }),
+      stopped: see({ during, because, printed: subject.printed(), glimpse }),
     });
     if (error instanceof Crash) error.trace ??= draw(stopped('it threw'));
     if (!(error instanceof Malformed)) throw error;

@@ -1,5 +1,6 @@
 /** The history of driving `Process`: each value as first read, and as reread at the end. */
 import type { Trace } from '#contract/verdict/trace.ts';
+import type { Glimpse } from '#grader/sim/inspector.ts';
 import { type ClockedEvent, drawEvents, drawHappening, type LedgerOf, plain } from './drawing.ts';
 import type { Happening } from './execution.ts';
 import { sameStamp, type Stamp, zeroStamp } from './stamp.ts';
@@ -21,6 +22,7 @@ export interface Stop {
   because: string;
   /** What the submission printed during that event. Only recorded if the execution is observed. */
   printed?: string;
+  glimpse?: Glimpse | undefined;
 }
 
 export interface Recording {
@@ -56,7 +58,7 @@ export function drawRecording(execution: Recording, ledgerOf?: LedgerOf): Trace 
   }
   const trace = { nodes: processes, events: drawEvents(events, ledgerOf) };
   if (!stopped?.during) return trace;
-  const { during, because, printed } = stopped;
+  const { during, because, printed, glimpse } = stopped;
   const last = events.findLast(({ process }) => process === during.process);
   const before = last?.clock ?? starts[during.process]!;
   const carried = during.sentAt === undefined ? before : events[during.sentAt]!.stamp;
@@ -65,6 +67,7 @@ export function drawRecording(execution: Recording, ledgerOf?: LedgerOf): Trace 
     state: plain(before),
     ledger: { stopped: because },
     ...(printed ? { console: printed } : {}),
+    ...(glimpse && { glimpse }),
   };
   return { ...trace, events: [...trace.events, unfinished] };
 }

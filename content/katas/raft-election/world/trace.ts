@@ -35,13 +35,14 @@ const fieldIn = (complaint: string): string =>
   /\b(id|log|state|currentTerm|votedFor)\b/.exec(complaint)?.[0] ?? 'state';
 
 function shownStep(event: TurnOf, votes: Votes): ShownStep<RaftMessage, RaftDisk> {
-  const { at, kind, received, sent, disk } = event;
+  const { at, kind, received, sent, disk, glimpse } = event;
   return {
     at,
     node: event.node.index,
     kind,
     received,
     sent,
+    glimpse,
     state: event.reported ?? {
       currentTerm: event.term,
       votedFor: event.vote === -1 ? null : event.vote,

@@ -1,4 +1,5 @@
 /** What the world records about a node and about one event. */
+import type { Glimpse } from '#grader/sim/inspector.ts';
 import type { Flight, StepKind } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 
@@ -60,6 +61,8 @@ export interface TurnOf<Node extends KnownNode = KnownNode> {
   malformed: string | null;
   /** If the state is malformed, the raw term, vote and role for the trace. */
   reported: Record<string, string | number | boolean | null> | null;
+  /** Only while the execution is inspected. */
+  glimpse?: Glimpse | undefined;
 }
 
 /** The details of a turn that only an observed execution records. */

@@ -12,7 +12,7 @@ export function unchangedTurn<Node extends KnownNode>(
   node: Node,
   disk: RaftDisk | null,
 ): TurnOf<Node> {
-  const { at, kind, received, sent } = step;
+  const { at, kind, received, sent, glimpse } = step;
   const { term, vote, role } = node;
   return {
     event,
@@ -30,6 +30,7 @@ export function unchangedTurn<Node extends KnownNode>(
     cutShort: false,
     malformed: null,
     reported: null,
+    glimpse,
   };
 }
 

@@ -2,7 +2,7 @@
 import { Instances } from '#content/families/cluster/world/instances.ts';
 import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { Crash, type Subject } from '#grader/kit/world/subject.ts';
+import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import { lasting } from '#grader/sim/world/faults.ts';
 import { type Instance, isStart, type Observer, type Step, type WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { World } from '#grader/sim/world/world.ts';
@@ -65,7 +65,7 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
   }
 
   create(node: number, environment: object): Instance<RaftMessage> {
-    return this.#instances.create(node, environment);
+    return seen(this.#subject, this.#world.step, this.#instances.create(node, environment), nodeClass.methods);
   }
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {

@@ -26,7 +26,7 @@ export function traceOf(played: Played): Trace {
   const message = ({ id }: { id: number }): TraceMessage => messageOf(mail.letters[id]!, unitsMax);
   const entries = Map.groupBy(clients.entries, ({ event }) => event);
   const events = turns.concat(unfinished ?? []).map((turn): TraceEvent => {
-    const { at, node, kind, received, sent, printed } = turn;
+    const { at, node, kind, received, sent, printed, glimpse } = turn;
     const ledger = notesOf(played, turn, entries.get(turn.event) ?? [], unitsMax);
     return {
       at: shownMs(at),
@@ -37,6 +37,7 @@ export function traceOf(played: Played): Trace {
       state: {},
       ...(Object.keys(ledger).length > 0 && { ledger }),
       ...(printed && { console: printed }),
+      ...(glimpse && { glimpse }),
     };
   });
   for (const { at, node } of deadlines)

@@ -1,4 +1,5 @@
 /** The judge's own account of an execution in claims, answers and money, written down as it happens. */
+import type { Glimpse } from '#grader/sim/inspector.ts';
 import type { World } from '#grader/sim/service/world.ts';
 import { newCall, newRun, placeOf } from '../book-entries.ts';
 import { entryOf } from '../entries.ts';
@@ -23,6 +24,7 @@ export class Books {
   readonly #writes: Call[] = [];
   readonly #ledger: Call[] = [];
   readonly #printed = new Map<Happening, string>();
+  readonly #glimpses = new Map<Happening, Glimpse>();
   /** By Idempotency-Key: the store's keys that its handlers have named. */
   readonly #storeKeys = new Map<string, Set<string>>();
   /** By request: its calls so far, and the store keys that it has written and not deleted. */
@@ -33,11 +35,11 @@ export class Books {
     const runs = this.#runs;
     const calls = this.#calls;
     const ledger = this.#ledger;
-    const printed = this.#printed;
+    const observed = { printed: this.#printed, glimpses: this.#glimpses };
     const decisions = new Decisions();
     this.#world = world;
     this.watch = store.watch(runs);
-    this.history = { store, schedule, runs, calls, ledger, loss: null, happenings, unwritten, printed, decisions };
+    this.history = { store, schedule, runs, calls, ledger, loss: null, happenings, unwritten, decisions, ...observed };
   }
 
   arrival(plan: RequestPlan): Run {
@@ -140,10 +142,14 @@ export class Books {
 
   /** A long poll's steps are not recorded, so their output goes to the handler's last recorded event. */
   printed(run: Run, text: string): void {
-    const event = this.history.happenings.findLast((one) =>
-      'run' in one ? one.run === run : one.kind === 'settled' && one.call.request === run.index,
-    );
+    const event = this.#lastEventOf(run);
     if (event) this.#printed.set(event, [this.#printed.get(event), text].filter(Boolean).join('\n'));
+  }
+
+  /** The lines of a step that is not recorded would mislead at another event, so they are dropped. */
+  glimpsed(run: Run, glimpse: Glimpse): void {
+    const event = this.#lastEventOf(run);
+    if (event?.at === this.#world.now && !this.#glimpses.has(event)) this.#glimpses.set(event, glimpse);
   }
 
   /** From now on no poll is skipped, because a person makes each step and must see it. */
@@ -158,6 +164,12 @@ export class Books {
           run.mates.push(other);
     this.#ledger.sort((a, b) => a.id - b.id);
     return this.history;
+  }
+
+  #lastEventOf(run: Run): Happening | undefined {
+    return this.history.happenings.findLast((one) =>
+      'run' in one ? one.run === run : one.kind === 'settled' && one.call.request === run.index,
+    );
   }
 
   #add(run: Run, name: string, args: string): Call {

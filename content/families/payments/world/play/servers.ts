@@ -72,10 +72,11 @@ export class Servers {
     return 'resumes';
   }
 
-  afterTurn({ life, printed, at }: Turn<BackEnd>): void {
+  afterTurn({ life, printed, glimpse, at }: Turn<BackEnd>): void {
     const { books } = this.#context;
     const { run, said } = this.invocations[life.client]!;
     if (printed !== '') books.printed(run, printed);
+    if (glimpse) books.glimpsed(run, glimpse);
     if (!said || run.end.kind !== 'unanswered') return;
     books.end(run, said);
     this.#log.event(4, run.index, at, said.kind === 'answered' ? said.response.status : 0);
@@ -102,6 +103,7 @@ export class Servers {
     try {
       const handlePayment = subject.load().handlePayment as (request: unknown, environment: unknown) => unknown;
       subject.origins?.set(run, handlePayment);
+      subject.inspector?.runs(handlePayment);
       const environment = environmentFor(process, run, this.#context.store, (asked) => this.#issue(run, asked));
       invocation.environment = environment;
       const returned = subject.touch(() => handlePayment(requestOf(run.plan), environment));

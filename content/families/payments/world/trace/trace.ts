@@ -16,7 +16,7 @@ export const toldOf = ({ causes }: Finding): number[] =>
 
 /** Draws the history with one event per happening, so that findings can cite events by the same indices. */
 export function traceOf(history: History): Trace {
-  const { runs, happenings, printed } = history;
+  const { runs, happenings, printed, glimpses } = history;
   const keeper = history.store.readable ? recordLedger(startOf(history.schedule)) : new OwnFormatLedger(history);
   const { asking, answering, isAnswered, resultOf } = messagesOf(history, keeper);
   const issuedIn = callsByEvent(history);
@@ -72,7 +72,8 @@ export function traceOf(history: History): Trace {
   };
   const events = happenings.map((one, index) => {
     const console = printed.get(one);
-    return console === undefined ? told(one, index) : { ...told(one, index), console };
+    const glimpse = glimpses.get(one);
+    return { ...told(one, index), ...(console !== undefined && { console }), ...(glimpse && { glimpse }) };
   });
   const lanes = [...runs.map(({ index }) => `Request ${letter(index)}`), history.store.lane, 'Processor'];
   return { nodes: lanes.length, lanes, events, ...omittedFrom(history) };

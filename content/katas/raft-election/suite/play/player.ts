@@ -119,7 +119,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
 
   create(node: number, environment: object): Instance<RaftMessage> {
     const made = this.#instances.create(node, environment);
-    return this.#origins === null ? made : seen(this.#origins, this.#world.step, made, nodeClass.methods);
+    return seen(this.#subject, this.#world.step, made, nodeClass.methods);
   }
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
