@@ -40,3 +40,11 @@ test('the shortest example wins, unless it is a single event and a short story e
   expect(clearestOf([dot!, three!, two!])).toEqual(two);
   expect(clearestOf([])).toBeNull();
 });
+
+test('the example for a class has none of its learner’s variables or lines', () => {
+  const { counterexample } = drawn;
+  const own: Partial<TraceEvent> = { variables: [['secret', 0]], lines: [{ line: 7, within: 'hear' }] };
+  const events = counterexample.trace.events.map((event) => ({ ...event, ...own }));
+  const trace = { ...counterexample.trace, events, values: ['"mine"'] };
+  expect(clearestOf([{ ...drawn, counterexample: { ...counterexample, trace } }])).toEqual(drawn);
+});

@@ -1,14 +1,21 @@
 /** Chooses the counterexample that a class will follow most easily. The shortest often shows too little. Pure. */
+import { traceForOthers } from '#contract/verdict/for-others.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { playedByJudge } from '../words/lanes.ts';
 
 /** What each flaw costs, in events that a class would rather step through than put up with it. */
 const costs = { strayMark: 100, unseenNode: 12, singleDot: 12 };
 
-/** Ties go to the first. The result has no mark that contradicts its sentence. Null if there are no candidates. */
+/**
+ * Ties go to the first. The result has no mark that contradicts its sentence, and nothing of its learner's variables or
+ * code. Null if there are no candidates.
+ */
 export function clearestOf(candidates: readonly Violation[]): Violation | null {
   const [best] = candidates.toSorted((a, b) => costOf(a) - costOf(b));
-  return best ? withoutStrayMarks(best) : null;
+  if (!best) return null;
+  const { counterexample } = best;
+  const trace = traceForOthers(counterexample.trace);
+  return withoutStrayMarks({ ...best, counterexample: { ...counterexample, trace } });
 }
 
 function costOf(violation: Violation): number {

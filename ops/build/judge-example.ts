@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Example } from '#content/front-door/example.ts';
 import { linePerRecord } from '#contract/text/line-per-record.ts';
+import { traceForOthers } from '#contract/verdict/for-others.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { type Grader, replayCorrect } from './replay-correct.ts';
 import { root } from './root.ts';
@@ -57,7 +58,8 @@ export async function judgeExample(judge: Grader): Promise<Example> {
   if (!violation) throw new Error(`The wrong program must break ${replay.invariant}: ${JSON.stringify(before)}`);
 
   const after = await replayCorrect(judge, { ...requestFor('fixed'), replay });
-  const { trace, violatedAt, causes, cited } = violation.counterexample;
+  const { violatedAt, causes, cited } = violation.counterexample;
+  const trace = traceForOthers(violation.counterexample.trace);
   return {
     rule: after.rule,
     wrong: { lines: excerptOf(sources.wrong), message: violation.message, violatedAt, causes, cited, trace },

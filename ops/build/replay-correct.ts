@@ -1,4 +1,5 @@
 /** Plays a pinned schedule on a correct program, for a page that shows the execution. */
+import { traceForOthers } from '#contract/verdict/for-others.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Judge } from '#grader/judge.ts';
 
@@ -14,5 +15,5 @@ export async function replayCorrect(
   const isClean = verdict.kind === 'passed' && verdict.bonusViolations.length === 0;
   const rule = isClean && verdict.rules?.find(({ id, outcome }) => id === tested && outcome === 'held');
   if (!rule) throw new Error(`The program for ${request.kata} must keep ${tested}: ${JSON.stringify(verdict)}`);
-  return { rule: rule.title, trace: verdict.sample };
+  return { rule: rule.title, trace: traceForOthers(verdict.sample) };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type ExportedExecution, writeExecution } from './execution-file.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
+import { type ExportedExecution, exportOf, writeExecution } from './execution-file.ts';
 
 const execution: ExportedExecution = {
   kata: 'raft-election',
@@ -48,6 +49,16 @@ describe('an exported execution', () => {
     expect(lines.filter((line) => /"at":/.test(line))).toHaveLength(2);
     expect(lines).toContain('    {"kind":"deliver","message":3},');
     expect(lines[1]).toBe('  "format": "quorum-dojo-execution",');
+  });
+
+  it('an export has none of the learner’s variables or lines', () => {
+    const own: Partial<TraceEvent> = { variables: [['secret', 0]], lines: [{ line: 7 }] };
+    const events = execution.trace.events.map((event) => ({ ...event, ...own }));
+    const trace = { ...execution.trace, events, values: ['"mine"'] };
+    const counterexample = { seed: 1, schedule: [], causes: [], violatedAt: 1, shrunkFrom: 2, trace };
+    const violation = { invariant: 'a', message: '', bonus: false, counterexample };
+    expect(exportOf({ kind: 'violation', violation }, execution)!.trace).toEqual(execution.trace);
+    expect(exportOf({ kind: 'crash', error: '', counterexample }, execution)!.trace).toEqual(execution.trace);
   });
 
   it('an export can hold a crash or a pass', () => {

@@ -3,6 +3,7 @@
  * docs/reference/formats.md describes the format. Raise `version` if an existing reader would misread a new file.
  */
 import type { Execution } from '#contract/verdict/execution.ts';
+import { traceForOthers } from '#contract/verdict/for-others.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Cause, Counterexample } from '#contract/verdict/verdict.ts';
 
@@ -69,7 +70,7 @@ function list(items: readonly unknown[], indent: string): string {
   return `[\n${items.map((item) => `${indent}  ${JSON.stringify(item)}`).join(',\n')}\n${indent}]`;
 }
 
-/** The execution to export; null for a typical schedule, which proves nothing. */
+/** The execution to export, in any format; null for a typical schedule, which proves nothing. Files get passed on. */
 export function exportOf(
   execution: Execution,
   of: Pick<ExportedExecution, 'kata' | 'part' | 'suite'>,
@@ -77,12 +78,14 @@ export function exportOf(
   switch (execution.kind) {
     case 'violation': {
       const { counterexample, invariant, headline, message, line, cause } = execution.violation;
-      return { ...of, ...counterexample, invariant, headline, message, line, cause };
+      return { ...of, ...forOthers(counterexample), invariant, headline, message, line, cause };
     }
     case 'crash':
-      return { ...of, ...execution.counterexample, message: execution.error, line: execution.line };
+      return { ...of, ...forOthers(execution.counterexample), message: execution.error, line: execution.line };
     case 'sample':
     case 'run':
       return null;
   }
 }
+
+const forOthers = (one: Counterexample): Counterexample => ({ ...one, trace: traceForOthers(one.trace) });
