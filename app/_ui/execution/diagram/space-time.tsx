@@ -5,16 +5,16 @@
  */
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { eventsToOpenOn } from '../story/deciding-event.ts';
 import { describeTrace, spokenEvent } from '../story/describe.ts';
 import { causality, relationsTo } from '../story/happened-before.ts';
 import { EventList } from './event-list.tsx';
 import { layoutSpaceTime } from './layout/layout.ts';
-import { offsetShowing, within } from './layout/window.ts';
+import { within } from './layout/window.ts';
 import { PictureLegend } from './picture-parts.tsx';
 import { PointedAt } from './pointed-at.tsx';
 import { Drawing } from './svg/drawing.tsx';
 import { PinnedHeads } from './svg/pinned-heads.tsx';
+import { usePaneWindow } from './use-pane-window.ts';
 
 export interface SpaceTimeProps {
   trace: Trace;
@@ -38,7 +38,7 @@ export interface SpaceTimeProps {
   onActive?: (index: number | null) => void;
   /** `false` if the page tells the story in its own way, such as a table. */
   list?: boolean;
-  /** Whether to keep to the first screen: the diagram is drawn tightly, and a tall one scrolls to the mistake. */
+  /** Whether to fit its pane: the diagram is drawn tightly, and a tall one scrolls to the mistake. */
   fits?: boolean;
   /** For a quick first frame: draws only this many pixels from the top, and nothing to point at. */
   sketched?: number;
@@ -78,19 +78,11 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
   };
   const stop = own ?? violatedAt ?? layout.events[0]?.index;
   const scroller = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const element = scroller.current;
-    const wanted = eventsToOpenOn({ trace, violatedAt, causes: causes ?? [], atFault });
-    if (!element || wanted.length === 0) return;
-    // A hidden pane cannot scroll, so wait until the diagram has a size.
-    const observer = new ResizeObserver(() => {
-      if (element.clientHeight === 0) return;
-      element.scrollTop = offsetShowing(layout.ys, wanted, element.clientHeight);
-      observer.disconnect();
-    });
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [layout, trace, violatedAt, causes, atFault]);
+  const shown = useMemo(
+    () => ({ trace, violatedAt, causes: causes ?? [], atFault }),
+    [trace, violatedAt, causes, atFault],
+  );
+  const maxHeight = usePaneWindow(scroller, layout, shown, fits);
   // An event that the page highlights may have scrolled out of view.
   const activeY = own === null ? layout.ys[active ?? -1] : undefined;
   useEffect(() => {
@@ -101,7 +93,7 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
   }, [activeY]);
   return (
     <div className="min-w-0">
-      <div ref={scroller} className={fits ? 'st-window' : undefined}>
+      <div ref={scroller} className={fits ? 'st-window' : undefined} style={{ maxHeight }}>
         <div ref={box} className="st-sheet">
           <svg
             className="st st-mini"

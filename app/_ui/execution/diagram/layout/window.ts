@@ -55,6 +55,12 @@ const labelRoom = 44;
  * the others as fit.
  */
 export function offsetShowing(ys: readonly number[], events: readonly number[], room: number): number {
+  const { from, to } = spanOf(ys, events, room);
+  return Math.max(0, (from + to - room) / 2);
+}
+
+/** From the highest to the lowest of the events that fit. The first always does. */
+function spanOf(ys: readonly number[], events: readonly number[], room: number): Window {
   const [first = 0, ...others] = events.flatMap((index) => ys[index] ?? []);
   let from = first;
   let to = first;
@@ -63,5 +69,36 @@ export function offsetShowing(ys: readonly number[], events: readonly number[], 
     from = Math.min(from, y);
     to = Math.max(to, y);
   }
-  return Math.max(0, (from + to - room) / 2);
+  return { from, to };
+}
+
+/** The room for a verdict's diagram, in pixels. */
+export interface PaneRoom {
+  /** The height of the pane, or of the screen if the page scrolls as a whole. */
+  pane: number;
+  /** How much of that is left below the verdict's text, before the reader scrolls. May be negative. */
+  left: number;
+}
+
+/** Pixels to leave for the button below a diagram, unless that makes it lower than `usualHeight`. */
+const buttonRoom = 56;
+const usualHeight = 352;
+/** With fewer pixels left, the reader must scroll the pane anyway, so the diagram may be as high as the pane. */
+const leastLeft = 256;
+
+/**
+ * Sizes and scrolls a verdict's diagram. It fills its pane's first screen, and always shows the first of the `needed`
+ * events. It grows for the others, up to the pane's height. Then it shows as many of the `cited` as fit.
+ */
+export function windowShowing(
+  ys: readonly number[],
+  needed: readonly number[],
+  cited: readonly number[],
+  { pane, left }: PaneRoom,
+): { height: number; offset: number } {
+  const lengthOf = ({ from, to }: Window): number => to - from + 2 * labelRoom;
+  const room = left < leastLeft ? Math.max(pane, leastLeft) : Math.max(left, lengthOf(spanOf(ys, needed, pane)) + 1);
+  const span = spanOf(ys, [...needed, ...cited], room);
+  const height = Math.ceil(Math.max(lengthOf(span), room - buttonRoom, Math.min(room, usualHeight)));
+  return { height, offset: needed.length === 0 ? 0 : Math.max(0, (span.from + span.to - height) / 2) };
 }

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { type PaneRoom, windowShowing } from './window.ts';
+
+/** An earlier cited event, the cause, the violation, and a cause far above it. */
+const ys = [2_700, 3_000, 3_280, 100];
+
+function shownIn(room: PaneRoom, needed = [2, 1]) {
+  const { height, offset } = windowShowing(ys, needed, [2, 1, 0], room);
+  return {
+    height,
+    events: [...ys.keys()].filter((one) => ys[one]! >= offset + 40 && ys[one]! <= offset + height - 40),
+  };
+}
+
+test('a verdict’s diagram shows the violation and its cause, however little room the text leaves', () => {
+  for (const pane of [400, 560, 810, 1_300])
+    for (let left = -300; left < pane; left += 25) {
+      const { height, events } = shownIn({ pane, left });
+      expect(events, `${left} of ${pane}`).toEqual(expect.arrayContaining([1, 2]));
+      expect(height).toBeLessThanOrEqual(pane);
+    }
+});
+
+test('the violation wins if its cause is more than a pane away', () => {
+  expect(shownIn({ pane: 810, left: 420 }, [2, 3]).events).toEqual([1, 2]);
+  expect(shownIn({ pane: 200, left: -50 }).events).toEqual([2]);
+});
+
+test('the diagram takes what is left of the first screen, or else the height of its pane', () => {
+  expect(shownIn({ pane: 1_300, left: 900 })).toEqual({ height: 844, events: [0, 1, 2] });
+  expect(shownIn({ pane: 810, left: 100 })).toEqual({ height: 754, events: [0, 1, 2] });
+});
+
+test('a run that broke nothing opens at its start', () => {
+  expect(windowShowing(ys, [], [], { pane: 810, left: 600 })).toEqual({ height: 544, offset: 0 });
+});
