@@ -7,7 +7,7 @@ import type { TraceMessage } from '#contract/verdict/trace.ts';
 export interface EventWords {
   /** What happened, as the list says it: "Receives RequestVote from node 0". */
   action: string;
-  /** The result: "adopts term 1, votes for node 0". Empty if there was none. */
+  /** The result: "adopts term 1, votes for node 0". Empty if the judge saw none, which never proves "no change". */
   outcome: string;
   /**
    * The diagram's label, most important line first: "2 of 3 votes", "leader of term 1". Empty if the event needs none.

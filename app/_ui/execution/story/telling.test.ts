@@ -25,7 +25,7 @@ describe('two leaders in one term', () => {
       'Receives a vote from node 1: 2 of 3 votes: leader of term 1',
       'Receives RequestVote from node 2: refuses: has voted for itself',
       'Restarts from disk: term 1, no vote',
-      'Receives a refusal from node 2: no change',
+      'Receives a refusal from node 2',
       'Receives RequestVote from node 2: votes for node 2, though it had voted for 0',
       'Receives a vote from node 1: second leader of term 1 with 2 of 3 votes',
     ]);

@@ -61,6 +61,6 @@ test('a timer that sent something or changed the disk is not idle', () => {
 
 test('a trimmed counterexample counts the events that it omits', () => {
   expect(leftOut(0, 2)).toBe('2 after the rule broke');
-  expect(leftOut(1, 0)).toBe('1 idle timer');
-  expect(leftOut(140, 1)).toBe('140 idle timers and 1 event after the rule broke');
+  expect(leftOut(1, 0)).toBe('1 silent timer');
+  expect(leftOut(140, 1)).toBe('140 silent timers and 1 event after the rule broke');
 });

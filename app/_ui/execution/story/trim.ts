@@ -1,6 +1,6 @@
 /**
  * Trims an execution to what explains the violation. If its kata asks for it, this drops the events after the
- * violation, and timers that changed nothing, as in a node that polls its clock.
+ * violation, and timers that show no effect, as in a node that polls its clock.
  */
 import { wordsOf } from '#content/find-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
@@ -40,7 +40,7 @@ function only({ omitted, ...trace }: Trace, kept: readonly number[]): Trace {
   return { ...trace, events: kept.map((index) => trace.events[index]!), ...omittedAmong({ omitted }, kept) };
 }
 
-/** The timers that sent nothing and left their node unchanged. Empty unless the kata hides them. */
+/** The timers that sent nothing and left the contract's fields unchanged. Empty unless the kata hides them. */
 function idleTimers(trace: Trace): ReadonlySet<number> {
   const idle = new Set<number>();
   if (!wordsOf(trace).hidesIdleTimers) return idle;
@@ -55,9 +55,9 @@ function idleTimers(trace: Trace): ReadonlySet<number> {
 
 const standing = ({ state, ledger }: TraceEvent): string => JSON.stringify([state, ledger]);
 
-/** "3 idle timers and 2 events after the rule broke" */
+/** "3 silent timers and 2 events after the rule broke" */
 export function leftOut(idle: number, after: number): string {
-  const timers = idle > 0 ? [counted(idle, 'idle timer')] : [];
+  const timers = idle > 0 ? [counted(idle, 'silent timer')] : [];
   const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : grouped(after)} after the rule broke`] : [];
   return [...timers, ...later].join(' and ');
 }

@@ -15,8 +15,8 @@ test('the story says which messages were lost, late and duplicated', () => {
     outcomes({ nodes: 3, events: [timer(10, twice, beat(1, 2, [])), receive(90, twice), receive(95, twice)] }),
   ).toEqual([
     'sends heartbeats to 1 and 2; its message to node 2 is lost',
-    'no change; the message is late: it took 80 ms',
-    'no change; the message is a duplicate',
+    'the message is late: it took 80 ms',
+    'the message is a duplicate',
   ]);
 });
 
@@ -24,11 +24,7 @@ test('the story says when a partition begins and ends, even among collapsed even
   const cuts = [0, 1].map((from) => ({ from, to: 1 - from, since: 55, until: 120 }));
   const trace = { nodes: 2, cuts, events: Array.from({ length: 20 }, (_, index) => timer(index * 10)) };
   const told = linesOf(trace, new Set()).flatMap((line) => (line.kind === 'event' ? outcomes(trace)[line.index] : []));
-  expect(told).toEqual([
-    'no change',
-    'no change; by now the network is partitioned: 0 | 1',
-    'no change; by now the network has healed',
-  ]);
+  expect(told).toEqual(['', 'by now the network is partitioned: 0 | 1', 'by now the network has healed']);
 });
 
 test('the story calls no message lost if the trace does not say so', () => {

@@ -82,7 +82,7 @@ function timerFires(moment: Moment): EventWords {
       changeInShort(moment),
     );
   const label = changed.length > 0 ? ['timer fires', changed.join(', ')] : [];
-  return said('A timer fires', changed.join(', ') || 'no change', label, changeInShort(moment));
+  return said('A timer fires', changed.join(', '), label, changeInShort(moment));
 }
 
 /** An event that a crash cut short shows only what the node had saved by then. */

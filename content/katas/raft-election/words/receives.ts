@@ -30,8 +30,8 @@ export function receives(moment: Moment, message: TraceMessage): EventWords {
     return said(action, tally, [tally], tally);
   }
   if (purpose === 'grants' && is.role === 'leader' && changed.length === 0)
-    return said(action, 'no change', ['already leader'], 'already leader');
-  return said(action, changed.join(', ') || 'no change', changed, changeInShort(moment));
+    return said(action, 'already leader', ['already leader'], 'already leader');
+  return said(action, changed.join(', '), changed, changeInShort(moment));
 }
 
 /** "2 of 3 votes: leader of term 1". */

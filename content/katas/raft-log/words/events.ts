@@ -89,7 +89,7 @@ function withChanges(moment: Moment, action: string): EventWords {
   const changes = changesIn(moment, named);
   const outcome = [...changes, sentInShort(moment.event, moment.scene.names, logMessage)].filter(Boolean).join(', ');
   const briefs = changesIn(moment, quoted);
-  return said(action, outcome || 'no change', changes.length > 1 ? briefs.slice(-2) : changes, briefs.at(-1));
+  return said(action, outcome, changes.length > 1 ? briefs.slice(-2) : changes, briefs.at(-1));
 }
 
 function changesIn({ was, is }: Moment, name: typeof named): string[] {

@@ -44,7 +44,7 @@ function labelOf(event: NodeEvent, ids: Ids): Label {
   if (event.kind === 'timer') {
     const beats = !wins(event) && event.sent[0]?.message.type === 'AppendEntries';
     const effect = beats ? 'sends heartbeats' : standing(is);
-    return { title: 'timer fires', detail: isIdle(event) ? 'nothing changes' : effect };
+    return { title: 'timer fires', detail: isIdle(event) ? 'sends nothing' : effect };
   }
   const title = reactionOf(event, ids);
   if (was?.term === is.term && was.vote !== -1 && is.vote === -1) return { title, detail: 'forgets its vote' };
