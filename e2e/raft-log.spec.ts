@@ -62,6 +62,62 @@ test('a learner fails on Figure 8, steps through the logs to the lost entry, and
   await takeScreenshots(page, 'raft-log-passed');
 });
 
+const wrongLine = 'this.next[from] = Math.max(1, message.index);';
+/** A late refusal raises the next index. The rule breaks only in `tick`, far from this line. */
+const trustsRefusals = readFileSync(
+  new URL(`../content/katas/${kata}/solutions/one-at-a-time.js`, import.meta.url),
+  'utf8',
+)
+  .replaceAll(/#(?=next|match)/g, '')
+  .replace('this.log[prevLogIndex - 1].term : 0', '(this.log[prevLogIndex - 1]?.term ?? 0) : 0')
+  .replace('else if (this.next[from] > 1)', 'else')
+  .replace('this.next[from] -= 1;', wrongLine);
+
+test('a learner finds a wrong next index from their own variables, in two clicks', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
+  test.slow();
+  const workbench = new Workbench(page);
+  await someAttempt(database, account.id, { kata });
+  await workbench.open(`/katas/${kata}?language=javascript`);
+  const failed = await workbench.judge(trustsRefusals, 'failed');
+  await expect(failed).toContainText('A request pointed outside the log');
+  await expect(failed.locator('.badge-broken')).toBeInViewport();
+  await takeScreenshots(page, 'variables-verdict');
+
+  await failed.getByRole('link', { name: 'Step through' }).first().click();
+  const step = page.getByRole('listitem').and(page.locator('[aria-current=step]'));
+  const fields = page.getByRole('region', { name: /own fields$/ });
+  const mistake = page
+    .getByRole('region', { name: 'Code at this event' })
+    .locator('[data-line]', { hasText: wrongLine });
+  await expect(step).toContainText(/Receives a refusal.*changes next/);
+  await expect(fields.getByRole('button', { name: /was 2\s*, now 3/ })).toBeInViewport();
+  await expect(fields).not.toContainText('commitIndex');
+  await expect(fields.getByRole('button', { name: /^#/ })).toHaveText([/^#env private/]);
+  await expect(mistake).toBeInViewport({ ratio: 0.99 });
+  await takeScreenshots(page, 'variables-diagram', expectAccessible);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole('button', { name: /changes next/, expanded: false }).click();
+  await page.getByRole('button', { name: 'State', exact: true }).click();
+  await expect(mistake).toBeInViewport({ ratio: 0.99 });
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await takeScreenshots(page, 'variables-state', expectAccessible, { bothLooks: true });
+
+  await fields.getByRole('button', { name: /^next/ }).click();
+  await expect(step).toContainText(/leads term 3; changes next and match/);
+  await expect(mistake).toBeInViewport({ ratio: 0.99 });
+  await page.keyboard.press('ArrowDown');
+  await expect(fields.getByRole('button').nth(1)).toBeFocused();
+  await takeScreenshots(page, 'variables-change-before');
+
+  await page.keyboard.press('f');
+  await expect(page.locator('.own-fields, .acting-code')).toHaveCount(0);
+});
+
 test('a learner finds Raft’s log under the election, and passes it in every mode', async ({ signedIn: page }) => {
   test.slow();
   const workbench = new Workbench(page);
@@ -73,6 +129,7 @@ test('a learner finds Raft’s log under the election, and passes it in every mo
   await workbench.judge(figureEight, 'failed');
   await workbench.judge(solution, 'passed');
   await workbench.endPassed();
+  await takeScreenshots(page, 'sequel-beaten', expectAccessible);
   const wild = page.getByRole('region', { name: 'In the wild' });
   await expect(wild).toContainText('LogCabin, issue 44');
   await wild.scrollIntoViewIfNeeded();

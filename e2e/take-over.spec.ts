@@ -100,7 +100,7 @@ raft(
     const browser = await anotherBrowser();
     await signIn(browser, installation, other);
     const instructor = await browser.newPage();
-    expect(await sendsCode(instructor)).toBe(false);
+    expect(await sendsCode(instructor)).toBe(true);
     await expect(instructor.getByRole('slider')).toBeVisible();
     await expect(takeOver(instructor)).toBeHidden();
 

@@ -21,6 +21,7 @@ export const genericWords: Words = {
   unseenCauses: () => [],
   logs: null,
   state: genericState,
+  tabledFields: [],
   inFlight: (trace, { type = 'message' }) => ({ what: typeInLine(trace, type, 40) }),
   table: fieldTable,
   tableNote: ({ trace }) =>

@@ -37,6 +37,8 @@ export interface KataWords {
   logs?: ((scene: Scene) => (index: number) => Logs) | null;
   /** The viewer's state tables. Default: one row per state field and one column per lane. */
   state?: (scene: Scene) => PartsReader;
+  /** The program's fields that those tables show. The viewer leaves them out of a node's own. Default: none. */
+  tabledFields?: readonly string[];
   /** A message in the viewer's list of those in flight. Default: its type. */
   inFlight?: (trace: Trace, message: TraceMessage) => Pick<Flight, 'what' | 'contents'>;
   /** The table of events below a diagram. Default: one row per event and one column per state field. */
@@ -56,7 +58,7 @@ export interface KataWords {
   isMinor?: (scene: Scene, index: number) => boolean;
   /** Whether to hide the events after a violation. Leave it off if a rule can be about a whole trace. */
   endsAtViolation?: boolean;
-  /** Whether to hide timers that sent nothing and changed nothing. */
+  /** Whether to hide timers that sent nothing, and changed nothing that the judge checks. */
   hidesIdleTimers?: boolean;
   /** Shortens a pass's sample for the verdict pane. The viewer still shows every event. */
   outline?: (trace: Trace) => Trace;

@@ -50,15 +50,17 @@ export interface ViewerProps {
   attempt?: AttemptFrame;
   /** The path of the execution's own page, if the viewer covers another one. Null if it has no page. */
   path?: string | null;
-  /** The code that was played. Set it only for its author, whose browser may then run it. */
-  ownCode?: OwnCode;
+  /** The code that was played. */
+  code: OwnCode;
+  /** Only its author's browser may run it. */
+  isAuthor: boolean;
   /** Set if the reader may read or write comments on its steps. */
   comments?: StepComments;
 }
 
 export function Viewer(props: ViewerProps) {
-  const { execution, kata, steerable, ownCode, attempt } = props;
-  const takeOver = useTakeOver(execution, kata, steerable ? ownCode : undefined, attempt?.timer);
+  const { execution, kata, steerable, code, isAuthor, attempt } = props;
+  const takeOver = useTakeOver(execution, kata, steerable && isAuthor ? code : undefined, attempt?.timer);
   if (shownOf(execution).trace.events.length === 0) return <EmptyExecution {...props} />;
   return (
     <>
@@ -72,7 +74,7 @@ export function Viewer(props: ViewerProps) {
 }
 
 function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
-  const { execution, kata, part, suite, rule, crumbs, at, attempt, path, comments, takeOver } = props;
+  const { execution, kata, part, suite, rule, crumbs, at, attempt, path, code, comments, takeOver } = props;
   const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
@@ -175,7 +177,14 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
           <div className="pane-head">
             <h2 className="grow">{`After step ${grouped(place + 1)}, at ${narration.when(cursor)}`}</h2>
           </div>
-          <StatePane shown={shown} event={cursor} />
+          <StatePane
+            shown={shown}
+            narration={narration}
+            event={cursor}
+            moves={moves}
+            code={code}
+            isProjected={isFull}
+          />
         </section>
       </main>
       {isFull && <StepWords narration={narration} event={cursor} onLeave={toggleFull} />}

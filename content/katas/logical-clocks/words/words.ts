@@ -14,6 +14,7 @@ export const words: KataWords = {
     events.every(({ state }) => Object.keys(state).length === 0),
   tell: clocksTelling,
   state: clocksState,
+  tabledFields: ['lamport', 'vector'],
   table,
   tableNote,
   coverage: { 'Pairs whose stamps deny their order': 'Pairs whose stamps contradict their order' },

@@ -12,7 +12,7 @@ import { votesByEvent } from './votes.ts';
 
 /** What the contract asks a node to report, in the order of the table. */
 const persistent = ['currentTerm', 'votedFor'] as const;
-const expected = ['state', ...persistent] as const;
+export const reported = ['state', ...persistent] as const;
 /** The most rows for other fields that a node reports. */
 const mostOthers = 8;
 
@@ -41,7 +41,7 @@ function memoryTable(trace: Trace, states: readonly LaneState[]): Part {
   const others = new Set(
     states.flatMap((state) => ('event' in state ? Object.keys(state.event.state) : [])).slice(0, 200),
   );
-  for (const name of expected) others.delete(name);
+  for (const name of reported) others.delete(name);
   return memoryPart(states, [
     { ...fieldOf(trace, 'state'), brokenOn: rivalLeaders(states) },
     ...persistent.map((key) => fieldOf(trace, key)),

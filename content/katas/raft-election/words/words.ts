@@ -5,7 +5,7 @@ import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { electionDiagram } from './diagram.ts';
 import { purposeOf } from './messages.ts';
 import { heartbeatFolding, outlineOf } from './routine.ts';
-import { electionState } from './state.ts';
+import { electionState, reported } from './state.ts';
 import { electionTable, electionTableNote } from './table.ts';
 import { electionTelling } from './telling.ts';
 
@@ -15,6 +15,7 @@ export const words: KataWords = {
   recognises: ({ ids, events }) => !hasLog(events[0]) && (ids !== undefined || events.some(isOfElection)),
   tell: electionTelling,
   state: electionState,
+  tabledFields: reported,
   table: electionTable,
   tableNote: electionTableNote,
   folding: heartbeatFolding,

@@ -29,6 +29,7 @@ export const words: KataWords = {
   unseenCauses: votesBehind,
   isMinor,
   state: logState,
+  tabledFields: ['state', 'currentTerm', 'commitIndex', 'log'],
   logs: logsOf,
   table,
   tableNote(scene) {

@@ -27,7 +27,7 @@ interface WorkbenchViewerProps {
 export function WorkbenchViewer({ viewed, steerable, active, asks, foot, onBack }: WorkbenchViewerProps) {
   useEffect(focusMain, []);
   const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />;
-  const frame = { steerable, crumbs: [], attempt: { timer, onBack }, ownCode: viewed.code };
+  const frame = { steerable, crumbs: [], attempt: { timer, onBack }, code: viewed.code, isAuthor: true };
   return (
     <div className="viewer-cover">
       {viewed.kind === 'verdict' ? (
@@ -40,7 +40,7 @@ export function WorkbenchViewer({ viewed, steerable, active, asks, foot, onBack 
   );
 }
 
-type Framed<Kind> = Pick<ViewerProps, 'steerable' | 'crumbs' | 'attempt' | 'ownCode'> & {
+type Framed<Kind> = Pick<ViewerProps, 'steerable' | 'crumbs' | 'attempt' | 'code' | 'isAuthor'> & {
   viewed: Extract<Viewed, { kind: Kind }>;
 };
 
@@ -50,13 +50,14 @@ function VerdictViewer({ viewed, asks, hasPage, ...frame }: Framed<'verdict'> & 
   const comments = useStepComments(useDiscussion(submission, asks || cameFor ? 'load' : null), name, cameFor);
   const execution = useMemo(() => executionOf(verdict, name), [verdict, name]);
   if (execution === null) return null;
+  const rule = execution.kind === 'violation' ? execution.violation.invariant : undefined;
   return (
     <Viewer
       execution={execution}
       kata={verdict.kata}
       part={verdict.part}
       suite={verdict.suite}
-      rule={rulesOf(verdict)?.find(({ id }) => id === name) ?? null}
+      rule={rulesOf(verdict)?.find(({ id }) => id === rule) ?? null}
       at={step ?? null}
       comments={comments}
       path={hasPage ? executionPath(submission, name) : null}

@@ -1,18 +1,59 @@
 'use client';
-/** The state after the current event: tables, messages in flight, and console output. */
+/** The state after the current event: the node's own fields, tables, messages in flight, console output and code. */
 import { Info } from 'lucide-react';
-import { memo, useMemo } from 'react';
+import { memo, useMemo, useState } from 'react';
 import type { Flight, StatePart } from '#content/words/tables.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
+import type { Narration } from '../stepping/narration.ts';
+import type { Moves } from '../stepping/use-stepping.ts';
+import type { OwnCode } from '../take-over.tsx';
+import { ActingCode } from './acting-code.tsx';
+import { OwnFields } from './own-fields.tsx';
 import { StateTable } from './state-table.tsx';
 
-export const StatePane = memo(function StatePane({ shown, event }: { shown: Shown; event: number }) {
+interface StatePaneProps {
+  shown: Shown;
+  narration: Narration;
+  event: number;
+  moves: Moves;
+  /** The source that was judged. */
+  code: OwnCode;
+  /** A class sees neither a learner's fields nor their code. */
+  isProjected: boolean;
+}
+
+export const StatePane = memo(function StatePane({
+  shown,
+  narration,
+  event,
+  moves,
+  code,
+  isProjected,
+}: StatePaneProps) {
+  const hasCode = useMemo(() => shown.trace.events.some(({ lines, variables }) => lines || variables?.length), [shown]);
+  const [followed, setFollowed] = useState<string | null>(null);
+  const follow = (to: number, field: string) => {
+    setFollowed(field);
+    moves.reveal(to);
+  };
+  return (
+    <>
+      <div className="pane-body" tabIndex={0} role="region" aria-label="State tables">
+        {!isProjected && <OwnFields narration={narration} event={event} onFollow={follow} />}
+        <KataState shown={shown} event={event} />
+      </div>
+      {hasCode && !isProjected && <ActingCode narration={narration} event={event} code={code} followed={followed} />}
+    </>
+  );
+});
+
+function KataState({ shown, event }: Pick<StatePaneProps, 'shown' | 'event'>) {
   const read = useMemo(() => stateReaderOf(shown.trace, shown), [shown]);
   const { parts, notes, flights, console } = useMemo(() => read(event), [read, event]);
   return (
-    <div className="pane-body" tabIndex={0} role="region" aria-label="State tables">
+    <>
       {tablesOf(parts).map((table, place) => (
         <StateTable key={place} parts={table} />
       ))}
@@ -31,9 +72,9 @@ export const StatePane = memo(function StatePane({ shown, event }: { shown: Show
           </pre>
         </>
       )}
-    </div>
+    </>
   );
-});
+}
 
 function Flights({ flights }: { flights: readonly Flight[] }) {
   return (

@@ -6,7 +6,8 @@ import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
 import type { Line } from '#ui/execution/story/fold.ts';
 import { gapBefore } from '#ui/execution/story/gaps.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
-import type { Narration } from '../stepping/narration.ts';
+import { hasOutcome, type Narration } from '../stepping/narration.ts';
+import { Outcome } from '../stepping/outcome.tsx';
 import { eventOf } from '../stepping/steps.ts';
 import type { Moves } from '../stepping/use-stepping.ts';
 import { CommentMark, hasComments } from './comments.tsx';
@@ -95,7 +96,7 @@ const StoryRow = memo(function StoryRow(props: StoryRowProps) {
 
 function Event({ event, narration }: { event: number; narration: Narration }) {
   const { trace, names, telling, violatedAt } = narration;
-  const { action, outcome } = telling.event(event);
+  const { action } = telling.event(event);
   const lane = trace.events[event]!.node;
   return (
     <>
@@ -106,7 +107,11 @@ function Event({ event, narration }: { event: number; narration: Narration }) {
       </span>
       <span className="min-w-0">
         <b>{action}</b> <CauseNumber number={narration.numberOf(event)} broken={event === violatedAt} />
-        {outcome && <span className="block">{outcome}</span>}
+        {hasOutcome(narration, event) && (
+          <span className="block">
+            <Outcome narration={narration} event={event} />
+          </span>
+        )}
       </span>
     </>
   );

@@ -1,6 +1,7 @@
 'use client';
 /** Announces the current step once stepping pauses. A held key would otherwise queue hundreds of sentences. */
 import { useEffect, useRef, useState } from 'react';
+import { enumerated, inLine } from '#content/words/reading.ts';
 import type { Narration } from './narration.ts';
 
 const restMs = 300;
@@ -24,8 +25,10 @@ export function Announcer({ narration, event }: { narration: Narration; event: n
   );
 }
 
-function sentenceOf({ trace, names, telling, when, violatedAt }: Narration, event: number): string {
+function sentenceOf({ trace, names, telling, changes, when, violatedAt }: Narration, event: number): string {
   const { action, outcome } = telling.event(event);
+  const fields = enumerated(changes(event).map((field) => inLine(field, 24)));
+  const results = [outcome, fields && `Changes ${fields}`].filter(Boolean).map((result) => ` ${result}.`);
   const broken = event === violatedAt ? ' The rule breaks here.' : '';
-  return `${when(event)}. ${names.head(trace.events[event]!.node)}: ${action}.${outcome && ` ${outcome}.`}${broken}`;
+  return `${when(event)}. ${names.head(trace.events[event]!.node)}: ${action}.${results.join('')}${broken}`;
 }

@@ -4,7 +4,8 @@
  */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { icon } from '#ui/signs/icon.ts';
-import type { Narration } from './narration.ts';
+import { hasOutcome, type Narration } from './narration.ts';
+import { Outcome } from './outcome.tsx';
 
 /** What a phone shows. */
 export type Front = 'picture' | 'story' | 'state' | 'comments';
@@ -18,7 +19,6 @@ interface PeekProps {
 
 export function Peek({ narration, event, front, onFront }: PeekProps) {
   const { trace, names, telling } = narration;
-  const { action, outcome } = telling.event(event);
   const open = front !== 'picture';
   const Chevron = open ? ChevronDown : ChevronUp;
   return (
@@ -46,7 +46,9 @@ export function Peek({ narration, event, front, onFront }: PeekProps) {
         onClick={() => onFront(open ? 'picture' : 'story')}
       >
         <b>{names.head(trace.events[event]!.node)}</b>
-        <span className="grow truncate">{outcome || action}</span>
+        <span className="grow truncate">
+          {hasOutcome(narration, event) ? <Outcome narration={narration} event={event} /> : telling.event(event).action}
+        </span>
         <Chevron {...icon} />
       </button>
     </div>

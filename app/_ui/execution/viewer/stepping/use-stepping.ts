@@ -10,6 +10,8 @@ import { alongLane, eventOf, isShown, laneOfDigit, latestOnLane, nextOfMessage, 
 export interface Moves {
   /** Moves to an event by index, and shows all events if it had no line. */
   to(event: number): void;
+  /** Like `to`, but also unfolds the event that a fold stands at. */
+  reveal(event: number): void;
   /** Moves by a number of lines. */
   by(lines: number): void;
   /** Moves to a line by index. */
@@ -56,12 +58,12 @@ export function useStepping(story: Story, startAt: number): Stepping {
 
   const moves = useMemo((): Moves => {
     const now = () => latest.current;
-    const to = (event: number | null | undefined) => {
+    const to = (event: number | null | undefined, alone = false) => {
       if (event == null || !now().story.shown.trace.events[event]) return;
       if (!isShown(now().lines, event)) setExtent('all');
       // A comment, or a message's other end, may be inside a fold.
       const line = now().all[placeOf(now().all, event)];
-      if (line && event < eventOf(line)) {
+      if (line?.kind === 'fold' && (alone || event < line.last)) {
         setOpened((opened) => new Set([...opened, event]));
         setExtent('all');
       }
@@ -73,7 +75,8 @@ export function useStepping(story: Story, startAt: number): Stepping {
       if (line) to(eventOf(line));
     };
     return {
-      to,
+      to: (event) => to(event),
+      reveal: (event) => to(event, true),
       toLine,
       by: (count) => toLine(placeOf(now().lines, now().cursor) + count),
       start: () => toLine(0),

@@ -15,7 +15,7 @@ import { Viewer, type ViewerProps } from '#ui/execution/viewer/viewer.tsx';
 
 interface OpenedViewerProps extends Pick<
   ViewerProps,
-  'kata' | 'steerable' | 'part' | 'suite' | 'rule' | 'crumbs' | 'ownCode'
+  'kata' | 'steerable' | 'part' | 'suite' | 'rule' | 'crumbs' | 'code' | 'isAuthor'
 > {
   /** The execution as one string, because React would serialise 50,000 events value by value. */
   json: string;

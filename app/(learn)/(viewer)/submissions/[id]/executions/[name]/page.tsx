@@ -12,7 +12,7 @@ import { attemptCrumbs, executionTitle } from '#app/(learn)/submissions/titles.t
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/material.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { crashName, executionOf, sampleName } from '#contract/verdict/execution.ts';
+import { crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
@@ -32,6 +32,7 @@ type Params = Promise<{ id: string; name: string }>;
 const executionWords = new Map([
   [sampleName, 'Typical execution'],
   [crashName, 'Error'],
+  [stepName, 'Counterexample'],
 ]);
 
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
@@ -89,7 +90,8 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
         suite={verdict.suite}
         rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
         crumbs={crumbsOf(submission)}
-        ownCode={mayTakeOver(actor, submission).kind === 'allowed' ? { language, source } : undefined}
+        code={{ language, source }}
+        isAuthor={mayTakeOver(actor, submission).kind === 'allowed'}
         running={running}
         submission={id}
         name={decodeURIComponent(name)}
