@@ -14,6 +14,8 @@ export type Ask<Submission = ivm.Reference> = (command: RealmCommand, submission
 const progressPauseMs = 50;
 /** Calls into the realm per job: enough to show progress, and the same number on any machine. */
 const slices = 40;
+/** More UTF-16 units than variables add to any reply: see `extents` in the kit. */
+const variablesUnitsMax = 1_000_000;
 
 /** Takes one submission from `open` to its outcome. Throws if the isolate is gone. */
 export async function driveRealm<Submission>(
@@ -48,7 +50,10 @@ export async function driveRealm<Submission>(
 
 /** Variables must not cost a learner the verdict. Undefined if the reply is too long even without them. */
 function fitting(reply: RealmReply, unitsMax: number): RealmReply | undefined {
-  if (JSON.stringify(reply).length <= unitsMax) return reply;
+  const excess = JSON.stringify(reply).length - unitsMax;
+  if (excess <= 0) return reply;
+  // Copying a giant reply could exhaust the memory instead.
+  if (excess > variablesUnitsMax) return undefined;
   const bare = withoutVariables(reply);
   return JSON.stringify(bare).length <= unitsMax ? bare : undefined;
 }
