@@ -37,6 +37,7 @@ import { shorterSchedules, type Broken } from './schedules/shorter.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
 import { twoLeaders } from './schedules/two-leaders.ts';
 import { stageNeeded, stages, withoutLaterStages } from './stages.ts';
+import { checksOf } from './step-checks.ts';
 
 /**
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
@@ -194,7 +195,7 @@ export default defineSuite({
   // The prompt's 60,000 events a second allow each of seven nodes to tick eight times a millisecond.
   ceiling: 6_000_000,
   scenarios,
-  stages: stages.map((stage) => ({ ...stage, scenarios })),
+  stages: stages.map((stage) => ({ ...stage, scenarios, checks: checksOf(stage.id, scenarios[0]!) })),
 
   rules: [...rules, ...liveness].map(({ id, bonus }: { id: string; bonus?: boolean }) => ({
     id,

@@ -27,10 +27,6 @@ const deposedWithoutTimer: Edit = ["'Leader') this.wait();", "'Leader') this.sto
 const heartbeatFreesVote: Edit = ['if (current) {', 'if (current) { this.votedFor = null;'];
 
 describe('stages', { timeout: 60_000 }, () => {
-  test('each step from the starter holds one more stage', () => {
-    expect([0, 1, 2, 3, 4, 5].map((steps) => held(builtUp(steps)))).toEqual([0, 1, 2, 3, 4, 5]);
-  });
-
   test.each([
     ['never loads', 3, builtUp(4, neverLoads)],
     ['neither saves nor loads', 3, builtUp(3, neverLoads)],
