@@ -22,6 +22,7 @@ import { directed } from './schedules/directed.ts';
 import { seeded } from './schedules/seeded.ts';
 import { smaller } from './schedules/smaller.ts';
 import { stages } from './stages.ts';
+import { checksOf } from './step-checks.ts';
 
 /** Causes before their consequences. */
 const rules = [
@@ -89,6 +90,6 @@ export default defineSuite({
   // The player holds the last submission's nodes.
   reset: () => void (usual = new Player()),
   scenarios: [cluster],
-  stages: stages.map((stage) => ({ ...stage, scenarios: [cluster] })),
+  stages: stages.map((stage) => ({ ...stage, scenarios: [cluster], checks: checksOf(stage.id, cluster) })),
   rules,
 });

@@ -52,23 +52,6 @@ test.each([
   expect(leadIn(await judged((await mutantOf('raft-log', name)).source, 0))).toMatchObject({ stage });
 });
 
-/** What a learner has yet to write for each stage, from the second on. */
-const unwritten: Edit[][] = [
-  [['private commit(): void {', 'private commit(): void { return;']],
-  [['if (this.termAt(index) === entry.term) continue;', '']],
-  [
-    ['if (term < this.currentTerm) return false;', ''],
-    ['this.termAt(prevLogIndex) !== prevLogTerm', 'prevLogIndex > this.log.length'],
-    ['saved?.log ?? []', '[]'],
-  ],
-  [['this.termAt(onMajority) === this.currentTerm', 'onMajority > this.commitIndex']],
-];
-
-test.each([1, 2, 3, 4])('a replica that is built as far as stage %i holds exactly those stages', async (built) => {
-  const { stages = [] } = await judged(figureTwoWith(...unwritten.slice(built - 1).flat()));
-  expect(stages.map(({ outcome }) => outcome === 'held')).toEqual([1, 2, 3, 4, 5].map((stage) => stage <= built));
-});
-
 test.each<[string, Edit]>([
   ['AppendEntries.prevLogTerm is undefined', ['this.termAt(next - 1)', 'this.log[next - 2]?.term']],
   ['AppendEntries.entries holds undefined', ['this.log.slice(next - 1, next + 1)', '[this.log[next - 1]]']],

@@ -1,0 +1,61 @@
+// @slow
+/** A learner who follows steps.md gains one step per submission, and hears of a mistake at the step that made it. */
+import { describe, expect, test } from 'vitest';
+import { builtBySteps, expectToFollowSteps, sharesOfSteps } from '#content/testing/follows-steps.ts';
+import { applied, type Edit } from '#content/testing/mutants.ts';
+import { stepsPassed } from '#contract/verdict/steps.ts';
+import { judged } from './suite/testing/judging.ts';
+import { goSteps } from './testing/go-steps.ts';
+import { javaScriptSteps } from './testing/javascript-steps.ts';
+import { pythonSteps } from './testing/python-steps.ts';
+
+const kata = 'raft-log';
+const programs = {
+  javascript: builtBySteps(kata, 'javascript', javaScriptSteps),
+  python: builtBySteps(kata, 'python', pythonSteps),
+  go: builtBySteps(kata, 'go', goSteps),
+};
+
+describe('a learner gains one step per submission', { timeout: 600_000 }, () => {
+  test('in JavaScript', () => expectToFollowSteps(kata, 'javascript', programs.javascript));
+  test('in Python @full', () => expectToFollowSteps(kata, 'python', programs.python));
+  test('in Go @full @go', () => expectToFollowSteps(kata, 'go', programs.go));
+});
+
+test.each(['javascript', 'python', 'go'] as const)(
+  'no step needs over a third of the lines in %s',
+  async (language) => {
+    expect(Math.max(...(await sharesOfSteps(language, programs[language])))).toBeLessThanOrEqual(1 / 3);
+  },
+);
+
+test.each<[step: number, mistake: string, rule: string, edit: Edit]>([
+  [1, 'never saves its term', 'term-saved', ["'Follower';\n    this.save();", "'Follower';"]],
+  [1, 'appends the wrong term', 'leader-only-appends', ['term: this.currentTerm, command', 'term: 7, command']],
+  [2, 'counts its entries from 0', 'request-matches-log', ['slice(next - 1, next + 1)', 'slice(next, next + 2)']],
+  [2, 'sends all its entries', 'request-matches-log', ['slice(next - 1, next + 1)', 'slice(next - 1)']],
+  [
+    2,
+    'skips an empty request',
+    'tick-reaches-every-peer',
+    ['of this.next)', 'of this.next) if (next <= this.log.length)'],
+  ],
+  [3, 'moves on too far', 'log-reaches-everyone', ['this.match.get(peer) + 1', 'this.match.get(peer) + 2']],
+  [5, 'settles for half', 'commit-needs-majority', ['stored.length / 2', '(stored.length - 1) / 2']],
+  [5, 'waits for everyone', 'proposal-commits', ['Math.floor(stored.length / 2)', 'stored.length - 1']],
+  [5, 'waits for a reply when alone', 'proposal-commits', [['this.save();', 'this.commit();'], 'this.save();']],
+  [
+    7,
+    'accepts any empty request',
+    'previous-entry-checked',
+    ['if (this.termAt', 'if (request.entries.length && this.termAt'],
+  ],
+  [7, 'refuses with its own last index', 'reply-names-match', ['false, index', 'false, index: this.log.length']],
+  [9, 'obeys an old leader', 'older-term-refused', ['request.term < this.currentTerm', 'false']],
+  [9, 'counts an old reply', 'commit-needs-majority', ['reply.term !== this.currentTerm ||', '']],
+  [10, 'backs out of its log', 'index-stays-in-log', ['Math.max(this.match.get(peer) + 1, ', '(']],
+])('step %i stops a replica that %s', async (step, _, invariant, edit) => {
+  const result = await judged(applied([edit], programs.javascript[step]!), 0);
+  expect(result.steps?.within?.shortfall).toMatchObject({ violation: { invariant } });
+  expect(stepsPassed(result)?.passed).toBe(step - 1);
+});

@@ -1,0 +1,91 @@
+/**
+ * The checks for the steps in steps.md. In each, the learner's replica plays one role and stand-ins play the other, so
+ * that a check needs nothing of a later step.
+ */
+import { withWorld } from '#content/families/cluster/suite/smaller.ts';
+import type { ScenarioOf } from '#grader/kit/scenario/scenario.ts';
+import type { StepCheck } from '#grader/kit/stages.ts';
+import { diskOf, type LogSchedule } from '../world/schedule.ts';
+import { led, LogTimeline } from '../world/timeline.ts';
+import { commitNeedsMajority, commitNeverFalls, followerCommitsMatched } from './rules/commits.ts';
+import { everySaveSafe, startsFromDisk, termSaved } from './rules/disks.ts';
+import { entriesStored, everyRequestAnswered, previousEntryChecked, replyNamesMatch } from './rules/followers.ts';
+import { indexStaysInLog, leaderOnlyAppends, requestMatchesLog, tickReachesEveryPeer } from './rules/leaders.ts';
+import { logReachesEveryone, noFlood, proposalCommits } from './rules/progress.ts';
+import { electionsObeyed, higherTermAdopted, olderTermRefused, stateWellFormed } from './rules/terms.ts';
+
+interface Check {
+  schedules: LogSchedule[];
+  rules: { id: string }[];
+}
+
+/** A calm would ask for everything: copies, replies and commits. */
+function withoutCalm(story: LogTimeline): LogSchedule {
+  const schedule = story.end();
+  return withWorld(schedule, { endAt: schedule.world.calmAt });
+}
+
+const requests = [indexStaysInLog, requestMatchesLog];
+const copies = [...requests, noFlood, logReachesEveryone];
+
+const appending: Check = {
+  schedules: [withoutCalm(led(3).propose(2))],
+  rules: [stateWellFormed, startsFromDisk, electionsObeyed, termSaved, leaderOnlyAppends, everySaveSafe],
+};
+
+/** The requests are lost, so no reply comes. */
+const ticking: Check = {
+  schedules: [withoutCalm(led(3).mute(0).tick().propose(3).tick().standIns(1, 2))],
+  rules: [leaderOnlyAppends, tickReachesEveryPeer, ...requests],
+};
+
+const tracking: Check = { schedules: [led(3).propose(3).standIns(1, 2).end()], rules: copies };
+
+const committing: Check = {
+  schedules: [
+    // A bare majority must do, and half must not.
+    new LogTimeline(3).crash(2).standIns(1, 2).end(),
+    led(4).propose(2).standIns(1, 2, 3).end(),
+    led(1).end(),
+  ],
+  rules: [stateWellFormed, commitNeedsMajority, commitNeverFalls, proposalCommits],
+};
+
+/** Node 2 has missed two committed entries, and gets a request that starts after the first. */
+const fitting: Check = {
+  schedules: [1, 0].map((most) =>
+    withoutCalm(led(3).split(2).propose(2).tick(2).heal().tick(1, { back: -1, most }).standIns(0, 1)),
+  ),
+  rules: [everyRequestAnswered, previousEntryChecked, entriesStored, replyNamesMatch, followerCommitsMatched],
+};
+
+const refusing: Check = {
+  schedules: [
+    // A replaced leader sends a request.
+    withoutCalm(led(3).split(0).elect(1).heal().tick(1, { node: 0 })),
+    // A reply from its last term reaches a leader.
+    withoutCalm(led(3).propose().tick().crash(0).restart(0).elect(0).repeat(1, 0, 3).wait(60).standIns(1, 2)),
+  ],
+  rules: [higherTermAdopted, olderTermRefused, everyRequestAnswered, replyNamesMatch, commitNeedsMajority],
+};
+
+/** Only the leader has a log. In the second story, refusals arrive again when there is nowhere left to back up to. */
+const backingUp: Check = {
+  schedules: [led(2), led(2).tick(2).repeat(1, 0, 2).mute(0).tick(3)].map((story) =>
+    story.standIns(1).end({ disks: [diskOf(1, [1, 1]), null] }),
+  ),
+  rules: copies,
+};
+
+const byStage: Readonly<Record<string, Check[]>> = {
+  copying: [appending, ticking, tracking],
+  committing: [committing],
+  'bad-network': [fitting],
+  'new-leaders': [refusing, backingUp],
+};
+
+export const checksOf = (stage: string, scenario: ScenarioOf<LogSchedule>): StepCheck[] =>
+  (byStage[stage] ?? []).map(({ schedules, rules }) => ({
+    plays: () => schedules.map((schedule) => scenario.playOf(schedule)),
+    rules: rules.map(({ id }) => id),
+  }));
