@@ -1,5 +1,5 @@
 /** The scenarios and settings that the suites of all three stores share. */
-import { scenario, type Plan, type Scenario } from '#grader/kit/scenario/scenario.ts';
+import { scenario, type Plan, type ScenarioOf } from '#grader/kit/scenario/scenario.ts';
 import { fromData } from '../world/from-data.ts';
 import type { History } from '../world/history.ts';
 import { playSchedule } from '../world/play/play.ts';
@@ -63,7 +63,7 @@ export interface OwnSchedules {
 }
 
 /** All the scenarios that judge a handler on this store. The seeded one is last. */
-export function scenariosOn(store: Store, rules: readonly PaymentRule[], own: OwnSchedules): Scenario[] {
+export function scenariosOn(store: Store, rules: readonly PaymentRule[], own: OwnSchedules): ScenarioOf<Schedule>[] {
   // All play and judge alike, so a counterexample replays even if its schedule has since moved in the list.
   const plan: Omit<Plan<Schedule, History>, 'id' | 'title' | 'directed' | 'share'> = {
     seeded: (random) => seededOn(store, random, own.troubles),

@@ -8,19 +8,22 @@ import { unavailableIs503 } from './rules/failures.ts';
 import { rulesWith, type OwnRules, type PaymentRule } from './rules/order.ts';
 import { staleClaimRecovered } from './rules/takeovers.ts';
 import { type OwnSchedules, scenariosOn, settings } from './scenarios.ts';
-import { handlerStages, type LaterRules } from './stages.ts';
+import { handlerStages, type OwnStages } from './stages.ts';
+import { type PaymentCheck, survivesTheStore } from './step-checks.ts';
 
 export interface Variant extends OwnSchedules {
   world: KitWorld;
   store: Store;
   rules: OwnRules;
-  laterRules?: LaterRules;
+  laterRules?: OwnStages['laterRules'];
+  /** One for each step of the last stage but its last. */
+  lastChecks: readonly PaymentCheck[];
   /** Adapts a shared rule to what the store promises. */
   adapt?(rule: PaymentRule): PaymentRule;
 }
 
 export function variantSuite(variant: Variant): KitSuite {
-  const { world, store, rules: own, adapt = (rule) => rule } = variant;
+  const { world, store, rules: own, laterRules, lastChecks, adapt = (rule) => rule } = variant;
   const rules = rulesWith({
     ...own,
     // These are the causes of many wrong answers here, so they come before the rules for answers.
@@ -32,7 +35,10 @@ export function variantSuite(variant: Variant): KitSuite {
     ...world,
     ...settings,
     scenarios,
-    stages: handlerStages(store, scenarios, variant.laterRules),
+    stages: handlerStages(store, scenarios, {
+      laterRules,
+      checks: { failures: [survivesTheStore], handler: lastChecks },
+    }),
     rules: [...rules, { id: staleClaimRecovered.id, bonus: true }],
   });
 }

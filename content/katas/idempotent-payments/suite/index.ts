@@ -4,6 +4,7 @@ import { scenariosOn, settings } from '#content/families/payments/suite/scenario
 import { handlerStages } from '#content/families/payments/suite/stages.ts';
 import { onePayment } from '#content/families/payments/world/play/payments-world.ts';
 import type { Steps } from '#grader/check/steps.ts';
+import type { StepCheck } from '#grader/kit/stages.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import type { TableCall } from '../world/arguments.ts';
@@ -38,14 +39,21 @@ const handling = scenariosOn(table, [...rules.map(givenLateTakeovers), bonus], {
   },
 });
 
+/** The lesson asks for one true row before it asks for four. */
+const predictsAFailure: StepCheck = {
+  started: failureModesStage.started,
+  plays: () => claims.directed,
+  rules: [failureModesHold.id],
+};
+
 export default defineSuite({
   ...world,
   ...settings,
   scenarios: [...handling, claims],
   stages: [
-    ...handlerStages(table, handling, laterRules, [handlerUnder30Lines.id]),
+    ...handlerStages(table, handling, { laterRules, staticRules: [handlerUnder30Lines.id] }),
     { ...tableStage, staticRules: [schemaIsAValidTable.id] },
-    { ...failureModesStage, scenarios: [claims], needs: ['handler'] },
+    { ...failureModesStage, scenarios: [claims], needs: ['handler'], checks: [predictsAFailure] },
   ],
   evidence: firstClaim,
   rules: [...rules, failureModesHold, fourFailureModes, { id: bonus.id, bonus: true }],

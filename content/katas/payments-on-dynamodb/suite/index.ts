@@ -1,10 +1,11 @@
 /** The suite for payments on DynamoDB: all that payments share, with the table's own rules and schedules. */
+import { letsTheKeyExpire } from '#content/families/payments/suite/step-checks.ts';
 import { variantSuite } from '#content/families/payments/suite/variant-suite.ts';
 import type { Trouble } from '#content/families/payments/world/schedule.ts';
 import { dynamodb } from '../world/dynamodb.ts';
 import world from '../world/index.ts';
 import { everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised } from './rules.ts';
-import { expiredItems, repeatedWrites, staleReads } from './schedules.ts';
+import { expiredItems, quickRetries, repeatedWrites, staleReads } from './schedules.ts';
 
 // The site lists as bonuses the rules that a kata exports and does not require.
 export { staleClaimRecovered } from '#content/families/payments/suite/rules/takeovers.ts';
@@ -14,6 +15,7 @@ export default variantSuite({
   store: dynamodb,
   rules: { 'calls-as-agreed': [everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised] },
   laterRules: { handler: [everyItemExpires.id] },
+  lastChecks: [letsTheKeyExpire, { schedules: quickRetries }],
   directed: [
     ['sent-twice', 'The SDK sends a write twice', repeatedWrites],
     ['stale-reads', 'Reads miss the latest writes', staleReads],

@@ -73,6 +73,11 @@ export const staleReads: readonly Schedule[] = [1, 9].flatMap((writes) => {
   ];
 });
 
+/** For the lesson: the retry's read misses the answer, or the claim too. */
+export const quickRetries: readonly Schedule[] = [1, 9].map((writes) =>
+  schedule([first, request(after(1))], [{ kind: 'stale-reads', writes }]),
+);
+
 export const expiredItems: readonly Schedule[] = [
   // Two requests find the same expired item, and only one may replace it.
   ...orders(5, [1, 2]).map((turns) =>

@@ -1,4 +1,5 @@
 /** The suite for payments on Redis: all that payments share, with a failover's rules and schedules. */
+import { letsTheKeyExpire } from '#content/families/payments/suite/step-checks.ts';
 import { variantSuite } from '#content/families/payments/suite/variant-suite.ts';
 import world from '../world/index.ts';
 import { redis } from '../world/redis.ts';
@@ -13,6 +14,7 @@ export default variantSuite({
   store: redis,
   rules: { 'crash-charged-once': [failoverChargedOnce], 'replay-repeats-the-answer': [answerSurvivesFailover] },
   adapt: givenFailovers,
+  lastChecks: [letsTheKeyExpire],
   directed: [['failovers', 'A failover undoes the latest writes', failovers]],
   troubles(random, requests) {
     if (random.chance(0.5)) return [];
