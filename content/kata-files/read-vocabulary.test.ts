@@ -26,7 +26,10 @@ describe.each(
   const worded = textsIn(language, material);
   const stepTexts = ({ steps }: Pick<typeof worded, 'steps'>) => steps.flatMap(({ title, text }) => [title, text]);
   const javaScriptIn = (text: string) =>
-    (text.replaceAll(attribute, '').match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
+    (text.replaceAll(attribute, '').match(javaScript) ?? []).filter(
+      // A step names the starter's own functions, which Go spells in camelCase too.
+      (word) => !shared[language]?.includes(word) && !texts.starters[language]!.includes(`func ${word}(`),
+    );
 
   test('the prompt, the hints and the steps use no JavaScript terms', () => {
     expect(javaScriptIn([worded.prompt, ...worded.hints, ...stepTexts(worded)].join('\n'))).toEqual([]);

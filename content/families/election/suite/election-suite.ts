@@ -1,5 +1,5 @@
 /** Builds a variant's suite from the rules and schedules that all elections share, and its own. */
-import { scenario } from '#grader/kit/scenario/scenario.ts';
+import { type Plan, scenario } from '#grader/kit/scenario/scenario.ts';
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
 import type { KitWorld } from '#grader/kit/world/world.ts';
 import type { Coordination, ElectionTypes, Words } from '../world/coordination.ts';
@@ -24,6 +24,7 @@ import { misses } from './schedules/misses.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
 import { staged, stagesOf } from './stages.ts';
+import type { ElectionChecks } from './step-checks.ts';
 
 export interface Variant {
   world: KitWorld;
@@ -32,6 +33,7 @@ export interface Variant {
   calls: readonly string[];
   rules: OwnRules;
   schedules: ServiceSchedules;
+  checks: ElectionChecks;
 }
 
 interface OwnRules {
@@ -67,6 +69,10 @@ export function electionSuite(variant: Variant): { suite: KitSuite; rules: Elect
   const { on } = variant;
   const { tied, others } = variant.rules;
   const rules = rulesOf(on.words, variant.rules).map(staged);
+  // All scenarios share this function, so a counterexample replays even if it comes from a step's check.
+  const played: Plan<Schedule, Books>['play'] = function* (schedule, subject, log) {
+    return booksOf(yield* playElection(on, schedule, subject, log));
+  };
   const play = (id: string, title: string, schedules: readonly Schedule[], share = 0) =>
     scenario<Schedule, Books>({
       id,
@@ -78,9 +84,7 @@ export function electionSuite(variant: Variant): { suite: KitSuite; rules: Elect
       fromData,
       causeOf: (books, rule, findings) => firstCause(books, findings.get(rule)!, findings, tied.id),
       seeded: (random) => seededSchedule(random, variant.calls),
-      *play(schedule, subject, log) {
-        return booksOf(yield* playElection(on, schedule, subject, log));
-      },
+      play: played,
       repeats: misses,
       smaller: smallerSchedules,
       shorter: shorterSchedules,
@@ -97,6 +101,7 @@ export function electionSuite(variant: Variant): { suite: KitSuite; rules: Elect
   const stages = stagesOf(
     scenarios,
     others.map(({ id }) => id),
+    variant.checks,
   );
   return { suite: defineSuite({ ...variant.world, scenarios, stages, rules }), rules };
 }

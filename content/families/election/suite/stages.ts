@@ -1,8 +1,9 @@
 /** The order in which one builds a candidate. */
-import type { Scenario } from '#grader/kit/scenario/scenario.ts';
+import type { ScenarioOf } from '#grader/kit/scenario/scenario.ts';
 import type { Stage } from '#grader/kit/stages.ts';
 import type { Fault, Schedule, Trouble } from '../world/schedule.ts';
 import type { ElectionRule } from './rules/rule.ts';
+import type { ElectionChecks } from './step-checks.ts';
 
 const handOver = 'hand-over';
 
@@ -12,8 +13,24 @@ const blowsMax = 3;
 const isDeparture = ({ kind }: Pick<Fault, 'kind'>): boolean => kind === 'stop' || kind === 'crash';
 const onlyTimesADeparture = ({ kind, blow }: Trouble): boolean => kind === 'usual' && (!blow || isDeparture(blow));
 
+type Scenarios = readonly ScenarioOf<Schedule>[];
+
 /** `onDepartures` has the ids of the variant's own rules that can wait for the third stage. */
-export const stagesOf = (scenarios: readonly Scenario[], onDepartures: readonly string[]): Stage<Schedule>[] => [
+export const stagesOf = (
+  scenarios: Scenarios,
+  onDepartures: readonly string[],
+  checks: ElectionChecks,
+): Stage<Schedule>[] =>
+  ladderOf(scenarios, onDepartures).map((stage) => ({
+    ...stage,
+    checks: (checks[stage.id as keyof ElectionChecks] ?? []).map(({ schedules, ...check }) => ({
+      ...check,
+      // All scenarios play and judge alike.
+      plays: () => schedules.map((schedule) => scenarios[0]!.playOf(schedule)),
+    })),
+  }));
+
+const ladderOf = (scenarios: Scenarios, onDepartures: readonly string[]): Stage<Schedule>[] => [
   { id: 'leader', title: 'One leader', scenarios },
   {
     id: handOver,

@@ -4,6 +4,7 @@ import { etcd } from '../world/etcd.ts';
 import world from '../world/index.ts';
 import { everyKeyHasALease } from './rules.ts';
 import { schedules } from './schedules.ts';
+import { checks } from './step-checks.ts';
 
 const { suite, rules } = electionSuite({
   world,
@@ -11,6 +12,7 @@ const { suite, rules } = electionSuite({
   calls: ['leaseGrant', 'leaseKeepAlive', 'leaseRevoke', 'get', 'put', 'delete', 'txn', 'watch'],
   rules: { tied: everyKeyHasALease, others: [] },
   schedules,
+  checks,
 });
 
 export { rules };

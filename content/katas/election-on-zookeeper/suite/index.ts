@@ -4,6 +4,7 @@ import { zooKeeper } from '../world/coordination.ts';
 import world from '../world/index.ts';
 import { noHerd, onlyEphemeralChildren } from './rules.ts';
 import { schedules } from './schedules.ts';
+import { checks } from './step-checks.ts';
 
 const { suite, rules } = electionSuite({
   world,
@@ -11,6 +12,7 @@ const { suite, rules } = electionSuite({
   calls: ['connect', 'ping', 'setWatches', 'create', 'exists', 'getData', 'getChildren', 'delete', 'close'],
   rules: { tied: onlyEphemeralChildren, others: [noHerd] },
   schedules,
+  checks,
 });
 
 export { rules };

@@ -1,0 +1,32 @@
+/** The checks of the steps that the lessons of all elections share. steps.md has the steps' texts. */
+import type { StepCheck } from '#grader/kit/stages.ts';
+import type { Schedule } from '../world/schedule.ts';
+import { beyondMs, cut, fault, pause, placedAt, schedule, stop } from './schedules/building-blocks.ts';
+
+export interface ElectionCheck extends Omit<StepCheck, 'plays'> {
+  /** The plainest first. None needs a later step. */
+  schedules: readonly Schedule[];
+}
+
+/** By stage: one for each of its steps but the last. */
+export type ElectionChecks = Partial<
+  Record<'leader' | 'hand-over' | 'departures' | 'outages', readonly ElectionCheck[]>
+>;
+
+/** What a node owes once it is told to stop. */
+export const stoppingRules = ['handles-errors', 'leads-with-a-claim', 'follows-before-it-lets-go', 'stops'];
+
+/** A lone node has no successor, who would need a watch or a greater token. */
+export const stepsDownWhenStopped: ElectionCheck = {
+  schedules: [schedule({ starts: [0], faults: [fault(placedAt, 'leader', stop)] })],
+  rules: stoppingRules,
+};
+
+/** The leader need not find its way back yet. */
+export const stepsDownByItself: ElectionCheck = {
+  schedules: [cut(beyondMs), pause(beyondMs)].flatMap((blow) =>
+    // The first blow comes before any renewal, and the second after one.
+    [100, 2 * placedAt].map((at) => schedule({ starts: [0], drains: false, faults: [fault(at, 'leader', blow)] })),
+  ),
+  rules: ['handles-errors', 'steps-down-in-time'],
+};

@@ -1,0 +1,59 @@
+/** The checks of the lesson's steps, in the order of steps.md. */
+import { booksOf } from '#content/families/election/suite/books/books.ts';
+import { schedule, stop, trouble, upTo } from '#content/families/election/suite/schedules/building-blocks.ts';
+import {
+  type ElectionCheck,
+  type ElectionChecks,
+  stepsDownByItself,
+  stepsDownWhenStopped,
+  stoppingRules,
+} from '#content/families/election/suite/step-checks.ts';
+import type { Election } from '#content/families/election/world/election.ts';
+import { playElection } from '#content/families/election/world/play.ts';
+import type { Schedule } from '#content/families/election/world/schedule.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import type { ZooKeeperTypes } from '../world/calls.ts';
+import { electionPathOf, zooKeeper } from '../world/coordination.ts';
+
+const alone = (fresh: boolean): Schedule => schedule({ starts: [0], fresh, patient: false, drains: false });
+
+/**
+ * No rule demands a znode of a node that never leads, so the first two checks look for theirs. They ask for little
+ * else, or a typo in a later step's code would send the learner back to them.
+ */
+const createsTheQueue: ElectionCheck = {
+  schedules: [],
+  rules: [],
+  *started(subject) {
+    const fresh = alone(true);
+    const { events } = (yield* playElection(zooKeeper, fresh, subject, silent)) as Election<ZooKeeperTypes>;
+    const calls = events.flatMap((event) => (event.kind === 'applied' ? [event.call] : []));
+    return calls.some(
+      (call) => call.name === 'create' && call.path === electionPathOf(fresh) && call.mode === 'PERSISTENT',
+    );
+  },
+};
+
+const joinsTheQueue: ElectionCheck = {
+  schedules: [alone(true)],
+  rules: ['only-ephemeral-children', 'only-its-own'],
+  *started(subject) {
+    for (const isFresh of [true, false]) {
+      const { stocks } = booksOf(yield* playElection(zooKeeper, alone(isFresh), subject, silent));
+      if (stocks[0]!.every(({ claims }) => claims.length === 0)) return false;
+    }
+    return true;
+  },
+};
+
+const stopsAtAnyAwait: ElectionCheck = {
+  schedules: upTo(5).map((nth) => schedule({ starts: [0], troubles: [trouble({ nth, blow: stop })] })),
+  rules: stoppingRules,
+};
+
+export const checks: ElectionChecks = {
+  leader: [createsTheQueue, joinsTheQueue],
+  'hand-over': [stepsDownWhenStopped],
+  departures: [stopsAtAnyAwait],
+  outages: [stepsDownByItself],
+};
