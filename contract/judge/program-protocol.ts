@@ -27,6 +27,11 @@ export interface Channel {
    * no frame of the protocol, so only an engine has it.
    */
   fields?(object: number): OwnField[] | undefined;
+  /**
+   * The line that last set a timer in this event of a watched life. Only for an engine whose timers share one of the
+   * judge's, and whose `line` before a `setTimer` therefore names the code that will wake.
+   */
+  timerLine?(): number | undefined;
   close(): void;
 }
 
@@ -50,6 +55,8 @@ export interface Refusal {
 export type Collapse = { kind: 'exhausted'; resource: 'memory'; limit: number } | { kind: 'crashed'; error: string };
 
 export interface Transport {
+  /** Whether its channels have `fields`. Otherwise nothing is played again for them. */
+  readonly readsFields?: true;
   /** Compiles the program and checks that it defines `exports`. Called once, first. */
   load(exports: Readonly<Record<string, ExportKind>>): Refusal | undefined;
   /** What the source or a watched life showed that may explain a failure. Called once, at the end. */

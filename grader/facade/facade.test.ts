@@ -1,12 +1,22 @@
 import { expect, test } from 'vitest';
-import { foreignValue, type Frame, type Listener, type Transport } from '#contract/judge/program-protocol.ts';
+import {
+  type Channel,
+  foreignValue,
+  type Frame,
+  type Listener,
+  type Transport,
+} from '#contract/judge/program-protocol.ts';
 import { inProcessProgram } from '../kit/testing/in-process-program.ts';
 import { described } from '../sim/described.ts';
 import { defineFacade } from './facade.ts';
 import { type Host, unknownCall } from './life.ts';
 
 /** A program that starts quietly, and answers every other event with `reply`. */
-function programOf(reply: (event: Frame, call: Listener) => void, host: Partial<Host> = {}) {
+function programOf(
+  reply: (event: Frame, call: Listener) => void,
+  host: Partial<Host> = {},
+  more: Partial<Channel> = {},
+) {
   const events: Frame[] = [];
   const transport: Transport = {
     load: () => undefined,
@@ -17,6 +27,7 @@ function programOf(reply: (event: Frame, call: Listener) => void, host: Partial<
         else reply(event, listener);
       },
       close: () => undefined,
+      ...more,
     }),
     restart: () => undefined,
     collapse: () => undefined,
@@ -83,6 +94,23 @@ test('a timer comes back under the id that the program chose, and names its func
   timers[0]!();
   expect(events.at(-1)).toEqual(['timer', 7, 9]);
   expect(program.locate(timers[0])?.within).toBe('beat');
+});
+
+test('a trace shows the line that set a timer, although a verdict blames the code that it wakes', () => {
+  const seen: object[] = [];
+  const calls: Frame[] = [['line', 4], ['setTimer', 1, 50], ['done']];
+  const setTimer = (): number => seen.push(new program.Error());
+  const { program, poke } = programOf(
+    (_, call) => calls.forEach((one) => call(one)),
+    { setTimer },
+    { timerLine: () => 9 },
+  );
+  poke();
+  expect([program.locate(seen[0])?.line, program.locateCall!(seen[0])?.line]).toEqual([4, 9]);
+});
+
+test('the judge asks for no fields if the transport cannot read them, as with a local program', () => {
+  expect(programOf(() => undefined).program).not.toHaveProperty('fieldsOf');
 });
 
 test('the start frame tells a program whether the judge is recording its output', () => {

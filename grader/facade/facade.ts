@@ -23,7 +23,15 @@ export type Escape = (thrown: unknown) => void;
 /** `open` is called once per submission. */
 export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeModule): Facade => ({
   programOf(transport, realm, watchAll) {
-    const watch: Watch = { isRun: watchAll, on: watchAll, line: undefined, lines: new WeakMap(), followed: undefined };
+    const watch: Watch = {
+      isRun: watchAll,
+      on: watchAll,
+      line: undefined,
+      lines: new WeakMap(),
+      callingLine: undefined,
+      followed: undefined,
+    };
+    const callingLines = new WeakMap<object, number>();
     let escaped: { thrown: unknown } | undefined;
     const module = open(
       (host) => new Life(transport, watch, host),
@@ -37,14 +45,17 @@ export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeMod
       error: thrown instanceof Fault ? thrown.message : realm.describe(thrown).error,
       ...positionOf(thrown),
     });
+    // The realm's own reader would show the stand-in's fields.
+    const { fieldsOf: _, ...shared } = realm;
     return {
-      ...realm,
+      ...shared,
       promising: false,
       microtasks: directMicrotasks,
       instantiate: () => module.instantiate(),
       // The program has no frames on this stack, so its `line` call stands in for them.
       Error: function (this: object) {
         if (watch.line !== undefined) watch.lines.set(this, watch.line);
+        if (watch.callingLine !== undefined) callingLines.set(this, watch.callingLine);
         if (watch.followed?.latest) watch.followed.lives.set(this, watch.followed.latest);
       } as unknown as ErrorConstructor,
       describe,
@@ -54,11 +65,15 @@ export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeMod
         return found && { error: describe(found.thrown).error, thrown: found.thrown };
       },
       release: (environment) => module.release?.(environment),
-      fieldsOf: (standIn) => module.fieldsOf?.(standIn),
+      ...(transport.readsFields && { fieldsOf: (standIn: object) => module.fieldsOf?.(standIn) }),
       locate: (seen) =>
         typeof seen === 'function' && seen.name !== ''
           ? { line: 1, column: 1, ...positionOf(seen), within: seen.name }
           : positionOf(seen),
+      locateCall(error) {
+        const line = callingLines.get(error as object);
+        return line === undefined ? undefined : { line, column: 1 };
+      },
       followWaits() {
         const { lives }: Followed = (watch.followed = { lives: new Map() });
         return (node, seen) => (lives.get(node) ?? lives.get(seen))?.blocked();

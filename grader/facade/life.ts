@@ -43,6 +43,8 @@ export interface Watch {
   line: number | undefined;
   /** The line of the call within which the judge created an error, or set a timer. */
   readonly lines: WeakMap<object, number>;
+  /** The line that made that call, which differs for some timers: see `Channel.timerLine`. */
+  callingLine: number | undefined;
   /** Set during an execution whose waits are followed. */
   followed: Followed | undefined;
 }
@@ -87,7 +89,7 @@ export class Life {
       this.#channel.turn(event);
     } catch (thrown) {
       if (watch.line !== undefined && Error.isError(thrown)) watch.lines.set(thrown, watch.line);
-      watch.line = undefined;
+      watch.line = watch.callingLine = undefined;
       throw thrown;
     }
     if (!this.#done) throw new Fault('Your program did not finish an event.');
@@ -116,11 +118,11 @@ export class Life {
   #hear(call: Frame): Value | undefined {
     if (this.#done) throw unknownCall();
     if (call[0] === 'line') {
-      this.#watch.line = lineIn(call[1]);
+      this.#watch.line = this.#watch.callingLine = lineIn(call[1]);
       return undefined;
     }
     const answer = this.#answer(call);
-    this.#watch.line = undefined;
+    this.#watch.line = this.#watch.callingLine = undefined;
     return answer;
   }
 
@@ -160,6 +162,7 @@ export class Life {
     if (typeof name === 'string') Object.defineProperty(fire, 'name', { value: name.slice(0, nameUnitsMax) });
     // A flood of events is blamed on the line that set the last timer.
     if (this.#watch.line !== undefined) this.#watch.lines.set(fire, this.#watch.line);
+    if (this.#channel.timerLine) this.#watch.callingLine = this.#channel.timerLine();
     this.#timers.set(id, host.setTimer(call[2], fire));
     return undefined;
   }

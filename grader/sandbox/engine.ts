@@ -40,6 +40,8 @@ export interface SourcePositions {
   nameOf(name: string, line: number, column: number): string | undefined;
   /** Replaces `original` for a function whose position a facade may not know, and then gives as line 1. */
   definitionOf?(name: string): number | undefined;
+  /** The line on which the learner defines that class, if `definitionOf` finds only functions. */
+  classLineOf?(name: string): number | undefined;
   /** The line of the learner's source on which that function starts, if the engine is certain of it. */
   startOf?(name: string, line: number): number | undefined;
 }

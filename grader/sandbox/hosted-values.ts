@@ -1,10 +1,11 @@
 /** What Python's and Go's readers of fields have in common. */
 import { fieldLimits } from '#contract/judge/field-limits.ts';
+import type { OwnField } from '#contract/judge/judge-session.ts';
 import type { OwnValue } from '#contract/verdict/variables.ts';
 
 export type Collection = Extract<OwnValue, { kind: string }>;
 
-const { textUnitsMax } = fieldLimits;
+const { entriesMax, textUnitsMax } = fieldLimits;
 
 /** A cut may fall inside a pair of surrogates, and a Python string may hold half of one. */
 export const clipped = (text: string): string =>
@@ -16,6 +17,10 @@ export const collectionOf = (
   entries: Collection['entries'],
   more: number,
 ): Collection => ({ kind, ...(name !== '' && { name: clipped(name) }), entries, ...(more > 0 && { more }) });
+
+/** If a node has more fields than fit, the last one gives way to a mark. */
+export const withOverflow = (fields: OwnField[], hasMore: boolean): OwnField[] =>
+  hasMore ? [...fields.slice(0, entriesMax - 1), ['…', { unreadable: 'large' }]] : fields;
 
 const signOf = <T>(one: T, other: T): number => (one < other ? -1 : one > other ? 1 : 0);
 const entriesOf = (value: OwnValue): Collection['entries'] =>

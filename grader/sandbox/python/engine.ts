@@ -47,14 +47,14 @@ function ownPositions(source: string): SourcePositions {
   // A facade names the contract's functions as JavaScript does.
   const nameOf = (name: string): string | undefined =>
     [name, name.replace(/[A-Z]/g, (capital) => `_${capital.toLowerCase()}`)].find((one) => defined.has(one));
+  const onlyLine = (fits: (text: string) => boolean): number | undefined =>
+    lines.filter(fits).length === 1 ? lines.findIndex(fits) + 1 : undefined;
   return {
     original: (line, column) => ({ line: Math.min(line, lines.length), column }),
     rewrite: (text) => text,
     nameOf,
-    definitionOf(name) {
-      const defines = (text: string): boolean => text.includes(`def ${nameOf(name)}(`);
-      // Two classes may each have a method of that name.
-      return lines.filter(defines).length === 1 ? lines.findIndex(defines) + 1 : undefined;
-    },
+    // Two classes may each have a method of that name.
+    definitionOf: (name) => onlyLine((text) => text.includes(`def ${nameOf(name)}(`)),
+    classLineOf: (name) => onlyLine((text) => /^class\s+(\w+)/.exec(text)?.[1] === name),
   };
 }

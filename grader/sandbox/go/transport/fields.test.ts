@@ -48,7 +48,7 @@ func Start(env raft.Env) raft.Node {
 	n.huge = make([]struct{}, 1<<40)
 	return n
 }
-func (n *node) Receive(int, raft.Message) { panic("gone") }
+func (n *node) Receive(int, raft.Message) { n.role++; panic("gone") }
 func (n *node) Status() raft.Status { return raft.Status{} }`;
 
 const compile = memoise(async () => {
@@ -97,11 +97,13 @@ describe('a Go node’s fields @go', () => {
     });
   });
 
-  test('a life has no fields before it has a node, or after it has died', async () => {
+  test('a life has fields from its node’s start until it is closed, even after a panic', async () => {
     const channel = await started();
     expect(channel.fields!(0)).toBeUndefined();
     channel.turn(['boot', 0, 0, [1, 2], null]);
     expect(() => channel.turn(['receive', 0, 1, 'RequestVoteReply', 0, true])).toThrow('gone');
+    expect(writtenFields(channel.fields!(0))).toMatchObject({ role: '4' });
+    channel.close();
     expect(channel.fields!(0)).toBeUndefined();
   });
 });

@@ -5,7 +5,7 @@
 import { fieldLimits } from '#contract/judge/field-limits.ts';
 import type { OwnField } from '#contract/judge/judge-session.ts';
 import type { OwnValue } from '#contract/verdict/variables.ts';
-import { clipped, type Collection, collectionOf, compareValues, keyOf } from '../../hosted-values.ts';
+import { clipped, type Collection, collectionOf, compareValues, keyOf, withOverflow } from '../../hosted-values.ts';
 import { Heap, type Place } from './heap.ts';
 import { isNoise, Members } from './members.ts';
 import { scalarAt } from './scalars.ts';
@@ -53,13 +53,14 @@ export class FieldReader {
     this.#heap.open(memory);
     const node = this.#made(object);
     if (node?.type.kind !== 'struct') return undefined;
-    return this.#members
-      .of(node, node)
+    const members = this.#members.of(node, node);
+    const fields = members
       .slice(0, entriesMax)
-      .map(([name, place]) => [
+      .map(([name, place]): OwnField => [
         clipped(name),
         this.#value(place, [node], { entries: entriesPerFieldMax, keys: sortedKeysMax }),
       ]);
+    return withOverflow(fields, members.length > entriesMax);
   }
 
   #made(object: number): Place | undefined {

@@ -1,5 +1,5 @@
 /** Go's transport: every life has an instance of its own. Bundled into a script that runs in the isolate. */
-import type { Channel, Collapse, Frame, Listener } from '#contract/judge/program-protocol.ts';
+import { type Channel, type Collapse, type Frame, lineIn, type Listener } from '#contract/judge/program-protocol.ts';
 import type { OpenCompiled } from '../../admitted-program.ts';
 import { ownName } from '../own-name.ts';
 import { FieldReader } from './fields.ts';
@@ -21,6 +21,7 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
   let collapse: Collapse | undefined;
   let instances: Instances;
   let fieldReader: FieldReader | undefined;
+  let timerLine = 0;
   let imports = 0;
   /** Each execution gets a new set. V8 would otherwise keep old members alive until its next full collection. */
   let open = new Set<Channel>();
@@ -51,6 +52,7 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
     /** An error unwinds Go's runtime in mid-step, so the life can have no further event. */
     let end: { thrown: unknown } | undefined;
     const enter = (event: Frame): void => {
+      timerLine = 0;
       if (event[0] === 'start') instance.serve(listener, event[4] === true);
       try {
         instance.exports.turn(writer.hold(event));
@@ -87,8 +89,10 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
       },
       fields(object) {
         fieldReader ??= new FieldReader(instances.fieldLayout);
-        return end ? undefined : fieldReader.read(instance.views().bytes, object);
+        // A panic leaves the memory as it was, but a closed life's instance may serve another.
+        return open.has(channel) ? fieldReader.read(instance.views().bytes, object) : undefined;
       },
+      timerLine: () => lineIn(timerLine),
       close() {
         if (!open.delete(channel)) return;
         end ??= closed;
@@ -100,11 +104,15 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
   };
 
   return {
+    readsFields: true,
     // The compiler has checked the exports.
     load() {
       const module = new WebAssembly.Module(bytes);
       imports = WebAssembly.Module.imports(module).length;
-      const timed = (line: number, nanos: number): void => hastyTimers.note(line, nanos);
+      const timed = (line: number, nanos: number): void => {
+        timerLine = line || timerLine;
+        hastyTimers.note(line, nanos);
+      };
       instances = startInstances({ module, reader: new Reader(), writer, outOfMemory, timed });
       return undefined;
     },

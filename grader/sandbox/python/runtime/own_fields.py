@@ -43,7 +43,7 @@ class Writer:
         for value in values[: self.entries_max]:
             self.left = self.per_field_max
             written.append(value if type(value) is int and -_SAFE < value < _SAFE else self.value(value))
-        return ("done", names[: self.entries_max], written)
+        return ("done", names[: self.entries_max], written, len(names) > self.entries_max)
 
     def members(self, holder: object, layout: Layout) -> tuple[list[str], list[object]]:
         """Leaves out the node itself, and all that the judge has handed over."""

@@ -30,6 +30,7 @@ const openTransport: OpenTransport = ({ module, image, source, own, limits }) =>
     return found;
   };
   return {
+    readsFields: true,
     load(exports) {
       let refusal: Refusal | undefined;
       loading = ['load', 0, source, Object.entries(exports), ...own];

@@ -3,7 +3,7 @@ import { fieldLimits } from '#contract/judge/field-limits.ts';
 import type { OwnField } from '#contract/judge/judge-session.ts';
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import type { OwnValue } from '#contract/verdict/variables.ts';
-import { clipped, type Collection, collectionOf, compareValues, keyOf } from '../../hosted-values.ts';
+import { clipped, type Collection, collectionOf, compareValues, keyOf, withOverflow } from '../../hosted-values.ts';
 
 const { depthMax, entriesMax, entriesPerFieldMax, textUnitsMax } = fieldLimits;
 
@@ -18,9 +18,13 @@ interface Budget {
 }
 
 /** Throws if the frame is malformed, or exceeds a limit. */
-export function fieldsIn([, names, values]: Frame): OwnField[] {
+export function fieldsIn([, names, values, hasMore]: Frame): OwnField[] {
   const keys = listIn(names);
-  return listIn(values).map((value, at) => [textIn(keys[at]), valueIn(value, 1, { left: entriesPerFieldMax })]);
+  const fields = listIn(values).map((value, at): OwnField => [
+    textIn(keys[at]),
+    valueIn(value, 1, { left: entriesPerFieldMax }),
+  ]);
+  return withOverflow(fields, hasMore === true);
 }
 
 function malformed(): never {
