@@ -30,10 +30,12 @@ export interface Stage<Schedule = unknown> extends WorldStage {
   checks?: readonly StepCheck[];
 }
 
-/** What a step asks, although its stage does not hold yet. Every program that holds the stage must pass it. */
+/** What a step asks, although its stage does not hold yet. Every right program must pass it. */
 export interface StepCheck extends Pick<WorldStage, 'started'> {
   /** A few small schedules of the suite's scenarios, the plainest first. */
   plays(): readonly Play[];
+  /** Set if their data would fit several scenarios: a directed schedule of theirs, whose seed then tells a replay. */
+  origin?: Play | undefined;
   /** The ids of the rules that they must keep, causes first. */
   rules: readonly string[];
 }

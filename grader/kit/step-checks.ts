@@ -9,8 +9,8 @@ import type { Concluding } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { crashOf, located, type Shrinking, violationOf } from './counterexample/counterexample.ts';
 import { playOnce } from './scenario/playing.ts';
-import type { Outcome } from './scenario/scenario.ts';
-import type { Scheduled } from './scenario/schedules.ts';
+import type { Outcome, Play } from './scenario/scenario.ts';
+import { type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { stageOf, type StepCheck } from './stages.ts';
 import { Overrun, tallyLog } from './world/log.ts';
 import { unstartedOf } from './world/started.ts';
@@ -45,15 +45,21 @@ export function* stepChecksOf(options: Concluding, result: SessionResult): Steps
   return { perStage, within: { stage, held: checks.length } };
 }
 
-function* firstFailure(options: Concluding, { plays, rules }: StepCheck): Steps<Failure | undefined> {
+function* firstFailure(options: Concluding, { plays, origin, rules }: StepCheck): Steps<Failure | undefined> {
+  const originsSeed = origin && seedOf(options, origin);
   for (const [index, play] of plays().entries()) {
-    const seed = (options.seed + index) >>> 0;
+    const seed = originsSeed ?? (options.seed + index) >>> 0;
     const outcome = yield* playOnce(options, play, seed, tallyLog(options.subject.meter));
     if (outcome.kind === 'crashed') return { play, seed, outcome, rule: undefined };
     const rule = rules.find((id) => outcome.findings.has(id));
     if (rule !== undefined) return { play, seed, outcome, rule };
   }
   return undefined;
+}
+
+function seedOf({ scenarios, seed }: Concluding, directed: Play): number {
+  const index = scenarios.flatMap((scenario) => scenario.directed).indexOf(directed);
+  return schedulesOf(scenarios, seed)(index)!.seed;
 }
 
 function* shortfallOf(
