@@ -13,16 +13,18 @@ import * as answer from './rules/answers.ts';
 import { processRules } from './rules/process.ts';
 import * as runs from './rules/randomness.ts';
 import * as simulate from './rules/simulate.ts';
+import { processChecks, simulateChecks, verifyChecks } from './step-checks.ts';
 
 const stages = [
-  { ...processStage, scenarios: [drivenProcesses, oneModule] },
+  { ...processStage, scenarios: [drivenProcesses, oneModule], checks: processChecks },
   {
     ...simulateStage,
     scenarios: [simulatedRuns, manyRuns, shortRuns, longRuns, lopsidedRuns],
     needs: [processStage.id],
+    checks: simulateChecks,
   },
   { ...concurrentPairsStage, scenarios: [concurrency] },
-  { ...verifyStage, scenarios: [verification] },
+  { ...verifyStage, scenarios: [verification], checks: verifyChecks },
 ];
 
 export default defineSuite({

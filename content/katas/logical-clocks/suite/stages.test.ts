@@ -35,18 +35,6 @@ const simulate = written(
    }`,
 );
 const concurrentPairs = written('concurrentPairs', 'return !less(trace[i], trace[j]) && !less(trace[j], trace[i]);');
-const verify: Edit[] = [
-  [
-    '// First work out which events happened before which.',
-    `const past = [];
-     trace.forEach(({ process, kind, message }, b) => {
-       const causes = trace.slice(0, b).flatMap((event, a) =>
-         event.process === process || (kind === 'receive' && event.message === message) ? [a, ...past[a]] : []);
-       past.push(new Set(causes));
-     });`,
-  ],
-  written('verify', 'return past[b].has(a) && !(trace[a].lamport < trace[b].lamport && less(trace[a], trace[b]));'),
-];
 const less = `const less = ({ vector: a }, { vector: b }) => a.every((x, i) => x <= b[i]) && a.some((x, i) => x < b[i]);`;
 const starterWith = (...edits: Edit[]) => `${applied(edits, starterIn('js'))}\n${less}`;
 
@@ -72,12 +60,6 @@ describe('Submit', { timeout: 60_000 }, () => {
     expect(outcomesOf(verdict)).toBe('not-started not-started not-started not-started');
   });
 
-  test('the judge gives credit for a correct Process and nothing else', async () => {
-    const verdict = await grade(starterWith(...process));
-    expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true });
-    expect(outcomesOf(verdict)).toBe('held not-started not-started not-started');
-  });
-
   const onlyLocal = written(
     'simulate',
     `if (kind !== 'local') ${placeholder('simulate')} trace.push({ process, kind, ...nodes[process].localEvent() });`,
@@ -92,22 +74,6 @@ describe('Submit', { timeout: 60_000 }, () => {
     const verdict = await grade(starterWith(...edits));
     expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true, error });
     expect(outcomesOf(verdict)).toBe(`${outcomes} not-started not-started`);
-  });
-
-  test('the stages rise as a learner fills in the starter, and the last step passes', async () => {
-    const steps = [process.slice(0, 2), process.slice(2), [simulate], [concurrentPairs], verify];
-    const progress = [];
-    for (const step of steps.keys()) {
-      const verdict = await grade(starterWith(...steps.slice(0, step + 1).flat()));
-      progress.push([outcomesOf(verdict), verdict.kind === 'passed']);
-    }
-    expect(progress).toEqual([
-      ['not-started not-started not-started not-started', false],
-      ['held not-started not-started not-started', false],
-      ['held held not-started not-started', false],
-      ['held held held not-started', false],
-      ['held held held held', true],
-    ]);
   });
 
   test('of two mistakes, only the one in the vector is the cause of a wrong order', async () => {

@@ -9,6 +9,11 @@ export const processStage: WorldStage = { id: 'process', title: '`Process`', sta
 
 /** The schedules need all three methods, so a half-written class waits for the first that it lacks. */
 function processIsStarted(subject: Subject): Started {
+  const [name, ...others] = unwrittenMethods(subject);
+  return name === undefined || (others.length < 2 && { missing: `\`Process.${name}\`` });
+}
+
+export function unwrittenMethods(subject: Subject): string[] {
   const { Process } = readParts(subject, 'the module', subject.load(), ['Process']);
   const made = subject.touch(() => new (Process as new (...all: number[]) => Record<string, unknown>)(0, 2));
   const message = subject.handOver({ from: 1, to: 0, lamport: 1, vector: [0, 1] });
@@ -17,9 +22,7 @@ function processIsStarted(subject: Subject): Started {
     const method = subject.touch(() => made[name]);
     return isUnwritten(subject, name, method, () => Reflect.apply(method as () => unknown, made, args));
   });
-  const [name] = unwritten[0] ?? [];
-  if (name === undefined) return true;
-  return unwritten.length < calls.length && { missing: `\`Process.${name}\`` };
+  return unwritten.map(([name]) => name);
 }
 
 function meetsPlaceholder(subject: Subject, name: string, argument: object): boolean {
@@ -28,19 +31,17 @@ function meetsPlaceholder(subject: Subject, name: string, argument: object): boo
   return isUnwritten(subject, name, program, () => program(handed));
 }
 
-const options = (processes: number, ticks: number) => ({
-  processes,
-  ticks,
-  random: drawsFrom(uniform(1)).random,
-});
+/** Whether this run gets past the placeholders in `simulate`. */
+export const isSimulated = (subject: Subject, processes: number, ticks: number, seed = 1): boolean =>
+  !meetsPlaceholder(subject, 'simulate', { processes, ticks, random: drawsFrom(uniform(seed)).random });
 
 export const simulateStage: WorldStage = {
   id: 'simulate',
   title: '`simulate`',
   started(subject): Started {
-    if (meetsPlaceholder(subject, 'simulate', options(1, 1))) return false;
+    if (!isSimulated(subject, 1, 1)) return false;
     // A learner may write one kind of event at a time. This run has all three.
-    return !meetsPlaceholder(subject, 'simulate', options(2, 30)) || { missing: 'the rest of `simulate`' };
+    return isSimulated(subject, 2, 30) || { missing: 'the rest of `simulate`' };
   },
 };
 

@@ -1,0 +1,44 @@
+// @slow
+import { expect, test } from 'vitest';
+import { builtBySteps, expectToFollowSteps, sharesOfSteps } from '#content/testing/follows-steps.ts';
+import { applied, type Edit } from '#content/testing/mutants.ts';
+import { shortfallOf, stepsPassed } from '#contract/verdict/steps.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
+import * as edits from './testing/by-steps.ts';
+
+const kata = 'logical-clocks';
+
+test.for([
+  ['javascript', ''],
+  ['python', ' @full'],
+  ['go', ' @go @full'],
+] as const)('a learner who follows the steps in %s gains one at a time%s', { timeout: 240_000 }, async ([language]) => {
+  const programs = builtBySteps(kata, language, edits[language]);
+  expect(Math.max(...(await sharesOfSteps(language, programs)))).toBeLessThanOrEqual(1 / 3);
+  await expectToFollowSteps(kata, language, programs);
+});
+
+const programs = builtBySteps(kata, 'javascript', edits.javascript);
+
+test.each<[mistake: string, step: number, edit: Edit, shown: string]>([
+  ['shares its vector', 1, ['[...this.vector]', 'this.vector'], 'stamps-never-change'],
+  ['misspells a name', 1, ['this.vector[this.id]++', 'vector[this.id]++'], 'crash'],
+  ['swaps the ends', 2, ['from: this.id, to: receiver', 'to: this.id, from: receiver'], 'message-names-both-ends'],
+  ['records no stamp', 4, ['...nodes[process].localEvent()', ''], 'trace-well-formed'],
+  ['numbers no message', 5, ['kind, message: tick', 'kind'], 'trace-well-formed'],
+  ['compares only Lamport times', 8, [' || !less(trace[a].vector, trace[b].vector)', ''], 'verify-reports-every-fault'],
+  ['answers with no list', 8, ['return pairsWhere(trace.length, (a', 'return 7; ((a'], 'answers-well-formed'],
+])('a program that %s stays at step %i, and its shortfall replays', async (_, step, edit, shown) => {
+  const request = { kata, language: 'javascript', source: applied([edit], programs[step]!), seed: 1 } as const;
+  const verdict = await judge.grade({ ...request, schedules: 150 });
+  expect(stepsPassed(verdict)?.passed).toBe(step - 1);
+  const shortfall = shortfallOf(verdict)!;
+  const { counterexample, invariant } = {
+    invariant: undefined,
+    ...(shortfall.kind === 'crash' ? shortfall : shortfall.violation),
+  };
+  expect(invariant ?? 'crash').toBe(shown);
+  const { seed, schedule } = counterexample!;
+  const again = await judge.grade({ ...request, replay: { invariant, seed, schedule } });
+  expect(again.kind).toBe(invariant ? 'failed' : 'crashed');
+});
