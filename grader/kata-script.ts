@@ -36,13 +36,15 @@ export interface KataScript {
   blame(site: CrashSite): BrokenKata;
 }
 
-const admitted = new WeakMap<FolderKata, KataScript>();
+/** By `suiteFile`, because a folder's parts share its suite.ts. */
+const admitted = new WeakMap<FolderKata, Map<string, KataScript>>();
 
 /** Rejects with a `BrokenKata` if a folder's suite does not parse. */
 export async function kataScriptOf(kata: JudgedKata, parser: Parser): Promise<KataScript> {
   const { suiteFile, facadeFile, folder } = kata;
   if (!folder) return { script: await bundleJudge(suiteFile, facadeFile), blame: ({ error }) => new BrokenKata(error) };
-  if (admitted.has(folder)) return admitted.get(folder)!;
+  const scripts = admitted.get(folder) ?? new Map<string, KataScript>();
+  if (scripts.has(suiteFile)) return scripts.get(suiteFile)!;
 
   const [judge, ownRealm, kit, { code: authors, positions }] = await Promise.all([
     bundleFolderJudge(suiteFile, facadeFile!),
@@ -50,7 +52,7 @@ export async function kataScriptOf(kata: JudgedKata, parser: Parser): Promise<Ka
     bundleKit(folder.kitFile),
     admitSuite(folder.suite, parser),
   ]);
-  const code = `(${judge})(${JSON.stringify(folder.description)})`;
+  const code = `(${judge})(${JSON.stringify(folder.description)},${JSON.stringify(folder.checks)})`;
   const digest = createHash('sha256')
     .update(code + ownRealm + kit + authors)
     .digest('hex');
@@ -59,7 +61,7 @@ export async function kataScriptOf(kata: JudgedKata, parser: Parser): Promise<Ka
     blame: ({ error, line, column = 1 }) =>
       new BrokenKata(error, line === undefined ? undefined : positions.original(line, column)?.line),
   };
-  admitted.set(folder, made);
+  admitted.set(folder, scripts.set(suiteFile, made));
   return made;
 }
 

@@ -10,12 +10,13 @@ import {
   tooLarge,
   tooManySolutions,
 } from '#contract/folder/files.ts';
+import { type FolderSteps, folderSteps, problemsOfSteps } from '../kata-files/folder-steps.ts';
 import { FolderError, type FolderFiles, hintsMax } from './layout.ts';
 import { parseJson } from './parse-json.ts';
 import { type Mutant, parseMutants, type Program } from './parse-mutants.ts';
 
 /** All that the judge needs. */
-export interface JudgedParts {
+export interface JudgedParts extends FolderSteps {
   description: Description;
   /** The text of suite.ts. */
   suite: string;
@@ -31,11 +32,15 @@ export interface WholeKata extends JudgedParts {
   opening?: string;
 }
 
+/** Throws a `FolderError`. */
+export const parseDescription = (files: FolderFiles): Description =>
+  parseJson('kata.json', textOf(files, 'kata.json'), descriptionSchema);
+
 /** Ignores the other files, so that an author can grade before those are written. Throws a `FolderError`. */
-export const parseJudgedParts = (files: FolderFiles): JudgedParts => ({
-  description: parseJson('kata.json', textOf(files, 'kata.json'), descriptionSchema),
-  suite: textOf(files, 'suite.ts'),
-});
+export function parseJudgedParts(files: FolderFiles): JudgedParts {
+  const description = parseDescription(files);
+  return { description, suite: textOf(files, 'suite.ts'), ...stepsIn(files, description) };
+}
 
 /** Throws a `FolderError`. */
 export function parseFolder(files: FolderFiles): WholeKata {
@@ -72,6 +77,14 @@ function solutionsIn(files: FolderFiles): Program[] {
     language: languageOfFile(path),
     source: textOf(files, path),
   }));
+}
+
+function stepsIn(files: FolderFiles, description: Description): FolderSteps {
+  const markdown = textOf(files, 'steps.md');
+  const hints = markdown === '' ? [] : hintsIn(textOf(files, 'hints.md'));
+  const problems = problemsOfSteps(markdown, description, hints.length);
+  if (problems.length > 0) throw new FolderError(...problems);
+  return folderSteps(markdown, description);
 }
 
 function hintsIn(markdown: string): string[] {

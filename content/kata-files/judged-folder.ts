@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import type { Description } from '#contract/folder/description.ts';
 import { schedules } from '#contract/folder/limits.ts';
-import type { GoKata, JudgedKata, PythonKata } from '#contract/judge/judged-kata.ts';
+import { checksPart, type FolderCheck } from '#contract/folder/steps.ts';
+import type { FolderKata, GoKata, JudgedKata, PythonKata } from '#contract/judge/judged-kata.ts';
 import { languages } from '#contract/language/languages.ts';
 import { goBindingOf, pythonBindingOf } from '../families/folder/contracts/bindings.ts';
 import { goConstructorOf, goContract } from '../families/folder/contracts/go.ts';
@@ -12,16 +13,22 @@ import { readFolderWording } from './read-vocabulary.ts';
 
 const family = join(import.meta.dirname, '../families/folder');
 
-/** `suite` is the text of the folder's suite.ts. */
-export const judgedFolder = (description: Description, suite: string): JudgedKata => ({
+/** `suite` is the text of the folder's suite.ts, and `checks` come from its steps.md. */
+export const judgedFolder = (description: Description, suite: string, checks?: readonly FolderCheck[]): JudgedKata => ({
   slug: description.slug,
   schedules,
   suiteFile: join(family, 'suite/index.ts'),
   facadeFile: join(family, 'facade/index.ts'),
-  folder: { description, suite, kitFile: join(family, 'suite/kit/index.ts') },
+  folder: { description, suite, checks, kitFile: join(family, 'suite/kit/index.ts') },
   python: pythonKataOf(description),
   go: goKataOf(description),
   wordings: Object.fromEntries(languages.map((language) => [language, readFolderWording(description, language)])),
+});
+
+/** Also has the part that plays only the checks. It is easy to pass, so it must never judge a learner. */
+export const judgedForAuthor = ({ description, suite, checks }: Omit<FolderKata, 'kitFile'>): JudgedKata => ({
+  ...judgedFolder(description, suite, checks),
+  ...(checks?.length && { parts: { [checksPart]: join(family, 'suite/checks-alone.ts') } }),
 });
 
 const pythonKataOf = (description: Description): PythonKata => ({

@@ -1,10 +1,12 @@
 /** Tells the judge where to find each kata's hidden suite. The judge has no catalogue of its own. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Description } from '#contract/folder/description.ts';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { pythonModuleOf } from '../kata-definition/kata.ts';
 import { findDescription } from './find-description.ts';
+import { folderSteps } from './folder-steps.ts';
 import { judgedFolder } from './judged-folder.ts';
 import { readWording } from './read-vocabulary.ts';
 
@@ -13,7 +15,7 @@ export const suiteFiles = (): JudgedKata[] =>
   judgedKatas.map(({ slug, schedules, fromMemory, languages }) => {
     const home = join(import.meta.dirname, '../katas', slug);
     const description = findDescription(slug);
-    if (description) return judgedFolder(description, readFileSync(join(home, 'suite.ts'), 'utf8'));
+    if (description) return folderKataIn(home, description);
     const folder = join(home, 'suite');
     const facadeFile = join(home, 'facade', 'index.ts');
     const driverFile = join(home, 'python', 'driver.py');
@@ -32,6 +34,12 @@ export const suiteFiles = (): JudgedKata[] =>
       ...(fromMemory && { parts: { [fromMemory.part]: join(folder, 'parts', `${fromMemory.part}.ts`) } }),
     };
   });
+
+/** A test holds our own folders to all that `kata check` asks. */
+function folderKataIn(home: string, description: Description): JudgedKata {
+  const read = (file: string): string => (existsSync(join(home, file)) ? readFileSync(join(home, file), 'utf8') : '');
+  return judgedFolder(description, read('suite.ts'), folderSteps(read('steps.md'), description).checks);
+}
 
 /** `home` holds api.go and the folder go. */
 function goKataIn(home: string): GoKata {

@@ -2,7 +2,7 @@
 import { findLanguageOfFile } from '../language/languages.ts';
 
 export const requiredFiles = ['kata.json', 'prompt.md', 'suite.ts'];
-export const optionalFiles = ['mutants.json', 'hints.md', 'opening.md'];
+export const optionalFiles = ['mutants.json', 'hints.md', 'opening.md', 'steps.md'];
 
 /** As much as a submission, because a solution is judged like one. */
 export const fileBytesMax = 65_536;

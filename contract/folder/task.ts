@@ -9,8 +9,8 @@ export const reportLineSchema = z.object({
   mark: z.enum(['good', 'bad', 'note']),
   text: z.string(),
   details: z.array(z.string()).default([]),
-  /** How `grade` shows a problem again: a file within the kata's folder, and a seed. */
-  repeat: z.object({ file: z.string(), seed: z.number() }).optional(),
+  /** How `grade` shows a problem again: a file within the kata's folder, a seed, and perhaps a part. */
+  repeat: z.object({ file: z.string(), seed: z.number(), part: z.string().optional() }).optional(),
 });
 export type ReportLine = z.infer<typeof reportLineSchema>;
 

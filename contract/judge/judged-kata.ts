@@ -1,4 +1,5 @@
 import type { Description } from '../folder/description.ts';
+import type { FolderCheck } from '../folder/steps.ts';
 import type { Language } from '../language/languages.ts';
 import type { Wording } from '../language/vocabulary.ts';
 
@@ -28,6 +29,8 @@ export interface FolderKata {
   description: Description;
   /** The text of its suite.ts, which is as hostile as a submission. */
   suite: string;
+  /** From its steps.md, if it has one. */
+  checks?: readonly FolderCheck[] | undefined;
   /** The absolute path of the module that runs such a suite, inside the suite's own isolate. */
   kitFile: string;
 }

@@ -104,12 +104,12 @@ export const bundleOwnRealm = (): Promise<string> =>
   bundledExpression(`import { openOwnRealm } from './realm/own-realm.ts';
 export default openOwnRealm();`);
 
-/** The judge's side of every folder kata: a function from a description to the realm's entry function. */
+/** The judge's side of every folder kata: a function from a description and checks to the realm's entry function. */
 export const bundleFolderJudge = (suiteFile: string, facadeFile: string): Promise<string> =>
   bundledExpression(`import suiteOf from ${specifierOf(suiteFile)};
 import facadeOf from ${specifierOf(facadeFile)};
 import { openRealm } from './realm/main.ts';
-export default (description) => openRealm(suiteOf(description), facadeOf(description));`);
+export default (description, checks) => openRealm(suiteOf(description, checks), facadeOf(description));`);
 
 /** What a suite's own isolate runs before the suite. */
 export const bundleKit = (kitFile: string): Promise<string> =>

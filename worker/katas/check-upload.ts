@@ -3,7 +3,7 @@ import { checkKata, programsOf, usualSeeds, withoutGo } from '#content/folder-fi
 import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
-import { judgedFolder } from '#content/kata-files/judged-folder.ts';
+import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import type { ReportLine } from '#contract/folder/task.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { minuteMs } from '#contract/time-units.ts';
@@ -52,7 +52,7 @@ async function judgePrograms(
   { judge, takeTurn, cpuMsMax }: Working & { cpuMsMax: number },
   lines: ReportLine[],
 ): Promise<boolean> {
-  const ofKata = judge.on(judgedFolder(kata.description, kata.suite));
+  const ofKata = judge.on(judgedForAuthor(kata));
   const steps = programsOf(kata).length;
   let stepsDone = 0;
   let usedMs = 0;

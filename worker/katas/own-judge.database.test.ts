@@ -45,6 +45,22 @@ test('two workers use a new version at once, and an attempt keeps its contract',
   expect(await onBoth((await learner()).attempt)).toMatchObject(twice({ kind: 'passed', version: 3 }));
 });
 
+test('a version that adds steps reaches a running attempt, and moves no points', async () => {
+  const { kata, learner } = await ownCourse();
+  const { attempt, points } = await learner();
+  await judged(await sent(attempt));
+  const before = await points();
+  const stages = ['calm; nodes: 1', 'calm', 'reordering', 'duplicates', 'loss', 'restarts'];
+  const steps = stages.map((stage) => `## Go on\n<!-- stage: ${stage} -->\nWrite more.\n`).join('');
+  const added = await addOwnVersion(database(), kata, zebraFolder({}, { 'steps.md': steps }));
+  expect([added, await points()]).toEqual([{ kind: 'added', number: 2, changesContract: false }, before]);
+  const idle = 'export class Node { add() {} read() {} receive() {} }';
+  expect(await judged(await sent(attempt, idle))).toMatchObject({
+    version: 2,
+    steps: { perStage: [2, 1, 1, 1, 1], within: { stage: 'calm', held: 0 } },
+  });
+});
+
 test('only staff learn how a suite failed, and a mended version judges that work', async () => {
   const { kata, learner } = await ownCourse(broken);
   const { attempt, points } = await learner();

@@ -1,6 +1,8 @@
 /** Finds out whether a kata is fit to set, by judging its solutions, its starter and its mutants. */
+import { checksPart, schedulesPerCheck } from '#contract/folder/steps.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { stepsPassed } from '#contract/verdict/steps.ts';
 import { rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { starterOf } from '../../families/folder/contracts/index.ts';
 import type { WholeKata } from '../parse-folder.ts';
@@ -23,6 +25,8 @@ export interface Finding {
   verdicts: Verdict[];
   /** The verdicts that this program should not have got. */
   wrong: Verdict[];
+  /** Set if a solution passes the kata, and its wrong verdict is about the checks of the steps. */
+  part?: typeof checksPart;
 }
 
 export interface Report {
@@ -40,15 +44,15 @@ export interface CheckOptions {
   onFinding?: (finding: Finding) => void;
 }
 
-/** `judge` must know the kata, and be `forAuthor`. */
+/** `judge` must know the kata as `judgedForAuthor` gives it, and be `forAuthor`. */
 export async function checkKata(kata: WholeKata, judge: Grading, options: CheckOptions): Promise<Report> {
   const findings: Finding[] = [];
   for (const [role, program] of programsOf(kata)) {
-    const finding = await tryProgram(kata.description.slug, role, program, judge, options);
+    const finding = await tryProgram(kata, role, program, judge, options);
     findings.push(finding);
     options.onFinding?.(finding);
-    const last = finding.verdicts.at(-1)!;
-    if (last.kind === 'internal-error')
+    const last = finding.wrong.at(-1);
+    if (last?.kind === 'internal-error')
       return { findings, unbrokenRules: [], outcome: last.kataError ? 'unfit' : 'judge-failed' };
   }
   const broken = findings
@@ -61,25 +65,29 @@ export async function checkKata(kata: WholeKata, judge: Grading, options: CheckO
   };
 }
 
-/** Judges one program with each seed, and the starter with only the first. */
+/** Judges one program with each seed, and the starter with only the first. A solution must also pass the steps' checks. */
 export async function tryProgram(
-  kata: string,
+  { description, checks = [] }: WholeKata,
   role: Role,
   program: Finding['program'],
   judge: Grading,
   { seeds, onTrial }: CheckOptions,
 ): Promise<Finding> {
   const finding: Finding = { role, program, verdicts: [], wrong: [] };
+  const request = { kata: description.slug, language: program.language, source: program.source };
   for (let seed = 1; seed <= (role === 'starter' ? 1 : seeds); seed++) {
     onTrial?.(program, seed);
-    const verdict = await judge.grade({ kata, language: program.language, source: program.source, seed });
+    const verdict = await judge.grade({ ...request, seed });
     finding.verdicts.push(verdict);
     if (isRight(finding, verdict)) continue;
     finding.wrong.push(verdict);
     // Only a mutant that runs may fare better with another seed, and its author wants to know how often.
     if (role !== 'mutant' || !['passed', 'failed', 'crashed'].includes(verdict.kind)) break;
   }
-  return finding;
+  if (role !== 'solution' || finding.wrong.length > 0 || checks.length === 0) return finding;
+  const schedules = checks.length * schedulesPerCheck;
+  const verdict = await judge.grade({ ...request, part: checksPart, seed: 1, schedules });
+  return verdict.kind === 'passed' ? finding : { ...finding, wrong: [verdict], part: checksPart };
 }
 
 /** The starters of all languages do the same, so one stands for them. */
@@ -102,9 +110,11 @@ export function withoutGo(whole: WholeKata): { kata: WholeKata; left: string[] }
 function isRight({ role, program: { killedBy } }: Finding, verdict: Verdict): boolean {
   if (role === 'solution') return verdict.kind === 'passed';
   if (verdict.kind !== 'failed' && verdict.kind !== 'crashed') return false;
-  if (role === 'starter') return stagesOf(verdict).every(({ outcome }) => outcome !== 'held');
+  if (role === 'starter') return !earnsStage(verdict) && !stepsPassed(verdict)?.passed;
   return killedBy === undefined || brokenRules(verdict).includes(killedBy);
 }
+
+export const earnsStage = (verdict: Verdict): boolean => stagesOf(verdict).some(({ outcome }) => outcome === 'held');
 
 export const brokenRules = (verdict: Verdict): string[] => [
   ...new Set([

@@ -7,19 +7,20 @@ import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { mishapWords } from '../../words/mishap.ts';
-import { brokenRules, type Finding, type Report, type Role } from './check-kata.ts';
+import { brokenRules, earnsStage, type Finding, type Report, type Role } from './check-kata.ts';
 
 const homes: Record<Role, string> = { solution: 'solutions', starter: 'generated', mutant: 'generated/mutants' };
 
 /** If something went wrong, it also says what, and how to see it again. */
 export function findingLine(finding: Finding): ReportLine {
-  const { role, program, wrong } = finding;
+  const { role, program, wrong, part } = finding;
   const name = role === 'starter' ? 'The starter' : `The ${role} ${printableLine(program.name ?? program.file)}`;
   const verdict = wrong.at(-1);
   if (!verdict) return { mark: 'good', text: `${name} ${success(finding)}`, details: [] };
   const [text, ...details] =
     verdict.kind === 'internal-error' ? errorLines(name, verdict) : failureLines(name, finding, verdict);
-  return { mark: 'bad', text: text!, details, repeat: { file: `${homes[role]}/${program.file}`, seed: verdict.seed } };
+  const repeat = { file: `${homes[role]}/${program.file}`, seed: verdict.seed, ...(part && { part }) };
+  return { mark: 'bad', text: text!, details, repeat };
 }
 
 function success({ role, program, verdicts }: Finding): string {
@@ -37,10 +38,22 @@ function errorLines(name: string, { kataError, id }: Extract<Verdict, { kind: 'i
   return [`suite.ts fails${kataError.line ? ` at line ${kataError.line}` : ''}: ${printableLine(kataError.message)}`];
 }
 
-function failureLines(name: string, { role, program, verdicts, wrong }: Finding, verdict: Verdict): string[] {
+function failureLines(name: string, { role, program, verdicts, wrong, part }: Finding, verdict: Verdict): string[] {
+  if (part) {
+    const step = stagesOf(verdict).find(({ outcome }) => outcome === 'broken')?.id;
+    return [
+      `${name} does not pass the check of ${step ? `step ${step}` : 'a step'} in steps.md.`,
+      whatHappened(verdict),
+    ];
+  }
   if (role === 'solution') return [`${name} does not pass with seed ${verdict.seed}.`, whatHappened(verdict)];
   if (verdict.kind === 'rejected' || verdict.kind === 'exhausted')
     return [`${name} cannot be judged.`, whatHappened(verdict)];
+  if (role === 'starter' && verdict.kind !== 'passed' && !earnsStage(verdict))
+    return [
+      `${name} passes step 1, although it does nothing.`,
+      'In steps.md, give that step a rule that demands progress, and requests that need some.',
+    ];
   if (role === 'starter')
     return [
       `${name} ${verdict.kind === 'passed' ? 'passes' : 'earns a stage'}, although it does nothing.`,

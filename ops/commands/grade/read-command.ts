@@ -1,7 +1,7 @@
 /** Turns the command line and the files that it names into a request for the judge. */
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
-import { judgedFolder } from '#content/kata-files/judged-folder.ts';
+import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { type Flags, parseFlags } from '#contract/command/flags.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
@@ -72,7 +72,7 @@ function findFolder(typed: string | undefined): JudgedKata | undefined {
   if (typed === undefined || !namesFolder(typed)) return undefined;
   const opened = openFolder(typed, parseJudgedParts);
   if (opened.kind === 'problems') throw new UsageError(`Cannot grade with ${typed}. ${opened.problems.join(' ')}`);
-  return judgedFolder(opened.kata.description, opened.kata.suite);
+  return judgedForAuthor(opened.kata);
 }
 
 /** The verdict names its kata, so the command need name only a folder. */
@@ -109,7 +109,7 @@ async function readSolution(
     throw new UsageError(
       `Cannot grade kata ${JSON.stringify(kata)}. Choose one of: ${open.join(', ')}. Or name a folder that has a kata.json.`,
     );
-  const known = listed?.fromMemory?.part;
+  const known = folder ? Object.keys(folder.parts ?? {})[0] : listed?.fromMemory?.part;
   if (part !== undefined && part !== known)
     throw new UsageError(
       `${kata} has no part ${JSON.stringify(part)}. ${known ? `Use --part ${known}, or leave it out.` : 'Leave out --part.'}`,

@@ -1,9 +1,9 @@
 /** `kata check FOLDER`: reads the folder, refreshes its generated files, and prints each finding as it comes. */
 import { checkKata, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
 import { uncheckedLine } from '#content/folder-files/check/report-lines.ts';
-import { parseFolder, parseJudgedParts, type WholeKata } from '#content/folder-files/parse-folder.ts';
+import { parseDescription, parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import type { Program } from '#content/folder-files/parse-mutants.ts';
-import { judgedFolder } from '#content/kata-files/judged-folder.ts';
+import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { createJudge } from '#grader/judge.ts';
@@ -33,8 +33,8 @@ export async function checkFolder(folder: string, seeds: number): Promise<number
   const opened = openFolder(folder, parseFolder);
   if (opened.kind === 'problems') {
     // An author who has just changed kata.json needs its new types to mend the rest.
-    const parts = openFolder(folder, parseJudgedParts);
-    if (parts.kind === 'kata') refresh(folder, parts.kata.description);
+    const described = openFolder(folder, parseDescription);
+    if (described.kind === 'kata') refresh(folder, described.kata);
     print(
       ...opened.problems.map((problem) => `${paint('red', '○')} ${problem.replaceAll('\n', '\n  ')}`),
       '',
@@ -78,7 +78,7 @@ export async function withoutUnjudgeable(whole: WholeKata, say = print, prepare 
 
 async function judged(kata: WholeKata, folder: string, seeds: number): Promise<Report> {
   const logged: string[] = [];
-  const katas = [judgedFolder(kata.description, kata.suite)];
+  const katas = [judgedForAuthor(kata)];
   const judge = createJudge({ katas, children: 1, forAuthor: true, log: (line) => logged.push(line) });
   try {
     const report = await checkKata(kata, judge, {

@@ -15,7 +15,8 @@ const signs = { good: ['green', '●'], bad: ['red', '○'], note: ['yellow', '�
 /** A line may come from a site, so none of its texts can drive the terminal. */
 export function paintedLines({ mark, text, details, repeat }: ReportLine, folder: string, paint: Paint): string[] {
   const [colour, sign] = signs[mark];
-  const command = repeat && `${folderWord(folder)} ${shellWord(join(folder, repeat.file))} --seed ${repeat.seed}`;
+  const flags = repeat && `--seed ${repeat.seed}${repeat.part ? ` --part ${shellWord(repeat.part)}` : ''}`;
+  const command = repeat && `${folderWord(folder)} ${shellWord(join(folder, repeat.file))} ${flags}`;
   return [
     `${paint(colour, sign)} ${printable(text, Infinity)}`,
     ...details.map((detail) => `  ${printable(detail, Infinity)}`),

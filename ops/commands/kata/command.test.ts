@@ -22,6 +22,28 @@ function someKata(name = 'likes') {
   return { ...home, folder: path('.'), run, edit };
 }
 
+test('a solution that passes the kata but fails a step’s check is a problem, and so is a step that asks nothing', () => {
+  using kata = someKata();
+  for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
+  // No other schedule has nine adds at one moment, and then only the final reads.
+  const crowd = `requests.every((one, nth) => (nth < 9 ? 'amount' in one && one.at === requests[0].at : one.at > 500))`;
+  kata.edit('suite.ts', 'for (const read of requests) {', `if (requests[8] && ${crowd}) return 'A crowd.'; $&`);
+  const stages = ['reordering', 'duplicates', 'loss', 'restarts'];
+  const steps = [
+    'calm; requests: read; rules: never-too-high',
+    `calm; requests: add${' + add'.repeat(8)}`,
+    'calm',
+    ...stages,
+  ];
+  writeFileSync(join(kata.folder, 'steps.md'), steps.map((one) => `## Go\n<!-- stage: ${one} -->\nOn.\n`).join(''));
+  const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
+  expect(stdout).toMatch(/^○ The solution acknowledged.js does not pass the check of step 2 in steps.md.\n.*A crowd/);
+  expect(stdout).toContain('○ The starter passes step 1, although it does nothing.');
+  expect(status).toBe(1);
+  const repeated = /To repeat: .*? -- (.*)/.exec(stdout)![1]!.split(' ');
+  expect(kata.run('grade', ...repeated).stdout).toContain('A crowd.');
+});
+
 test('a wrong solution gets its sentence, and a command that repeats it, even in a folder named like our kata', () => {
   using kata = someKata('quorum-register');
   for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));

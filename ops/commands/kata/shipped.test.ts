@@ -6,7 +6,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
-import { judgedFolder } from '#content/kata-files/judged-folder.ts';
+import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
@@ -25,12 +25,12 @@ const folders = [...shipped, template].map((folder) => {
   return { folder, files, kata, slug: kata.description.slug };
 });
 
-const katas = folders.map(({ kata }) => judgedFolder(kata.description, kata.suite));
+const katas = folders.map(({ kata }) => judgedForAuthor(kata));
 const judge = createJudge({ katas, children: 1, forAuthor: true });
 afterAll(() => judge.close());
 
 /** A pass takes long, and the full run gives each solution 10,000 schedules. */
-const briefly: Pick<Judge, 'grade'> = { grade: (request) => judge.grade({ ...request, schedules: 100 }) };
+const briefly: Pick<Judge, 'grade'> = { grade: (request) => judge.grade({ schedules: 100, ...request }) };
 
 describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
   const { description, solutions, mutants } = kata;
@@ -45,7 +45,7 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
     test(`the ${role} ${file} ${expected}${mark}`, async () => {
       await prepareLanguage(language, () => undefined);
       const seeds = role === 'mutant' ? byDepth(1, 10) : 1;
-      const finding = await tryProgram(slug, role, program, role === 'solution' ? briefly : judge, { seeds });
+      const finding = await tryProgram(kata, role, program, role === 'solution' ? briefly : judge, { seeds });
       expect(finding.wrong.length, findingLines(finding, folder, painter(false)).join('\n')).toBe(0);
     });
 

@@ -1,6 +1,7 @@
 /** A schedule as a counterexample stores it, and back. The data may come from a user's file. */
 import { calmDelayMsMax, valueUnitsMax } from '#contract/folder/limits.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
+import { checkRequestsMax, roundsOf } from '#contract/folder/steps.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { atMost, cannotReplay, type Entry, type Range, uint32 } from '#grader/kit/world/schedule-data.ts';
 import { type Asked, misfitOf } from '../author/signatures.ts';
@@ -46,7 +47,9 @@ export function fromData(kata: Kata, [head, ...entries]: readonly Entry[]): Scri
   if (head?.kind === 'seeded') {
     const stage = head.integer('stage', [0, stagesFor(faults).length - 1]);
     const size = head.integer('size', [nodes.min, nodes.max]);
-    return { kind: 'seeded', stage, size, style: head.oneOf('style', styles), seed: head.integer('seed', uint32) };
+    const style = head.oneOf('style', styles);
+    const listed = head.has('requests') && { requests: readRequests(kata, head) };
+    return { kind: 'seeded', stage, size, style, seed: head.integer('seed', uint32), ...listed };
   }
   if (head?.kind !== 'cluster') return null;
   const cluster = readCluster(kata, head);
@@ -74,6 +77,12 @@ export function fromData(kata: Kata, [head, ...entries]: readonly Entry[]): Scri
   const script: Script = { kind: 'script', cluster, decisions, fates, traps, endAt };
   for (const fault of faultsIn(script, faults)) if (!faults.includes(fault)) cannotReplay(`this kata has no ${fault}`);
   return script;
+}
+
+function readRequests({ signatures }: Kata, head: Entry): string {
+  const requests = head.text('requests', 1_000);
+  const operations = atMost(checkRequestsMax, 'requests', roundsOf(requests).flat());
+  return operations.every((one) => signatures.operations.has(one)) ? requests : head.refuse('an operation is unknown');
 }
 
 function readCluster({ description: { nodes } }: Kata, head: Entry): Cluster {

@@ -23,6 +23,8 @@ export interface Seeded {
   style: Style;
   size: number;
   seed: number;
+  /** A step's check may list the requests of a `short` one. */
+  requests?: string;
 }
 
 /** A chain follows replies, and a relay race needs none. */

@@ -1,5 +1,6 @@
 /** Small folder katas for the judge's own tests, and a way to play them in this process. */
 import { type Description, descriptionSchema } from '#contract/folder/description.ts';
+import type { FolderCheck } from '#contract/folder/steps.ts';
 import type { Question } from '#contract/judge/suite-link.ts';
 import { playOnce } from '#grader/kit/scenario/playing.ts';
 import type { Outcome, Play } from '#grader/kit/scenario/scenario.ts';
@@ -56,8 +57,8 @@ export const echoing = `export class Node {
 }`;
 
 /** The suite runs without its isolate here, but only JSON reaches it. */
-export function toy(description: Description, source: string, authors: Suite = lenient) {
-  const suite = suiteOf(description);
+export function toy(description: Description, source: string, authors: Suite = lenient, checks?: FolderCheck[]) {
+  const suite = suiteOf(description, checks);
   suite.link!((text) => JSON.stringify({ answer: kit.answer(authors, JSON.parse(text) as Question, () => undefined) }));
   const program = inProcessProgram(source);
   const subject = subjectOf(program);
@@ -66,6 +67,7 @@ export function toy(description: Description, source: string, authors: Suite = l
     finished(playOnce({ program, subject }, schedule, 1, tallyLog(subject.meter)));
   return {
     play,
+    stages: suite.stages,
     scheduleAt: (index: number): Play => scheduleAt(index)!.play,
     /** Throws if the program crashes. */
     played(index: number): Played {

@@ -4,11 +4,12 @@
  */
 import type { Adversary, Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Action, Kata, Letter, Turn } from '../../play/scene.ts';
+import type { Action, Letter, Turn } from '../../play/scene.ts';
 import type { Cluster, DownMs, Fate } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
+import type { Rounds } from './rounds.ts';
 import { Saboteur } from './saboteur.ts';
-import { Traffic } from './traffic.ts';
+import type { Traffic } from './traffic.ts';
 import { Weather } from './weather.ts';
 
 /** After so many messages a program has had enough faults, and after so many messages or events enough requests. */
@@ -20,15 +21,15 @@ export class Improviser implements Adversary {
   readonly endAt = null;
   readonly isPatient: boolean;
   readonly #mix: Mix;
-  readonly #traffic: Traffic;
+  readonly #traffic: Traffic | Rounds;
   #controls!: Controls;
   #weather!: Weather;
   #saboteur!: Saboteur;
   #isCalming = false;
 
-  constructor({ author }: Kata, mix: Mix) {
+  constructor(mix: Mix, traffic: Traffic | Rounds) {
     this.#mix = mix;
-    this.#traffic = new Traffic(this.#mix, author);
+    this.#traffic = traffic;
     this.cluster = { ...this.#mix.cluster, namesNodes: this.#traffic.namesNodes };
     this.isPatient = this.#mix.isPatient;
   }

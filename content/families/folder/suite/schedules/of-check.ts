@@ -1,0 +1,19 @@
+/** The schedules of a step's check. They are the same for every verdict, so `kata check` has tried each of them. */
+import { range } from '#content/families/cluster/world/quiet-world.ts';
+import type { Description } from '#contract/folder/description.ts';
+import { stagesFor } from '#contract/folder/stages.ts';
+import { type FolderCheck, schedulesPerCheck } from '#contract/folder/steps.ts';
+import { type Seeded, usualSizeOf } from './seeded.ts';
+
+/** Unless the check names a size, every other schedule has the usual one, and the rest go through all. */
+export function schedulesOfCheck(description: Description, { stage, nodes, requests }: FolderCheck): Seeded[] {
+  const { min, max } = description.nodes;
+  return range(schedulesPerCheck).map((nth) => ({
+    kind: 'seeded',
+    stage: stagesFor(description.faults).findIndex(({ id }) => id === stage),
+    style: 'short',
+    size: nodes ?? (nth % 2 === 0 ? usualSizeOf(description) : min + ((nth >> 1) % (max - min + 1))),
+    seed: nth,
+    ...(requests !== undefined && { requests }),
+  }));
+}

@@ -1,0 +1,121 @@
+/** Reads a folder's steps.md, whose comments also describe the checks. It trusts nothing in it. Pure. */
+import type { Description } from '#contract/folder/description.ts';
+import { stagesFor } from '#contract/folder/stages.ts';
+import { checkRequestsMax, type FolderCheck, roundsOf } from '#contract/folder/steps.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import { type LessonStep, lessonSteps, type WrittenStep, writtenSteps } from './steps.ts';
+
+const stepsMax = 20;
+const titleUnitsMax = 60;
+const textUnitsMax = 1_000;
+
+const checkSettings = ['nodes', 'requests', 'rules'];
+const knownSettings = ['stage', 'hint', ...checkSettings];
+
+/** Sentences that name the file, and may quote its author. */
+export function problemsOfSteps(markdown: string, description: Description, hints: number): string[] {
+  if (markdown.trim() === '') return [];
+  const steps = writtenSteps(markdown);
+  if (steps.length === 0) return ['steps.md has no step. Start each one with a heading, as in "## Count on one node".'];
+  if (steps.length > stepsMax) return [`steps.md has ${grouped(steps.length)} steps. Keep at most ${stepsMax}.`];
+  const stages = stagesFor(description.faults).map(({ id }) => id);
+  const problemsBy = (find: (step: WrittenStep, index: number) => string | undefined): string[] =>
+    steps.flatMap((step, index) => {
+      const problem = find(step, index);
+      return problem === undefined ? [] : `steps.md, step ${index + 1} (${quoted(step.title)}): ${problem}`;
+    });
+
+  const own = problemsBy((step) => problemOfWords(step) ?? problemOfSettings(step, description, stages, hints));
+  if (own.length > 0) return own;
+  const places = steps.map(({ settings }) => stages.indexOf(settings.get('stage')!));
+  const misplaced = problemsBy((_, index) =>
+    places[index]! < (places[index - 1] ?? 0) ? `its stage comes too late. The order is ${listOf(stages)}.` : undefined,
+  );
+  if (misplaced.length > 0) return misplaced;
+  return [
+    ...problemsBy((step, index) => problemOfCheck(step, places[index] !== places[index + 1])),
+    ...stages.flatMap((id, place) => (places.includes(place) ? [] : `steps.md: the stage ${id} has no step. Add one.`)),
+  ];
+}
+
+export interface FolderSteps {
+  steps: LessonStep[];
+  /** Undefined without steps. It is empty if each stage has only one. */
+  checks: FolderCheck[] | undefined;
+}
+
+/** `markdown` must have no problems. */
+export function folderSteps(markdown: string, description: Description): FolderSteps {
+  const written = writtenSteps(markdown);
+  const checks = written.flatMap((step, index) => (hasCheck(step) ? checkOf(step, index + 1, description) : []));
+  return { steps: lessonSteps(written), checks: written.length > 0 ? checks : undefined };
+}
+
+const hasCheck = ({ settings }: WrittenStep): boolean => checkSettings.some((name) => settings.has(name));
+
+function checkOf({ settings }: WrittenStep, step: number, description: Description): FolderCheck {
+  const { nodes, requests, rules } = Object.fromEntries(settings);
+  const worstFirst = Object.keys(description.rules);
+  return {
+    step,
+    stage: settings.get('stage')!,
+    ...(nodes && { nodes: Number(nodes) }),
+    ...(requests && { requests: requests.replace(/\s/g, '') }),
+    rules: rules ? worstFirst.filter((id) => namesIn(rules).includes(id)) : worstFirst,
+  };
+}
+
+/** Hints separate their rules with spaces, so those work too. */
+const namesIn = (list: string): string[] => list.split(/[\s,]+/);
+
+const quoted = (text: string): string => JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}…` : text);
+const listOf = (names: readonly string[]): string => names.join(', ');
+
+const isWithin = (text: string, least: number, most: number): boolean =>
+  /^\d{1,2}$/.test(text) && Number(text) >= least && Number(text) <= most;
+
+function problemOfWords({ title, text }: WrittenStep): string | undefined {
+  if (title === '' || title.length > titleUnitsMax) return `its title must have 1 to ${titleUnitsMax} characters.`;
+  if (text === '') return 'it has no text. Say what to write, and why.';
+  if (text.length <= textUnitsMax) return undefined;
+  return `its text has ${grouped(text.length)} characters. Keep at most ${grouped(textUnitsMax)}, or make two steps.`;
+}
+
+function problemOfSettings(
+  { settings }: WrittenStep,
+  description: Description,
+  stages: readonly string[],
+  hints: number,
+): string | undefined {
+  const { stage, hint, nodes, requests, rules } = Object.fromEntries(settings);
+  const { min, max } = description.nodes;
+  const operations = requests === undefined ? [] : roundsOf(requests).flat();
+  const unknown = (what: string, names: readonly string[], known: readonly string[]): string | undefined => {
+    const odd = names.find((name) => !known.includes(name));
+    return odd === undefined ? undefined : `there is no ${what} ${quoted(odd)}. Use one of ${listOf(known)}.`;
+  };
+
+  const setting = unknown('setting', [...settings.keys()], knownSettings);
+  if (setting) return setting;
+  if (stage === undefined)
+    return 'it has no stage. Put a comment such as <!-- stage: calm --> right below its heading.';
+  if ([...settings.values()].some((value) => value.includes(':'))) return 'put a semicolon between its settings.';
+  if (hint !== undefined && !isWithin(hint, 1, hints))
+    return `there is no hint ${quoted(hint)}. hints.md has ${counted(hints, 'hint')}, and the first is number 1.`;
+  if (nodes !== undefined && !isWithin(nodes, min, max))
+    return `nodes must be a number from ${min} to ${max}, as in kata.json.`;
+  if (operations.length > checkRequestsMax)
+    return `it has ${grouped(operations.length)} requests. Keep at most ${checkRequestsMax}.`;
+  return (
+    unknown('stage', [stage], stages) ??
+    unknown('operation', operations, Object.keys(description.operations)) ??
+    unknown('rule', rules === undefined ? [] : namesIn(rules), Object.keys(description.rules))
+  );
+}
+
+function problemOfCheck(step: WrittenStep, isLast: boolean): string | undefined {
+  if (hasCheck(step) !== isLast) return undefined;
+  return isLast
+    ? `a stage’s last step passes with the stage, so it takes no check. Remove ${listOf(checkSettings.filter((name) => step.settings.has(name)))}.`
+    : `it needs a check, because its stage has a later step. Add one of ${listOf(checkSettings)}.`;
+}
