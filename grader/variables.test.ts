@@ -79,13 +79,15 @@ describe('a leader that trusts a late refusal', () => {
   });
 
   test('a fresh isolate reads what a warm one does, and drops variables that would exceed the limit on output', async () => {
-    const usual = await replayOf(source);
+    // A warm isolate adds a field of its own to a class with private methods.
+    const guarded = withMembers('#votes = 0; #count(): void {}');
+    const usual = await replayOf(guarded);
     const fresh = judgeWith({ submissionsPerIsolate: 0 });
     const answerKib = JSON.stringify(withoutVariables(usual)).length / 1024 + 2;
     const strict = judgeWith({ limits: { answerKib } });
     try {
-      expect(leadOf(await replayOf(source, fresh))).toEqual(leadOf(usual));
-      expect(leadOf(await replayOf(source, strict))).toEqual(withoutVariables(leadOf(usual)));
+      expect(leadOf(await replayOf(guarded, fresh))).toEqual(leadOf(usual));
+      expect(leadOf(await replayOf(guarded, strict))).toEqual(withoutVariables(leadOf(usual)));
     } finally {
       await Promise.all([fresh.close(), strict.close()]);
     }

@@ -19,5 +19,7 @@ export function privateNamesIn(classText: string): string[] {
       if (before !== '.' && before !== 'static' && after !== '(' && after !== 'in') names.add(word);
     }
   });
+  // A warm isolate adds this field to a class with private methods (warm/warm-module.ts).
+  names.delete('#$frozen$');
   return [...names];
 }
