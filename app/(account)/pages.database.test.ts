@@ -170,12 +170,23 @@ it('a record gives its evidence, marks an entry that has changed, and shows noth
   await database().completionRecord.updateMany({ data: { issuedAt: new Date('2025-11-24T23:30Z') } });
   const whole = await read();
   expect(whole.text).toMatch(/has completed five exercises.*Issued on 24 November 2025.*These entries match/);
-  expect(whole.each('p').filter((line) => /^(Idempotent|GitHub)/.test(line))).toEqual([
+  expect(whole.each('p').filter((line) => /^(Idempotent payments API|GitHub.*):/.test(line))).toEqual([
+    'Idempotent payments API: passed within the limit on 23 Nov 2025, with an argument of 60 words, accepted 23 Nov 2025, self-assessed',
+    'GitHub, 21 October 2018: analysed within the limit on 23 Nov 2025, accepted 23 Nov 2025, self-assessed',
+  ]);
+  expect(whole.text).toContain('clocks: passed from memory within the limit');
+
+  // A record from an earlier version keeps its times.
+  await database().$executeRaw`
+    update "CompletionRecord" set evidence = replace(evidence::text, '"withinLimit"', '"unknown"')::jsonb`;
+  const earlier = await read();
+  expect(earlier.text).toContain('These entries match');
+  expect(earlier.each('p').filter((line) => /^(Idempotent|GitHub)/.test(line))).toEqual([
     'Idempotent payments API, attempt 1, timed, passed 23 Nov 2025 in 12:00 min, with an argument of 60 words, accepted 23 Nov 2025, self-assessed',
     'GitHub, 21 October 2018, attempt 2, timed, 600 words in 15:00 min, submitted 23 Nov 2025, accepted 23 Nov 2025, self-assessed',
     'Idempotent payments API, 5 words, submitted 23 Nov 2025, accepted 23 Nov 2025, self-assessed',
   ]);
-  expect(whole.text).toContain('clocks, attempt 2, from memory, passed');
+  expect(earlier.text).toContain('clocks, attempt 2, from memory, passed');
   expect(whole.each('dd')[0]).toBe('suite 41bd07e9ab12 · trace 9a0c2f77');
 
   await database().writing.update({ where: { id: argument }, data: { text: Buffer.from('{"argument":"Other."}') } });

@@ -24,6 +24,9 @@ const writing = z.object({
 
 const attempt = z.object({ id: z.uuid(), number: z.int(), mode });
 
+/** Set in records that say "within the limit". Those from earlier versions show the time used, and stay as they are. */
+const withinLimit = z.literal(true).optional();
+
 const entry = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('attempt'),
@@ -32,6 +35,7 @@ const entry = z.discriminatedUnion('kind', [
     submission: z.uuid(),
     at: z.iso.datetime(),
     usedMs: z.number(),
+    withinLimit,
     language: z.string(),
     /** Set if only this part of the kata was judged. */
     part: z.string().optional(),
@@ -45,6 +49,7 @@ const entry = z.discriminatedUnion('kind', [
     incident: z.string(),
     attempt,
     usedMs: z.number(),
+    withinLimit,
     writing,
   }),
   z.object({ kind: z.literal('explanation'), kata: z.string(), writing }),
@@ -113,6 +118,7 @@ function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
         submission: submission.id,
         at: submission.at.toISOString(),
         usedMs: submission.usedMs,
+        withinLimit: true,
         language: submission.language,
         ...(submission.part !== null && { part: submission.part }),
         suite: submission.suite,
@@ -123,7 +129,7 @@ function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
     case 'analysis': {
       const { incident, usedMs } = evidence;
       const about = { kata: evidence.writing.kata, incident, usedMs, attempt: attemptOf(evidence) };
-      return { kind: 'analysis', ...about, writing: writingOf(evidence.writing, hashes) };
+      return { kind: 'analysis', ...about, withinLimit: true, writing: writingOf(evidence.writing, hashes) };
     }
     case 'explanation':
       return { kind: 'explanation', kata: evidence.kata, writing: writingOf(evidence.writing!, hashes) };

@@ -49,11 +49,17 @@ function factsOf(entry: RecordEntry): string {
     case 'attempt': {
       const { attempt, at, usedMs, part, argument } = entry;
       const argued = argument ? `, with an argument of ${argument.words} words${acceptedWords(argument)}` : '';
+      if (entry.withinLimit) {
+        const recalled = attempt.mode === 'from-memory' ? ' from memory' : '';
+        return `${titleOf(entry.kata)}${part ? ` (${partOnly(part)})` : ''}: passed${recalled} within the limit on ${dayOf(at)}${argued}`;
+      }
       const how = [modeWords[attempt.mode], part && partOnly(part)].filter(Boolean).join(', ');
       return `${nameOf(entry)}, ${how}, passed ${dayOf(at)} in ${clockText(usedMs)} min${argued}`;
     }
     case 'analysis': {
       const { attempt, usedMs, writing } = entry;
+      if (entry.withinLimit)
+        return `${incidentName(entry.incident)}: analysed within the limit on ${dayOf(writing.at)}${acceptedWords(writing)}`;
       return `${nameOf(entry)}, ${modeWords[attempt.mode]}, ${writing.words} words in ${clockText(usedMs)} min, submitted ${dayOf(writing.at)}${acceptedWords(writing)}`;
     }
     case 'explanation':

@@ -3,6 +3,7 @@ import { CircleCheck, Info } from 'lucide-react';
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { CheckedRecord, RecordEntry } from '#server/summaries/record/queries.ts';
+import { Fold } from '#ui/controls/fold.tsx';
 import { PrintButton } from '#ui/controls/print-button.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
@@ -75,18 +76,19 @@ export function RecordSheet({ record, site }: { record: CheckedRecord; site: str
             </li>
           ))}
         </ol>
-        <details className="fingerprints mt-4">
-          <summary>Details</summary>
-          <p>
-            This page checks the record again each time it is opened. The codes are fingerprints of the tests (suite),
-            of the simulated runs (trace) and of the written work (text). Dates are UTC.
-          </p>
-          <dl>
-            {entries.map((entry) => (
-              <EntryHashes key={keyOf(entry)} entry={entry} />
-            ))}
-          </dl>
-        </details>
+        <div className="fingerprints">
+          <Fold title="How this record is checked">
+            <p>
+              This page checks the record again each time it is opened. The codes are fingerprints of the tests (suite),
+              of the simulated runs (trace) and of the written work (text). Dates are UTC.
+            </p>
+            <dl>
+              {entries.map((entry) => (
+                <EntryHashes key={keyOf(entry)} entry={entry} />
+              ))}
+            </dl>
+          </Fold>
+        </div>
       </main>
     </>
   );
