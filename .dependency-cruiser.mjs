@@ -162,7 +162,7 @@ export default {
 
     may(server, contract, prisma, publicContent, keys, domain),
     // Solutions and levels are read behind their policy.
-    may('^app/_server/work/level/', levels),
+    may('^app/_server/work/(level/|standing/scores[.]ts$)', levels),
     may('^app/_server/work/solution/', solutionFiles),
     packages(server, 'zod', 'next', 'next-auth', 'react', 'pg', 'rate-limiter-flexible', 'papaparse'),
     packages('^app/_server/requests/session/', 'bowser'),

@@ -65,11 +65,10 @@ test('a learner steps through a failover on Redis, and their pass counts for Flu
   await takeScreenshots(page, 'redis-passed', expectAccessible);
 
   await page.goto('/standing');
-  const bonuses = page.getByRole('region', { name: 'Bonuses' }).getByRole('listitem');
-  const fluent = page.getByRole('region', { name: 'Fluent' });
-  await expect(fluent).toContainText(/Still to pass: .*Raft/);
-  await expect(fluent).not.toContainText(/payments/i);
-  await expect(bonuses.filter({ hasText: 'Claim recovery' })).toContainText('Not earned yet');
+  await expect(page.locator('[data-kata=raft-election]')).toContainText('Another way: Raft leader election in Python');
+  const payments = page.locator('[data-kata=idempotent-payments]');
+  await expect(payments.locator('[data-step=another-way]')).toHaveAttribute('data-reached', 'true');
+  await expect(payments.getByRole('list', { name: 'Earned' })).toContainText('Bonus: Claim recovery');
 
   const context = await anotherBrowser();
   await signIn(context, installation, other);

@@ -116,13 +116,13 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
   });
 });
 
-test('home leads a learner who met the standard to Python, and on to Fluent @full', async ({
+test('Progress leads a learner who met the standard to Python, and on to Fluent @full', async ({
   signedIn: page,
   account,
   database,
 }) => {
   const workbench = new Workbench(page);
-  const fluent = page.getByRole('region', { name: 'Fluent' });
+  const katas = page.getByRole('region', { name: 'Katas' });
   const pass = async (kata: string) => {
     await expect(workbench.choice('Python')).toBeChecked();
     await expect(workbench.choice(/^Timed/)).toBeChecked();
@@ -138,20 +138,19 @@ test('home leads a learner who met the standard to Python, and on to Fluent @ful
   await meetAllButOnePass(database, account);
   await page.goto('/katas/logical-clocks?start=timed&language=python');
   await pass('logical-clocks');
-  await page.goto('/standing');
-  await expect(fluent).toContainText('Still to pass: Raft leader election in Python');
 
   for (const kata of ['raft-election', 'idempotent-payments']) {
-    await page.goto('/');
-    const repeat = page.getByRole('region').filter({ hasText: 'To become Fluent' });
-    await expect(repeat).toContainText(/ in Python.*To become Fluent/);
+    await page.goto('/standing');
     await takeScreenshots(page, 'python-repeat');
-    await repeat.getByRole('link').click();
+    await katas
+      .locator(`[data-kata=${kata}]`)
+      .getByRole('link', { name: / in Python$/ })
+      .click();
     await expect(page).toHaveURL(new RegExp(`/katas/${kata}`));
     await pass(kata);
   }
   await page.goto('/standing');
-  await expect(fluent).toContainText('Earned');
+  await expect(katas.getByText('Fluent', { exact: true })).toHaveCount(4);
   await takeScreenshots(page, 'python-fluent');
 });
 

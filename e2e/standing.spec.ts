@@ -49,6 +49,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   database,
 }) => {
   const first = page.getByRole('region', { name: /^Logical clocks passed in two attempts/ });
+  const reached = page.locator(`[data-kata=${kata}] [data-reached=true]`);
 
   await test.step('an empty standing says what is missing', async () => {
     await page.goto('/standing');
@@ -76,8 +77,9 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     });
     await page.reload();
     await expect(first).toContainText('Solved, not yet in time');
-    await expect(first.getByRole('row', { name: /Attempt 1/ })).toContainText('in practice');
-    await expect(first.getByRole('row', { name: /Attempt 2/ })).toContainText('in overtime');
+    await expect(reached).toHaveText([/^Solved/]);
+    await first.getByText('Your work').click();
+    await expect(first.getByRole('listitem')).toHaveText([/Attempt 2.*in overtime/, /Attempt 1.*in practice/]);
   });
 
   await test.step('one timed pass meets half of the requirement', async () => {
@@ -104,37 +106,19 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     });
     await page.reload();
     await expect(page.getByRole('img', { name: /^1 of 5 requirements met/ })).toBeVisible();
-    const row = first.getByRole('row', { name: /Attempt 5/ });
-    await expect(row).toContainText(/from memory.*12:30min/);
-    const hashes = page.getByText('suite 41bd07e9ab12').first();
-    await expect(hashes).toBeHidden();
-    await page.getByText('Details', { exact: true }).click();
-    await expect(hashes).toBeVisible();
-    await expect(row.getByRole('link', { name: 'Attempt 5' })).toHaveAttribute('href', `/attempts/${attempt}`);
-    await expect(first.getByRole('row').nth(1)).toContainText('Attempt 5');
-    await takeScreenshots(
-      page,
-      'standing',
-      async () => {
-        await expectAccessible(page);
-        if (page.viewportSize()!.width > 390) return;
-        // A smaller link passes only while no other link wraps next to it, which depends on the date.
-        for (const link of await row.getByRole('link').all())
-          expect((await link.boundingBox())!.height).toBeGreaterThanOrEqual(24);
-      },
-      { thorough: true },
-    );
+    await expect(reached).toHaveText([/^Solved/, /^In time/, /^From memory/]);
+    await first.getByText('Your work').click();
+    const line = first.getByRole('listitem').first();
+    await expect(line).toContainText('Attempt 5: from memory, TypeScript, within the limit');
+    await expect(line.getByRole('link')).toHaveAttribute('href', `/attempts/${attempt}`);
+    await takeScreenshots(page, 'standing', expectAccessible, { thorough: true });
   });
 
   await test.step('home shows the kata’s steps and the same standing, by the keyboard', async () => {
     await page.keyboard.press('g');
     await page.keyboard.press('k');
     await expect(page).toHaveURL('/katas');
-    await expect(page.locator(`[data-kata=${kata}] [data-reached=true]`)).toHaveText([
-      /^Solved/,
-      /^In time/,
-      /^From memory/,
-    ]);
+    await expect(reached).toHaveText([/^Solved/, /^In time/, /^From memory/]);
     await expect(page.getByRole('region', { name: 'The standard' })).toContainText('1 of 5');
     await takeScreenshots(page, 'home-standing', expectAccessible);
     await page.keyboard.press('g');

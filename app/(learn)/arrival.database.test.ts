@@ -47,19 +47,19 @@ async function newcomer(): Promise<{ learner: Actor; cohortId: string }> {
   return { learner, cohortId };
 }
 
-it('the three pages of a lesson’s way to the editor take 24 statements', async () => {
+it('the three pages of a lesson’s way to the editor take 23 statements', async () => {
   const { learner } = await newcomer();
   const home = await countStatements(learner, RootPage);
   const start = await countStatements(learner, WorkbenchPage);
   await startAttempt(learner, { kata, mode: 'timed' });
   expect({ home, start, editor: await countStatements(learner, WorkbenchPage) }).toEqual({
-    home: 6,
+    home: 5,
     start: 9,
     editor: 9,
   });
 });
 
-it('the three pages of an exam’s way to the editor take 20 statements', async () => {
+it('the three pages of an exam’s way to the editor take 19 statements', async () => {
   vi.useFakeTimers({ now: examMinute(1), toFake: ['Date'] });
   onTestFinished(() => void vi.useRealTimers());
   const { learner, cohortId } = await newcomer();
@@ -68,7 +68,7 @@ it('the three pages of an exam’s way to the editor take 20 statements', async 
   const start = await countStatements(learner, ExamPage);
   await storeSitting(learner, cohortId);
   expect({ home, start, editor: await countStatements(learner, WorkbenchPage, examKata) }).toEqual({
-    home: 6,
+    home: 5,
     start: 4,
     editor: 10,
   });

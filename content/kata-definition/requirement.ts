@@ -25,10 +25,8 @@ export interface KataRequirement extends Omit<Requirement, 'katas'> {
   column: { id: string; title: string };
 }
 
-/** A learner earns it with a pass within the time limit in which a bonus rule held. */
+/** A learner earns it with any whole pass in the kata's family in which a bonus rule held. */
 export interface BonusDistinction {
-  /** Unique among all katas. */
-  id: string;
   /** The id of a rule that the suite lists with `bonus: true`. */
   rule: string;
   title: string;

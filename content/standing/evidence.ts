@@ -24,7 +24,7 @@ const not = (why: WhyNot): Counting => ({ kind: 'does-not-count', why });
 export const isGivenUp = ({ mode, end }: Pick<AttemptItem, 'mode' | 'end'>): boolean =>
   mode !== 'practice' && end === 'abandoned';
 
-/** False for an attempt that was judged on a part of its kata. That sets no best time, and earns no distinction. */
+/** False for an attempt that was judged on a part of its kata. That sets no best time. */
 export const isWhole = (evidence: Evidence): boolean =>
   evidence.kind !== 'attempt' || evidence.submission.part === null;
 

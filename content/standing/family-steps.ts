@@ -19,10 +19,15 @@ export interface FamilyStep {
 
 /** Whether the kata has a pass or an accepted analysis, in any mode and at any time. */
 export const isSolved = (work: readonly WorkItem[], kata: string): boolean =>
-  work.some((item) => item.kata === kata && item.attempt !== null && !isGivenUp(item.attempt) && isSuccess(item));
+  work.some((item) => item.kata === kata && isSuccess(item));
 
-const isSuccess = (item: WorkItem): boolean =>
-  item.kind === 'submission' ? item.outcome === 'passed' : item.kind === 'analysis' && item.review.kind === 'accepted';
+/** Whether the item solves its kata. */
+export const isSuccess = (item: WorkItem): boolean =>
+  item.attempt !== null &&
+  !isGivenUp(item.attempt) &&
+  (item.kind === 'submission'
+    ? item.outcome === 'passed'
+    : item.kind === 'analysis' && item.review.kind === 'accepted');
 
 const isRemembered = (work: readonly WorkItem[], kata: string): boolean =>
   attemptsOf(work, kata).some(({ attempt, counting }) => attempt.mode === 'from-memory' && counting.kind === 'counts');

@@ -12,8 +12,8 @@ import type { SubmissionItem, WorkItem } from './work.ts';
 
 type Work = readonly WorkItem[];
 
-/** Every whole pass in time, oldest first. A later pass in one attempt may earn a bonus, or use another language. */
-export const passesInTime = (work: Work, kata: string): SubmissionItem[] =>
+/** Every whole pass in time, oldest first. A later pass in one attempt may use another language. */
+const passesInTime = (work: Work, kata: string): SubmissionItem[] =>
   work
     .filter((item): item is SubmissionItem => item.kind === 'submission' && item.kata === kata)
     .filter((item) => attemptsOf([item], kata)[0]?.counting.kind === 'counts' && item.part === null)
@@ -45,7 +45,7 @@ export const hasAnotherWay = (work: Work, kata: Kata, katas: readonly Kata[]): b
   kataFamily(kata, katas).reduce((sum, one) => sum + timesInTime(work, one), 0) >= 2 &&
   (kata.languages.length === 0 || waysPassed(work, kata, katas) >= 2);
 
-export const offersFluent = (katas: readonly Kata[]): boolean =>
+const offersFluent = (katas: readonly Kata[]): boolean =>
   katas.every((kata) => !kata.required || offersAnotherWay(kata, katas));
 
 export const isFluent = (work: Work, katas: readonly Kata[]): boolean =>
@@ -92,6 +92,6 @@ const stepInto = (kata: Kata, needed: string): NextBestStep => ({
   kind: 'begin',
   kata: kata.slug,
   title: kata.title,
-  text: `To become Fluent, pass every required kata in two ways. You still need ${needed}.`,
+  text: `To solve it another way, you still need ${needed}.`,
   ...wayInto(kata, 'timed'),
 });

@@ -1,5 +1,4 @@
-/** How far someone is in Break it. Wins earn a distinction per kata, and never meet a requirement. Pure. */
-import type { Distinction } from './standing.ts';
+/** How far someone is in Break it. Wins never meet a requirement. Pure. */
 
 /** It has no id, because that tells the bug. */
 export interface LevelScore {
@@ -19,14 +18,3 @@ export interface KataScores {
 }
 
 export const countWon = (levels: readonly LevelScore[]): number => levels.filter(({ best }) => best !== null).length;
-
-/** Needs every level of the kata, in any number of moves. */
-export function distinctionForWins({ kata, name, levels }: KataScores): Distinction {
-  const won = countWon(levels);
-  return {
-    id: `break-it-${kata}`,
-    title: `${name}: every level`,
-    text: `${won} of ${levels.length} levels won in Break it.`,
-    state: won === levels.length ? { kind: 'earned', submission: null } : { kind: 'open' },
-  };
-}

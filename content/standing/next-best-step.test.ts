@@ -10,7 +10,7 @@ import {
   selfAssessed,
   submission,
 } from '../testing/work-items.ts';
-import { nextBestStep, nextSteps, stepForKata } from './next-best-step.ts';
+import { neededSteps, nextBestStep, stepForKata } from './next-best-step.ts';
 import { requirementsOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
 
@@ -115,7 +115,7 @@ it('checking an argument is never a step, because the standard does not need it'
   const started = attempt('idempotent-payments', 'timed');
   const own = argument(started, { review: { kind: 'waiting', for: 'writer' } });
   const rest = [pass('raft-election'), analysed('a'), analysed('b'), ...everySentence, submission(started), own];
-  const steps = nextSteps(requirementsOf([...rest, pass('logical-clocks')], allOpen), allOpen);
+  const steps = neededSteps(requirementsOf([...rest, pass('logical-clocks')], allOpen), allOpen);
   expect(steps.map(({ step }) => step.href)).toEqual(['/katas/logical-clocks?start=from-memory']);
   expect(next(...rest, ...clocksMet).kind).toBe('complete');
 });
@@ -127,9 +127,10 @@ it('the next step asks to revise a returned analysis only if the requirement sti
   expect(next(unread, analysed('b'), analysed('c', returned)).kind).toBe('begin');
 });
 
-it('a pass offers one step per requirement, starting with that kata’s explanation', () => {
-  const steps = nextSteps(requirementsOf([pass('logical-clocks')], allOpen), allOpen, 'logical-clocks');
-  expect(steps.map(({ standing, step }) => [standing.requirement.number, step.href])).toEqual([
+it('a pass offers a step for each requirement, starting with that kata’s explanation', () => {
+  const steps = neededSteps(requirementsOf([pass('logical-clocks')], allOpen), allOpen, 'logical-clocks');
+  const firsts = [...Map.groupBy(steps, ({ standing }) => standing).values()].map(([first]) => first!);
+  expect(firsts.map(({ standing, step }) => [standing.requirement.number, step.href])).toEqual([
     [5, '/explanations/logical-clocks'],
     [2, '/katas/raft-election?start=practice'],
     [3, '/katas/idempotent-payments?start=practice'],

@@ -7,27 +7,17 @@ import { awaitsWriter, type NextBestStep, type RequirementStanding } from './sta
 import { countedIncident, type WritingItem } from './work.ts';
 
 /** A step, and the requirement that it belongs to. */
-interface RequirementStep {
+export interface RequirementStep {
   standing: RequirementStanding;
   step: NextBestStep;
 }
 
-/** The first of `nextSteps`, or why there is none. */
+/** The first of `neededSteps`, or why there is none. */
 export const nextBestStep = (
   requirements: readonly RequirementStanding[],
   katas: readonly Kata[],
   justPassed?: string,
-): NextBestStep => nextSteps(requirements, katas, justPassed)[0]?.step ?? nothingToBegin(requirements);
-
-/** At most one step per requirement, best first. */
-export function nextSteps(
-  requirements: readonly RequirementStanding[],
-  katas: readonly Kata[],
-  justPassed?: string,
-): RequirementStep[] {
-  const all = neededSteps(requirements, katas, justPassed);
-  return all.filter((one) => one === all.find(({ standing }) => standing === one.standing));
-}
+): NextBestStep => neededSteps(requirements, katas, justPassed)[0]?.step ?? nothingToBegin(requirements);
 
 /** The step that the standard needs for one kata: its own requirement first, then its explanation. */
 export function stepForKata(
@@ -46,7 +36,7 @@ export function stepForKata(
  * kata out, so that `katas` no longer requires it. Its steps then come last, unless its clock is running. An attempt
  * whose points are nearly due comes before other attempts.
  */
-function neededSteps(
+export function neededSteps(
   requirements: readonly RequirementStanding[],
   katas: readonly Kata[],
   justPassed?: string,

@@ -1,7 +1,8 @@
 /** Follows the suggested step from seeded histories, doing exactly what each link selects. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type Mode, modes } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { dayMs, hourMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import {
@@ -15,13 +16,15 @@ import {
   submission,
 } from '../testing/work-items.ts';
 import { familySteps, isSolved } from './family-steps.ts';
+import type { KataScores } from './level-scores.ts';
 import { milestonesOf } from './milestones.ts';
 import { nextStepOf } from './next-step.ts';
 import { requirementsOf } from './standard.ts';
-import type { NextBestStep } from './standing.ts';
-import type { ReviewState, WorkItem } from './work.ts';
+import type { NextBestStep, RequirementStanding } from './standing.ts';
+import type { AttemptItem, ReviewState, WorkItem } from './work.ts';
 
-const at = new Date(0);
+/** Long after all the work, so that no repeat waits and every repetition is due. */
+const at = new Date('2999-01-01');
 const unchecked: ReviewState = { kind: 'waiting', for: 'writer' };
 const ownChecks: ReviewState[] = [unchecked, selfAssessed, { kind: 'returned', at, by: { kind: 'writer' } }];
 
@@ -64,7 +67,13 @@ function someHistory(seed: number): WorkItem[] {
 }
 
 const stepFor = (work: WorkItem[], katas: Kata[], open = katas): NextBestStep =>
-  nextStepOf({ read: { work }, katas, studyPlan: { requirements: requirementsOf(work, katas), katas: open }, at });
+  nextStepOf({
+    read: { work, attempts: [] },
+    scores: [],
+    katas,
+    studyPlan: { requirements: requirementsOf(work, katas), katas: open },
+    at,
+  });
 
 /** The work after the learner has taken the step and succeeded. */
 function follow(step: NextBestStep, work: WorkItem[], katas: Kata[]): WorkItem[] {
@@ -140,4 +149,85 @@ test('the step towards Fluent names its pass, and avoids a kata that a course ha
 test('repetition follows the standard if the site cannot offer Fluent', () => {
   const katas = allOpen.map((kata) => without(kata, 'go', 'python'));
   expect(stepFor(walkTo('standard', [], katas), katas).text).toMatch(/^To make it stick/);
+});
+
+describe('after a pass', () => {
+  const practised = (kata: string) => submission(attempt(kata, 'practice'), { at });
+  const levels = (...best: (number | null)[]): KataScores[] => [
+    {
+      kata: 'raft-election',
+      name: 'Raft',
+      levels: best.map((moves, index) => ({ number: index + 1, title: '', par: 3, best: moves })),
+    },
+  ];
+
+  interface Situation {
+    laterMs?: number;
+    scores?: KataScores[];
+    attempts?: AttemptItem[];
+    /** What a course adds to the first requirement. */
+    points?: Pick<RequirementStanding, 'clock' | 'dueMs'>;
+    katas?: Kata[];
+  }
+
+  function hrefAfter(
+    work: WorkItem[],
+    { laterMs = 0, scores = [], attempts = [], points, katas = allOpen }: Situation = {},
+  ) {
+    const requirements = requirementsOf(work, allOpen).map((one, index) => (index === 0 ? { ...one, ...points } : one));
+    const studyPlan = { requirements, katas };
+    const now = new Date(at.getTime() + laterMs);
+    return nextStepOf({ read: { work, attempts }, scores, katas: allOpen, studyPlan, at: now }).href;
+  }
+
+  const clocks = [practised('logical-clocks')];
+  const repeat = '/katas/logical-clocks?start=timed';
+  const raft = '/katas/raft-election?start=practice';
+
+  test('the next kata comes first, and the timed repeat after a night', () => {
+    expect([0, 15, 16].map((hours) => hrefAfter(clocks, { laterMs: hours * hourMs }))).toEqual([raft, raft, repeat]);
+  });
+
+  test('points that are due within a week bring the repeat forward', () => {
+    const dueIn = (days: number) =>
+      hrefAfter(clocks, { points: { clock: 'needed', dueMs: at.getTime() + days * dayMs } });
+    expect([-1, 6, 8].map(dueIn)).toEqual([repeat, repeat, raft]);
+  });
+
+  test('a repeat that earns points goes before katas outside the course', () => {
+    const katas = allOpen.map((kata) => ({ ...kata, required: kata.slug === 'logical-clocks' }));
+    const explained = [...clocks, explanation('logical-clocks', { review: selfAssessed })];
+    expect(hrefAfter(explained, { points: { clock: 'needed' }, katas })).toBe(repeat);
+    expect(hrefAfter(explained, { katas })).toBe(raft);
+  });
+
+  test('a sequel, the levels and the optional katas all go before a repeat', () => {
+    const work: WorkItem[] = allOpen
+      .filter(({ required }) => required)
+      .flatMap(({ slug, languages }) => [
+        languages.length > 0
+          ? practised(slug)
+          : analysis(attempt(slug, 'practice', { incident: 'a' }), { at, review: selfAssessed }),
+        explanation(slug, { review: selfAssessed }),
+      ]);
+    expect(hrefAfter(work, { scores: levels(null) })).toBe('/katas/raft-log?start=practice');
+    work.push(practised('raft-log'));
+    expect(hrefAfter(work, { scores: levels(null) })).toBe('/katas/causal-broadcast?start=practice');
+    work.push(practised('causal-broadcast'));
+    expect(hrefAfter(work, { scores: levels(3, null) })).toBe('/break-it/raft-election/2');
+    const attempts = [attempt('election-on-etcd', 'timed', { end: null })];
+    expect(hrefAfter(work, { scores: levels(null), attempts })).toMatch(/^\/katas\//);
+    for (let left = allOpen.filter(({ slug }) => !isSolved(work, slug)).length; left > 0; left--) {
+      const slug = /^\/katas\/(.*)\?start=practice$/.exec(hrefAfter(work, { scores: levels(3) }))![1]!;
+      expect(isSolved(work, slug)).toBe(false);
+      work.push(practised(slug));
+    }
+    expect(hrefAfter(work, { scores: levels(3) })).toBe(repeat);
+  });
+
+  test('a learner who has met the standard gets something new that day, and a second language later', () => {
+    const work = [...walkTo('standard', [], allOpen), practised('raft-election')];
+    expect(hrefAfter(work)).toBe('/katas/raft-log?start=practice');
+    expect(hrefAfter(work, { laterMs: dayMs })).toBe(`${repeat}&language=python`);
+  });
 });

@@ -3,7 +3,6 @@ import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import { progressTowards } from './demands.ts';
-import { distinctionsOf } from './distinctions.ts';
 import { requiredKatas } from './required-katas.ts';
 import type { RequirementStanding, Standing } from './standing.ts';
 import type { WorkItem } from './work.ts';
@@ -49,12 +48,10 @@ export const requirementsOf = (work: readonly WorkItem[], katas: readonly Kata[]
 /** A learner's whole standing. `katas` says which katas they can start today. */
 export function standingOf(work: readonly WorkItem[], katas: readonly Kata[] = catalogue): Standing {
   const requirements = requirementsOf(work, katas);
-  const distinctions = distinctionsOf(work, katas);
   const waiting = requirements.flatMap(({ evidence }) => evidence.filter(({ counting }) => counting.kind === 'waits'));
   return {
     requirements,
     met: requirements.filter(({ state }) => state === 'met').length,
     waiting: waiting.length,
-    distinctions,
   };
 }

@@ -67,20 +67,13 @@ export interface RequirementStanding {
   missing: string | null;
   /** Set by a course whose points depend on an attempt with a clock. `urgent`: they are nearly due. `again`: a pass came too early. */
   clock?: 'needed' | 'urgent' | 'again';
-}
-
-export interface Distinction {
-  id: string;
-  title: string;
-  /** How to earn it, or the progress so far. */
-  text: string;
-  /** The submission that earned it; fluency and wins have no single one. */
-  state: { kind: 'earned'; submission: SubmissionItem | null } | { kind: 'open' };
+  /** When the first of those points are due, or close if they have no due time. */
+  dueMs?: number;
 }
 
 /** The step that advances a standing most, with its button's label and link. A link never starts the clock. */
 export interface NextBestStep {
-  kind: 'begin' | 'resume' | 'assess' | 'revise' | 'explain' | 'wait' | 'complete';
+  kind: 'begin' | 'resume' | 'assess' | 'revise' | 'explain' | 'play' | 'wait' | 'complete';
   /** Null if the step concerns no single kata. */
   kata: string | null;
   /** The step's heading. */
@@ -96,8 +89,6 @@ export interface Standing {
   met: number;
   /** How many pieces of prose wait for a review that could make them count. */
   waiting: number;
-  /** Those that passes earn. level-scores.ts has those for wins. */
-  distinctions: readonly Distinction[];
 }
 
 /** Whether prose counts by its review alone. */

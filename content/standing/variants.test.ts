@@ -7,6 +7,7 @@ import { isVariant } from '../kata-definition/variants.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
 import { familySteps } from './family-steps.ts';
+import { isFluent } from './fluent.ts';
 import { repetitionOf } from './kata-repetition.ts';
 import { requiredKatas } from './required-katas.ts';
 import { standingOf } from './standard.ts';
@@ -49,28 +50,24 @@ const isFluentByLanguage = (work: readonly WorkItem[]): boolean =>
     return counted.length >= 2 && (kata === 'outage-postmortem' || new Set(families).size >= 2);
   });
 
-const isFluent = (work: readonly WorkItem[]): boolean =>
-  standingOf(work, allOpen).distinctions.find(({ id }) => id === 'fluent')!.state.kind === 'earned';
-
 const histories = Array.from({ length: 200 }, (_, seed) => {
   const all = someHistory(seed);
   return { all, required: all.filter(({ kata }) => requiredKatas.includes(kata)) };
 });
 
-test('work on a variant changes no requirement and no bonus', () => {
+test('work on a variant changes no requirement', () => {
   for (const { all, required } of histories) {
     const before = standingOf(required, withoutVariants);
     const after = standingOf(all, allOpen);
-    const apartFromFluent = ({ distinctions: [_fluent, ...bonuses], ...rest }: typeof before) => ({ ...rest, bonuses });
-    expect(apartFromFluent(after)).toEqual(apartFromFluent(before));
+    expect(after).toEqual(before);
   }
 });
 
 test('variants take Fluent from nobody, and give it only to learners who passed one', () => {
   const seen = new Set<string>();
   for (const { all, required } of histories) {
-    expect(isFluent(required)).toBe(isFluentByLanguage(required));
-    seen.add(`${isFluent(required)}, then ${isFluent(all)}`);
+    expect(isFluent(required, allOpen)).toBe(isFluentByLanguage(required));
+    seen.add(`${isFluent(required, allOpen)}, then ${isFluent(all, allOpen)}`);
   }
   expect([...seen].toSorted()).toEqual(['false, then false', 'false, then true', 'true, then true']);
 });

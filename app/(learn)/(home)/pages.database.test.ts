@@ -3,6 +3,7 @@ import { folderKatas } from '#content/catalogue.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { pageTextOf } from '#server/testing/page-text.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import { someClass } from '#server/work/announcement/testing/class.ts';
@@ -27,8 +28,12 @@ it('the home page invites a new learner to practise the first kata', async () =>
   expect(home.targetsOf('Open kata')).toEqual(['/katas/logical-clocks?start=practice']);
   expect(home.rowOf(clocks)).toContain('Solved: not yet In time: not yet From memory: not yet Another way: not yet');
   expect(home.targetsOf('Raft leader election')).toEqual(['/katas/raft-election']);
-  expect(home.rowOf('Raft')).toContain('Optional: the same problem on etcd or on ZooKeeper');
+  expect(home.rowOf('Raft')).toContain('Optional: on etcd or on ZooKeeper');
   expect(home.text).not.toMatch(/cohort|review|requirement|Set up this installation/);
+  // The top bar adds ten, and nobody reads the diagram's description.
+  const main = pageTextOf(home.html.slice(home.html.indexOf('<main')).replaceAll(/<svg.*?<\/svg>/g, ''));
+  // A further kata in a folder may add its number, a short title and that it is optional.
+  expect(main.text.split(' ').length).toBeLessThanOrEqual(120 + 10 * folderKatas.length);
 });
 
 it('the home page leads from a failure to its counterexample', async () => {
@@ -40,12 +45,13 @@ it('the home page leads from a failure to its counterexample', async () => {
   expect(home.targetsOf('Step through the counterexample')).toEqual([`/submissions/${id}`]);
 });
 
-it('a first pass in practice shows as progress, and leads to a timed attempt', async () => {
+it('a first pass in practice shows as progress, and on a later day leads to a timed attempt', async () => {
   const learner = await someActor();
   await judged(await pastAttempt(learner, { mode: 'practice' }), 7, pass);
   const home = await readHome(learner);
   expect(home.rowOf(clocks)).toContain('Solved: done In time: not yet');
   expect(home.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
+  expect(home.html).toContain('node node-solved');
   // A folder's title and summary are its author's.
   const ours = folderKatas.reduce((text, kata) => text.replace(kata.title, '').replace(kata.summary, ''), home.text);
   expect(ours).not.toMatch(/Not met|0 of 5|count/);
@@ -55,9 +61,7 @@ it('an attempt on a service shows in its family’s row', async () => {
   const learner = await someActor();
   await startClock(learner, 'election-on-etcd', 'timed');
   const home = await readHome(learner);
-  expect(home.rowOf('Raft')).toMatch(
-    /Leader election on etcd · Optional In progress until .* the same problem on ZooKeeper/,
-  );
+  expect(home.rowOf('Raft')).toMatch(/Leader election on etcd · Optional In progress until .* Optional: on ZooKeeper/);
   expect(home.targetsOf('Continue')).toEqual(['/katas/election-on-etcd']);
 });
 
@@ -100,7 +104,7 @@ it('the home page lists a course’s katas first, with their points and dates', 
   );
   expect(home.rowOf('Idempotent payments API')).toContain('5 points to earn Locked until');
   expect(home.text).not.toMatch(/Share your work|In a cohort/);
-  expect(home.rowOf('Raft')).toContain('Optional: the same problem on ZooKeeper');
+  expect(home.rowOf('Raft')).toContain('Optional: on ZooKeeper');
 });
 
 it('a default cohort’s home keeps one list, and adds only its points', async () => {

@@ -1,7 +1,7 @@
 /** How a page that holds a sentence leads on, with only one filled button. Pure. */
 import { milestonesReachedBy, type Milestone } from '#content/standing/milestones.ts';
-import { nextSteps, stepForKata } from '#content/standing/next-best-step.ts';
-import { nextStepOf } from '#content/standing/next-step.ts';
+import { stepForKata } from '#content/standing/next-best-step.ts';
+import { canWait, stepsOn } from '#content/standing/next-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { Progress } from '#server/work/standing/progress.ts';
@@ -15,15 +15,15 @@ export interface WhatNext {
   leads: 'sentence' | 'step';
 }
 
-/** The kata's open points come first, then its sentence, which is best written while the kata is fresh. */
+/** The kata's open points come first unless they can wait a day, then its sentence, which is best written while the kata is fresh. */
 export function whatNext(progress: Progress, kata: string, sentence: OwnSentence | null): WhatNext {
   const { requirements, katas } = progress.studyPlan;
   const isOwed = sentence?.now.kind === 'write' || sentence?.now.kind === 'check';
   const isElsewhere = ({ href }: NextBestStep) => !isOwed || href !== `/explanations/${kata}`;
-  const toPoints = progress.course.grades[kata]?.some(canRise) ? stepForKata(requirements, katas, kata)?.step : null;
-  if (toPoints && isElsewhere(toPoints)) return { step: toPoints, leads: 'step' };
-  const steps = [nextStepOf(progress), ...nextSteps(requirements, katas).map(({ step }) => step)];
-  return { step: steps.find(isElsewhere) ?? null, leads: isOwed ? 'sentence' : 'step' };
+  const toPoints = progress.course.grades[kata]?.some(canRise) ? stepForKata(requirements, katas, kata) : null;
+  if (toPoints && isElsewhere(toPoints.step) && !canWait(progress, toPoints))
+    return { step: toPoints.step, leads: 'step' };
+  return { step: stepsOn(progress).find(isElsewhere) ?? null, leads: isOwed ? 'sentence' : 'step' };
 }
 
 /** The milestones that an attempt has reached, or its kata's sentence since `at`. Later attempts do not repeat them. */

@@ -21,7 +21,7 @@ export function MilestoneNote({ reached, record = null, className = '' }: Milest
       <div className="min-w-0">
         <h2>{fluent ? 'You are Fluent' : 'You have met the standard'}</h2>
         <p className="mt-0.5 text-ink-2">
-          {fluent && 'You have passed every required kata in two ways, within the time limit. '}
+          {fluent && 'You have solved every required kata another way. '}
           {reached.includes('standard') && (
             <>
               All {countInWords(standard)} requirements {fluent && 'of the standard '}are met.{' '}

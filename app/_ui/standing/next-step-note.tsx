@@ -1,4 +1,4 @@
-/** The standard's next step, shown at the end of a piece of work. */
+/** What to do next, shown at the end of a piece of work. */
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { buttonClass } from '../controls/button.tsx';
 import { Link } from '../controls/link.tsx';
@@ -12,7 +12,7 @@ interface NextStepNoteProps {
 
 export function NextStepNote({ step, primary, className }: NextStepNoteProps) {
   return (
-    <section aria-label="Next step" className={`flex flex-wrap items-center gap-x-4 gap-y-2 ${className}`}>
+    <section aria-label="What’s next" className={`flex flex-wrap items-center gap-x-4 gap-y-2 ${className}`}>
       <p className="min-w-0 grow basis-64">
         <b className="block">{step.kata === null ? step.title : `Next: ${step.title}`}</b>
         <span className="text-13 text-ink-2">{step.text}</span>

@@ -1,9 +1,15 @@
 /**
- * A requirement's state as a word and a glyph: full, half, a node within a node, or empty. The ring uses the same
- * glyphs.
+ * A requirement's state as a word and a glyph: full, half, a node within a node, a tick, or empty. The ring uses the
+ * same glyphs.
  */
-import { isSolved } from '#content/standing/family-steps.ts';
+import { isSuccess } from '#content/standing/family-steps.ts';
 import type { Evidence, RequirementStanding, RequirementState } from '#content/standing/standing.ts';
+
+/** `solved`: no work counts yet, but the kata is solved, and so must not look untouched. */
+export type NodeState = RequirementState | 'solved';
+
+export const nodeStateOf = ({ state, evidence }: RequirementStanding): NodeState =>
+  state === 'open' && evidence.some(showsSolved) ? 'solved' : state;
 
 /** Draws the node at `x`, `y`, in the enclosing SVG's units. */
 export function RequirementNode({
@@ -13,7 +19,7 @@ export function RequirementNode({
   radius,
   strokeWidth,
 }: {
-  state: RequirementState;
+  state: NodeState;
   x: number;
   y: number;
   radius: number;
@@ -26,11 +32,18 @@ export function RequirementNode({
         <path className="filled" d={`M${x} ${y + radius}a${radius} ${radius} 0 0 1 0 ${-2 * radius}z`} />
       )}
       {state === 'in-review' && <circle className="filled" cx={x} cy={y} r={radius * 0.42} />}
+      {state === 'solved' && (
+        <path
+          className="solved-tick"
+          d={`M${x - radius * 0.45} ${y}l${radius * 0.32} ${radius * 0.34}l${radius * 0.58} ${radius * -0.66}`}
+          strokeWidth={strokeWidth}
+        />
+      )}
     </>
   );
 }
 
-export function RequirementGlyph({ state }: { state: RequirementState }) {
+export function RequirementGlyph({ state }: { state: NodeState }) {
   return (
     <svg className="standing-ring glyph" viewBox="0 0 14 14" aria-hidden="true">
       <RequirementNode state={state} x={7} y={7} radius={5.25} strokeWidth={1.5} />
@@ -38,17 +51,19 @@ export function RequirementGlyph({ state }: { state: RequirementState }) {
   );
 }
 
-const tones: Record<RequirementState, string> = {
+const tones: Record<NodeState, string> = {
   met: 'text-ai',
   'in-review': 'text-ochre',
   partly: 'font-normal text-ink-2',
+  solved: 'font-normal text-ink-2',
   open: 'font-normal text-ink-3',
 };
 
 export function RequirementStatus({ standing, className = '' }: { standing: RequirementStanding; className?: string }) {
+  const state = nodeStateOf(standing);
   return (
-    <span className={`status ${tones[standing.state]} ${className}`}>
-      <RequirementGlyph state={standing.state} />
+    <span className={`status ${tones[state]} ${className}`}>
+      <RequirementGlyph state={state} />
       {requirementWord(standing)}
     </span>
   );
@@ -74,4 +89,4 @@ export function requirementWord({ state, have, need, evidence }: RequirementStan
 }
 
 const showsSolved = (one: Evidence): boolean =>
-  one.kind !== 'explanation' && isSolved([one.kind === 'attempt' ? one.submission : one.writing], one.attempt.kata);
+  one.kind !== 'explanation' && isSuccess(one.kind === 'attempt' ? one.submission : one.writing);

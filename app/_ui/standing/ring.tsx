@@ -1,31 +1,28 @@
 /** Draws a standing in the shape of the logo: one node per requirement, with neighbours joined if both are met. */
 import { countInWords } from '#content/standing/count-in-words.ts';
-import type { RequirementState, Standing } from '#content/standing/standing.ts';
-import { requirementWord, RequirementNode } from './requirement-state.tsx';
-import { layoutRing, ringSizes, type RingSize } from './ring-layout.ts';
+import type { Standing } from '#content/standing/standing.ts';
+import { type NodeState, nodeStateOf, requirementWord, RequirementNode } from './requirement-state.tsx';
+import { layoutRing, ringMeasures } from './ring-layout.ts';
 
 interface RequirementRingProps {
   /** One for each requirement, in order. */
-  states: readonly RequirementState[];
+  states: readonly NodeState[];
   label: string;
-  size: RingSize;
 }
 
 export function StandingRing({
   standing: { requirements, met },
-  size,
 }: {
   standing: Pick<Standing, 'requirements' | 'met'>;
-  size: RingSize;
 }) {
   const words = requirements.map((one) => `${one.requirement.number}: ${requirementWord(one).toLowerCase()}`);
   const label = `${met} of ${requirements.length} requirements met. ${words.join(', ')}.`;
-  return <RequirementRing states={requirements.map(({ state }) => state)} label={label} size={size} />;
+  return <RequirementRing states={requirements.map(nodeStateOf)} label={label} />;
 }
 
-function RequirementRing({ states, label, size }: RequirementRingProps) {
-  const edge = ringSizes[size];
-  const { nodes, arcs, nodeRadius, strokeWidth } = layoutRing(states.length, size);
+function RequirementRing({ states, label }: RequirementRingProps) {
+  const { edge, nodeRadius, strokeWidth } = ringMeasures;
+  const { nodes, arcs } = layoutRing(states.length);
   return (
     <svg
       className="standing-ring"
@@ -39,19 +36,16 @@ function RequirementRing({ states, label, size }: RequirementRingProps) {
         const joined = [index, (index + 1) % arcs.length].every((at) => states[at] === 'met');
         return <path key={path} className={joined ? 'link link-on' : 'link'} d={path} />;
       })}
-      {states.map((state, index) => {
-        const { at, number } = nodes[index]!;
-        return (
-          <g key={`${at.x} ${at.y}`}>
-            <RequirementNode state={state} x={at.x} y={at.y} radius={nodeRadius} strokeWidth={strokeWidth} />
-            {size === 'large' && (
-              <text x={number.x} y={number.y}>
-                {index + 1}
-              </text>
-            )}
-          </g>
-        );
-      })}
+      {nodes.map(({ x, y }, index) => (
+        <RequirementNode
+          key={`${x} ${y}`}
+          state={states[index]!}
+          x={x}
+          y={y}
+          radius={nodeRadius}
+          strokeWidth={strokeWidth}
+        />
+      ))}
     </svg>
   );
 }
@@ -61,6 +55,5 @@ export const Seal = ({ requirements }: { requirements: readonly unknown[] }) => 
   <RequirementRing
     states={requirements.map(() => 'met')}
     label={`All ${countInWords(requirements)} requirements met`}
-    size="small"
   />
 );

@@ -36,7 +36,6 @@ export const kata: Kata = {
   },
   distinctions: [
     {
-      id: 'claim-recovery',
       rule: 'stale-claim-recovered',
       title: 'Claim recovery after a crash',
       text: 'The handler takes over a claim left behind by a crash.',

@@ -39,7 +39,6 @@ export const kata: Kata = {
   },
   distinctions: [
     {
-      id: 'raft-partition',
       rule: 'partition-majority-elects',
       title: 'Raft’s 2–3 partition',
       text: 'When the cluster splits 2–3, the three-node side elects a leader.',

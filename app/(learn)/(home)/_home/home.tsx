@@ -1,4 +1,5 @@
-/** The home page: the next step, and a row per family of katas. */
+/** The home page: the next step, a row per family of katas, and the standard beside them. */
+import { isSuccess } from '#content/standing/family-steps.ts';
 import { selectOptionalQuestion } from '#server/cohorts/cohort/agreement.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { requireActor } from '#server/requests/session/session.ts';
@@ -28,11 +29,13 @@ export async function Home() {
     selectOptionalQuestion(actor),
     selectChores(actor),
   ]);
-  const { cohorts } = home;
+  const { cohorts, complete } = home;
+  // An empty ring would only be one more thing for a newcomer to understand.
+  const showsStandard = home.stricter.length > 0 || home.standing.met > 0 || home.work.some(isSuccess);
   return (
     <>
       <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page max-w-[68rem] outline-none">
+      <main id="main" tabIndex={-1} className={`page outline-none ${showsStandard ? '' : 'max-w-[68rem]'}`}>
         <div className="flex flex-wrap items-baseline justify-between gap-x-6">
           <h1>Katas</h1>
           {cohorts.length > 0 && (
@@ -46,22 +49,21 @@ export async function Home() {
             </p>
           )}
         </div>
-        <p className="mt-1 text-ink-2">A kata is a short exercise that you repeat until you know it by heart.</p>
+        <p className="mt-1 text-ink-2">A kata is a short exercise that you learn by heart.</p>
         <DiskNotice disk={disk} />
         <Invitations actor={actor} />
         <Notices account={actor.id} />
         <Unread account={actor.id} />
         <ExamNotes home={home} />
-        <MilestoneNote reached={home.milestones} record={home.record} className="mt-5" />
+        {complete && <MilestoneNote reached={['standard']} record={complete.record} className="mt-5" />}
         <NextPanel next={home.next} violation={home.violation} />
         <ShareQuestion cohort={unanswered} />
-        <KataLists home={home} />
-        <p className="mt-3 max-w-[100ch] text-13 text-ink-3">
-          Solve a kata at your own pace, then within its time limit, then without the instructions. Another way means a
-          second language, a service such as etcd, or a second outage. Keep following the blue button, and you will
-          reach the finish line, which we call the standard.
-        </p>
-        <StandardLine standing={home.standing} stricter={home.stricter} />
+        <div className={showsStandard ? 'beside-standard [--standard:15rem]' : undefined}>
+          <div>
+            <KataLists home={home} />
+          </div>
+          {showsStandard && <StandardLine standing={home.standing} stricter={home.stricter} />}
+        </div>
       </main>
     </>
   );

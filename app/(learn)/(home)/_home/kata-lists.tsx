@@ -3,9 +3,8 @@ import { Fragment } from 'react';
 import { GradeChanges } from '#app/(learn)/_course/grade-changes.tsx';
 import { keyOf } from '#app/(learn)/_course/grade-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { numberOf, parentOf } from '#content/kata-definition/numbering.ts';
-import { isVariant, kataFamily, variantsOf } from '#content/kata-definition/variants.ts';
-import { familySteps, type FamilyStep } from '#content/standing/family-steps.ts';
+import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
+import { familyRows } from '#content/standing/family-rows.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
@@ -67,29 +66,20 @@ const SecretAssignments = ({ home: { course } }: { home: Home }) =>
     );
   });
 
-/** A variant stands in its kata's row if the list holds both. A sequel has steps of its own, and so a row. */
 function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
   return (
     <ol>
-      {katas
-        .filter(({ variantOf }) => !katas.some(({ slug }) => slug === variantOf))
-        .map((kata) => (
-          <KataRow
-            key={kata.slug}
-            {...rowOf(home, kata)}
-            number={parentOf(kata) === undefined && !kata.own ? numberOf(kata, home.katas) : null}
-            continues={kata.sequelOf === undefined ? null : numberOf(kata, home.katas)}
-            steps={stepsOf(home, kata)}
-            variants={variantsOf(kata, katas).map((variant) => rowOf(home, variant))}
-          />
-        ))}
+      {familyRows(home, katas, home.katas).map(({ kata, variants, family }) => (
+        <KataRow
+          key={kata.slug}
+          {...rowOf(home, kata)}
+          family={family}
+          variants={variants.map((variant) => rowOf(home, variant))}
+          isNewcomer={home.work.length === 0}
+        />
+      ))}
     </ol>
   );
-}
-
-/** A course may set a variant without its kata. The rest of the family then says nothing about that row. */
-function stepsOf({ work, katas }: Home, kata: Kata): FamilyStep[] {
-  return familySteps(work, kata, isVariant(kata) ? [kata] : katas);
 }
 
 /** Null if the filled button offers the same step, or if the family is unsolved, because its title then leads in. */

@@ -2,11 +2,11 @@
 import { ofKata } from '#content/find-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
-import { type Milestone, milestonesOf } from '#content/standing/milestones.ts';
+import { isFluent } from '#content/standing/fluent.ts';
+import type { Earner } from '#content/standing/marks.ts';
 import { stepForKata } from '#content/standing/next-best-step.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
-import type { WorkItem } from '#content/standing/work.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import type { CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
@@ -17,7 +17,7 @@ import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
 import { nextStep, type NextStep } from './next/next-step.ts';
 
-export interface Home {
+export interface Home extends Earner {
   /** Ours and the courses' own, with this learner's limits. */
   katas: readonly Kata[];
   /** By slug, for each of `katas`. */
@@ -30,35 +30,36 @@ export interface Home {
   /** The cohorts that count less than `standing`. */
   stricter: readonly CohortStanding[];
   next: NextStep;
-  milestones: readonly Milestone[];
-  /** The token of the learner's record of completion. */
-  record: string | null;
+  /** Null until the standard is met. `record` is the token of the learner's record of completion. */
+  complete: { record: string | null } | null;
   /** The violation that opens the submission that needs fixing, if it broke a rule. */
   violation: Violation | null;
-  work: readonly WorkItem[];
   course: CourseProgress;
 }
 
 export async function loadHome(actor: Actor): Promise<Home> {
-  const [progress, record] = await Promise.all([selectProgress(actor), selectOwnRecord(actor)]);
-  const { read, katas, standing, cohorts, course, studyPlan, at } = progress;
+  const progress = await selectProgress(actor);
+  const { read, scores, katas, standing, cohorts, course, studyPlan, at } = progress;
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
   const next = nextStep({ katas, summaries, work: read.work, step: nextStepOf(progress), exams: course.exams });
   const mend = next.kind === 'advance' ? next.mend : null;
   const neededFor = (slug: string) => stepForKata(studyPlan.requirements, studyPlan.katas, slug)?.step ?? null;
+  const asked = new Set(studyPlan.requirements.flatMap(({ requirement }) => requirement.katas));
+  const isComplete = standing.met === standing.requirements.length;
   return {
     katas,
     summaries,
     standing,
     next,
-    record: record?.token ?? null,
+    complete: isComplete ? { record: (await selectOwnRecord(actor))?.token ?? null } : null,
     course,
-    needed: Object.fromEntries(katas.map(({ slug }) => [slug, neededFor(slug)])),
-    milestones: milestonesOf(read.work, katas),
+    needed: Object.fromEntries([...asked].map((slug) => [slug, neededFor(slug)])),
     cohorts: cohorts.map(({ name }) => name),
     stricter: cohorts.filter((cohort) => countsLess(cohort.standing, standing)),
     violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,
     work: read.work,
+    scores,
+    isFluent: isFluent(read.work, katas),
   };
 }
 

@@ -1,4 +1,4 @@
-/** How far the learner is with the standard, below the katas. The Progress page has the details. */
+/** How far the learner is with the standard, beside the katas. The Progress page has the details. */
 import { counted } from '#contract/text/counted.ts';
 import type { CohortStanding } from '#server/work/standing/progress.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -6,20 +6,19 @@ import { StandingRing } from '#ui/standing/ring.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 import type { Home } from './load-home.ts';
 
-/** Waits for the first met requirement, because an empty ring would belittle a first pass. */
 export function StandardLine({ standing, stricter }: Pick<Home, 'standing' | 'stricter'>) {
   const { met, requirements } = standing;
-  if (met === 0 && stricter.length === 0) return null;
   return (
-    <section aria-label="The standard" className="mt-8 flex items-center gap-5">
-      <StandingRing standing={standing} size="small" />
-      <div className="grid min-w-0 gap-2">
+    <section aria-label="The standard" className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3">
+      <StandingRing standing={standing} />
+      <div className="grid min-w-0 grow basis-48 gap-2">
         <p className="text-ink-2">
           <b className="block text-17 text-ink">
-            {met} of {requirements.length} requirements met
+            {/* A count of none would belittle a first pass. */}
+            {met === 0 ? 'The standard' : `${met} of ${requirements.length} requirements met`}
           </b>{' '}
-          Together they are the standard, which earns you a record of completion.{' '}
-          <Link href="/standing">See the requirements</Link>
+          {met === 0 ? 'Passes against the clock lead to' : 'Together they are the standard, which earns you'} a record
+          of completion. <Link href="/standing">See the requirements</Link>
         </p>
         {stricter.map((cohort, index) => (
           <CohortCount key={index} {...cohort} />

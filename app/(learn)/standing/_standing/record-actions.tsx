@@ -1,4 +1,4 @@
-/** The section beside the ring for creating or managing the record of completion. */
+/** The section below the requirements for creating or managing the record of completion. */
 import { countInWords } from '#content/standing/count-in-words.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import { requireActor } from '#server/requests/session/session.ts';
@@ -12,9 +12,9 @@ export async function RecordActions({ standing }: { standing: Standing }) {
   const complete = standing.met === standing.requirements.length;
   return (
     <section aria-labelledby="record" className="print:hidden">
-      <h2 id="record" className="border-b border-line-strong pb-1.5 text-14">
+      <h3 id="record" className="text-14">
         Record of completion
-      </h2>
+      </h3>
       {own ? (
         <OwnRecord token={own.token} issuedAtMs={own.issuedAt.getTime()} reachable={isOpenToNetwork()} />
       ) : complete ? (

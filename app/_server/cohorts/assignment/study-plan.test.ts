@@ -123,6 +123,12 @@ describe('the next step', () => {
     expect(stepIf(0.9, 0).text).toContain('Practice has no time limit.');
   });
 
+  test('a requirement carries the due time of the points that still need a clock', () => {
+    const dueMs = (work: WorkItem[]) =>
+      see([someCourse({ [raft]: { due: wall(3) } })], work).requirements.flatMap((one) => one.dueMs ?? []);
+    expect([dueMs([]), dueMs(done)]).toEqual([[daysOn(3)], []]);
+  });
+
   test('a kata that is due today comes before overdue and untouched ones, even if it is partly done', () => {
     const course = someCourse({ [raft]: { due: wall(-3) }, [clocks]: { due: wall(0.5) } });
     expect(see([course]).step.href).toBe(`/katas/${clocks}?start=timed`);

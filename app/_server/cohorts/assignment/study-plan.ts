@@ -13,7 +13,7 @@ import type { WorkItem, WritingItem } from '#content/standing/work.ts';
 import { mayBeginKata, mayUseKata } from '#domain/kata/policy.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
-import { inOrderOfDates } from './next-date.ts';
+import { earliest, inOrderOfDates } from './next-date.ts';
 import { assignmentsOn, isKnown, type OwnAssignment, type OwnCourse } from './own-course.ts';
 import type { OwnGrade } from './own-grade.ts';
 
@@ -120,7 +120,9 @@ function withReturnedArgument(standing: RequirementStanding, work: readonly Work
 function withPoints(standing: RequirementStanding, askers: readonly Asker[]): RequirementStanding {
   const clock = (['urgent', 'needed'] as const).find((one) => askers.some(({ grade }) => grade.clock === one));
   const isRepeat = clock === 'needed' && askers.some(({ grade }) => grade.outside === 'early');
-  return clock ? { ...standing, clock: isRepeat ? 'again' : clock } : standing;
+  if (!clock) return standing;
+  const due = earliest(askers.map(({ grade }) => (grade.clock === 'needless' ? null : (grade.due ?? grade.closes))));
+  return { ...standing, clock: isRepeat ? 'again' : clock, ...(due && { dueMs: due.atMs }) };
 }
 
 /** Tells a learner why work that meets the standard may not be enough. Null if the course takes any. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { catalogue, findKata } from '#content/catalogue.ts';
 import { levelSets } from '#content/level-sets.ts';
-import { distinctionForWins } from '#content/standing/level-scores.ts';
+import { marksOf } from '#content/standing/marks.ts';
 import { withClock } from '#domain/clock.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -37,17 +38,19 @@ async function someClass() {
   };
 }
 
-it.each(levelSets)('winning every level of $name earns a distinction, and meets no requirement', async (set) => {
+it.each(levelSets)('winning every level of $name earns a mark, and meets no requirement', async (set) => {
   const actor = await withPass(await someActor(), set.kata);
   const before = await selectStanding(actor);
   const earned = async () =>
-    (await selectScores(actor)).map(distinctionForWins).filter(({ state }) => state.kind === 'earned');
+    marksOf({ work: [], scores: await selectScores(actor), isFluent: false }, findKata(set.kata)!, catalogue).map(
+      ({ title }) => title,
+    );
   await keepWin(actor.id, set.kata, 'a-withdrawn-level', ['wait']);
   for (const [index, { shortest: moves }] of set.levels.entries()) {
-    expect(await earned()).toEqual([]);
+    expect(await earned()).toEqual(index === 0 ? [] : [`Break it: ${index} of ${set.levels.length}`]);
     expect((await claim(actor, set.kata, index + 1, moves)).status).toBe(200);
   }
-  expect(await earned()).toMatchObject([{ title: `${set.name}: every level` }]);
+  expect(await earned()).toEqual(['Break it: every level']);
   expect(await selectStanding(actor)).toEqual(before);
 });
 

@@ -1,9 +1,9 @@
 /** Stores wins and reads them back. Nothing here checks a policy. */
-import { levelSets } from '#content/level-sets.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { now } from '#domain/clock.ts';
 import type { Win } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { scoresOf } from '../standing/scores.ts';
 
 /**
  * Keeps a confirmed win unless an earlier one is as short, and returns the fewest moves so far. It is one statement, so
@@ -32,15 +32,3 @@ export async function listScores(ids: readonly string[]): Promise<Map<string, Ka
 }
 
 export const selectScores = async ({ id }: { id: string }): Promise<KataScores[]> => (await listScores([id])).get(id)!;
-
-const scoresOf = (wins: readonly Pick<Win, 'kata' | 'level' | 'moveCount'>[]): KataScores[] =>
-  levelSets.map(({ kata, name, levels }) => ({
-    kata,
-    name,
-    levels: levels.map(({ id, title, shortest }, index) => ({
-      number: index + 1,
-      title,
-      par: shortest.length,
-      best: wins.find((win) => win.kata === kata && win.level === id)?.moveCount ?? null,
-    })),
-  }));

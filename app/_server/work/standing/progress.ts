@@ -1,6 +1,7 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their courses. */
 import { countedIn } from '#content/course/grade.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
+import type { KataScores } from '#content/standing/level-scores.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
@@ -11,7 +12,10 @@ import { assignmentsOn, listOwnCourses } from '#server/cohorts/assignment/own-co
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectLearnerWork, type LearnerWork } from './work.ts';
+import type { Hiding } from '../visibility/policy.ts';
+import { scoresOf } from './scores.ts';
+import { readWorkRows } from './work-rows.ts';
+import { learnerWorkOf, type LearnerWork } from './work.ts';
 
 /** The standing that one of a learner's cohorts counts. */
 export interface CohortStanding {
@@ -21,6 +25,8 @@ export interface CohortStanding {
 
 export interface Progress {
   read: LearnerWork;
+  /** In Break it. */
+  scores: readonly KataScores[];
   /** Ours and their courses' own, with this learner's own limits and the languages on offer. */
   katas: readonly Kata[];
   standing: Standing;
@@ -30,10 +36,10 @@ export interface Progress {
   at: Date;
 }
 
-/** Reads the actor's own progress. `at` decides which dates are still ahead. */
-export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
-  const [all, known, courses] = await Promise.all([
-    selectLearnerWork(actor),
+/** Reads the actor's own progress. `at` decides which dates are still ahead. `hidings` are for `selectLearnerWork`. */
+export async function selectProgress(actor: Actor, at: Date = now(), hidings?: readonly Hiding[]): Promise<Progress> {
+  const [rows, known, courses] = await Promise.all([
+    readWorkRows(actor.id, null, { withWins: true }),
     selectOwnKatas(actor),
     listOwnCourses(actor.id),
   ]);
@@ -41,7 +47,7 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
     .filter(({ slug, own }) => !own || own.access === 'open' || assignmentsOn(courses, slug).length > 0)
     .map((kata) => asOffered(actor, kata));
   const read = withoutHeadlines(
-    all,
+    await learnerWorkOf(actor.id, rows, hidings),
     known.flatMap(({ slug, own }) => (own?.access === 'sat' ? slug : [])),
   );
   // An own kata counts for a course, but never for a standing.
@@ -52,7 +58,8 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
   }));
   const course = courseProgressOf(courses, read, at.getTime(), katas);
   const studyPlan = studyPlanOf(courses, course, read.work, katas);
-  return { read, katas, standing: standingOf(read.work, ours), cohorts, course, studyPlan, at };
+  const scores = scoresOf(rows.wins);
+  return { read, scores, katas, standing: standingOf(read.work, ours), cohorts, course, studyPlan, at };
 }
 
 /** A headline says what a kata asks, which stays secret while others may still sit its exam. */

@@ -7,6 +7,7 @@ import { database } from '#server/database.ts';
 import { attemptColumns } from '../attempt/rows.ts';
 import { leadColumn, type Gist } from '../submission/summary.ts';
 import type { ReviewSummary } from '../writing/state.ts';
+import type { WinRow } from './scores.ts';
 
 export type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
   Omit<Gist, 'outcome'> & { attemptId: string };
@@ -21,22 +22,30 @@ export type WritingRow = Omit<Writing, 'by' | 'text'> & {
 };
 
 /** Each list has its oldest row first. */
-interface WorkRows {
+export interface WorkRows {
   attempts: Attempt[];
   submissions: SubmissionRow[];
   writings: WritingRow[];
+  /** Empty unless they were asked for. */
+  wins: WinRow[];
 }
 
 /** A null `kata` means all of them. */
-export async function readWorkRows(accountId: string, kata: string | null): Promise<WorkRows> {
-  const [{ attempts, submissions, writings }] = await database().$select<[WorkRows]>`
+export async function readWorkRows(
+  accountId: string,
+  kata: string | null,
+  { withWins = false } = {},
+): Promise<WorkRows> {
+  const [{ attempts, submissions, writings, wins = [] }] = await database().$select<[WorkRows]>`
     select ${asJson(attemptsOf(accountId, kata))} as attempts,
       ${asJson(submissionsOf(accountId, kata))} as submissions,
-      ${asJson(writingsOf(accountId, kata))} as writings`;
+      ${asJson(writingsOf(accountId, kata))} as writings
+      ${withWins ? Prisma.sql`, ${asJson(winsOf(accountId))} as wins` : Prisma.empty}`;
   return {
     attempts: withDates(attempts, ['startedAt', 'deadlineAt', 'endedAt', 'standardDeadlineAt']),
     submissions: withDates(submissions, ['at']),
     writings: withDates(writings, ['createdAt']),
+    wins,
   };
 }
 
@@ -52,6 +61,9 @@ const attemptsOf = (accountId: string, kata: string | null): Prisma.Sql => Prism
   select ${attemptColumns} from "Attempt"
   where "accountId" = ${accountId}::uuid and kata = coalesce(${kata}, kata)
   order by "startedAt", id`;
+
+const winsOf = (accountId: string): Prisma.Sql => Prisma.sql`
+  select kata, level, "moveCount" from "Win" where "accountId" = ${accountId}::uuid`;
 
 /** Unpacks each verdict once, for the few fields that we need. */
 const submissionsOf = (accountId: string, kata: string | null): Prisma.Sql => Prisma.sql`

@@ -15,7 +15,7 @@ import { attemptFields } from '../attempt/detail.ts';
 import { summaryOf, rulesForUntitled } from '../submission/summary.ts';
 import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { selfAcceptance, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
-import { readWorkRows, type SubmissionRow, type WritingRow } from './work-rows.ts';
+import { readWorkRows, type SubmissionRow, type WorkRows, type WritingRow } from './work-rows.ts';
 
 export interface LearnerWork {
   /** Every attempt, oldest first, including those with nothing submitted. */
@@ -28,15 +28,16 @@ export interface LearnerWork {
  * The caller must have checked the policy. `hidings` are the viewer's, which a page must give if it shows headlines or
  * sentences. Hidden work comes without its broken rule and its sentence.
  */
-export const selectLearnerWork = ({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerWork> =>
-  readLearnerWork(id, null, hidings);
+export const selectLearnerWork = async ({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerWork> =>
+  learnerWorkOf(id, await readWorkRows(id, null), hidings);
 
 /** A learner's own work on one kata, which is all that its grade rests on. */
-export const selectKataWork = ({ id }: { id: string }, kata: string): Promise<LearnerWork> => readLearnerWork(id, kata);
+export const selectKataWork = async ({ id }: { id: string }, kata: string): Promise<LearnerWork> =>
+  learnerWorkOf(id, await readWorkRows(id, kata));
 
-/** A null `kata` means all of them. */
-async function readLearnerWork(id: string, kata: string | null, hidings?: readonly Hiding[]): Promise<LearnerWork> {
-  const { submissions, writings, attempts: rows } = await readWorkRows(id, kata);
+/** `id` is the learner's. */
+export async function learnerWorkOf(id: string, read: WorkRows, hidings?: readonly Hiding[]): Promise<LearnerWork> {
+  const { submissions, writings, attempts: rows } = read;
   const attempts = rows.map(attemptItem);
   const memberships = writings.length === 0 ? [] : await readMemberships(id);
   const today = await rulesForUntitled(submissions);

@@ -1,8 +1,9 @@
 /** One family's row: its kata, the same problem on real services, and the learner's steps. */
 import type { ReactNode } from 'react';
 import { onService } from '#content/kata-definition/variants.ts';
+import type { Family } from '#content/standing/family-rows.ts';
+import { FamilyRow, type Line } from '#ui/standing/family-row.tsx';
 import { KataState, type KataStateProps } from './kata-state.tsx';
-import { RowView, type Family, type Line } from './row-view.tsx';
 
 export interface Row extends KataStateProps {
   /** Whether to say that nobody asks for it. */
@@ -11,25 +12,26 @@ export interface Row extends KataStateProps {
   terms: ReactNode;
 }
 
-interface KataRowProps extends Row, Family {
+interface KataRowProps extends Row {
+  family: Family;
   variants: readonly Row[];
+  /** A newcomer has enough to read, so an optional kata shows them only its title. */
+  isNewcomer: boolean;
 }
 
 /** A variant gets a line of its own only if there is something to say about it. */
 const needsLine = ({ kata, terms, summary, access }: Row): boolean =>
   Boolean(terms) || summary.running !== null || summary.practising || access !== 'usual' || kata.status !== 'open';
 
-export function KataRow({ number, continues, steps, variants, ...row }: KataRowProps) {
+export function KataRow({ family, variants, isNewcomer, ...row }: KataRowProps) {
   const services = variants
     .filter((variant) => !needsLine(variant))
     .map(({ kata, summary }) => ({ slug: kata.slug, title: onService(kata), solved: summary.solved }));
   return (
-    <RowView
-      number={number}
-      continues={continues}
-      steps={steps}
+    <FamilyRow
+      {...family}
       kata={lineOf(row)}
-      summary={row.kata.summary}
+      summary={isNewcomer && row.optional ? null : row.kata.summary}
       variants={variants.filter(needsLine).map(lineOf)}
       services={services}
     />

@@ -1,11 +1,14 @@
 'use client';
-/** Draws a family's row. It is a client component, because React sends these few values for less than their markup. */
+/**
+ * Draws a family's row, at home and on Progress. It is a client component, because React sends these few values for less
+ * than their markup.
+ */
 import { Check } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
-import type { FamilyStep } from '#content/standing/family-steps.ts';
-import { Link } from '#ui/controls/link.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
-import { Steps } from '#ui/standing/steps.tsx';
+import type { Family } from '#content/standing/family-rows.ts';
+import { Link } from '../controls/link.tsx';
+import { smallIcon } from '../signs/icon.ts';
+import { Steps } from './steps.tsx';
 
 interface Named {
   slug: string;
@@ -19,24 +22,17 @@ export interface Line extends Named {
   notes: ReactNode;
 }
 
-export interface Family {
-  /** Null for an own kata, for a sequel, and for a variant that stands apart from its kata. */
-  number: number | null;
-  /** For a sequel, the number of its kata. */
-  continues: number | null;
-  steps: readonly FamilyStep[];
-}
-
-interface RowViewProps extends Family {
+interface FamilyRowProps extends Family {
   kata: Line;
-  summary: string;
+  summary: string | null;
   /** Those with a line of their own. */
   variants: readonly Line[];
   /** The others, which share a sentence. */
   services: readonly Named[];
 }
 
-export function RowView({ number, continues, steps, kata, summary, variants, services }: RowViewProps) {
+export function FamilyRow(props: FamilyRowProps) {
+  const { number, continues, steps, marks, isFirst, kata, summary, variants, services } = props;
   const { optional } = kata;
   return (
     <li
@@ -50,7 +46,7 @@ export function RowView({ number, continues, steps, kata, summary, variants, ser
         <h2 className="text-17">
           <Title kata={kata} />
         </h2>
-        <p className="mt-0.5 text-ink-2">
+        <p className="mt-0.5 text-ink-2 empty:hidden">
           {summary}
           {optional && continues === null && <span className="text-ink-3"> Optional.</span>}
         </p>
@@ -72,7 +68,14 @@ export function RowView({ number, continues, steps, kata, summary, variants, ser
         ))}
         <Services variants={services} />
       </div>
-      {kata.isOpen && <Steps steps={steps} className="self-start max-wide:col-start-2 wide:mt-1" />}
+      {kata.isOpen && (
+        <Steps
+          steps={steps}
+          marks={marks}
+          isNamedAbove={!isFirst}
+          className="self-start max-wide:col-start-2 wide:mt-1"
+        />
+      )}
     </li>
   );
 }
@@ -91,7 +94,7 @@ const Notes = ({ children }: { children: ReactNode }) => (
 const Services = ({ variants }: { variants: readonly Named[] }) =>
   variants.length > 0 && (
     <p className="mt-1.5 text-13 text-ink-3">
-      Optional: the same problem{' '}
+      Optional:{' '}
       {variants.map((kata, index) => (
         <Fragment key={kata.slug}>
           {index > 0 && (index < variants.length - 1 ? ', ' : ' or ')}

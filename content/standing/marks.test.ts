@@ -5,11 +5,17 @@ import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.
 import type { Kata } from '../kata-definition/kata.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
-import { distinctionsOf } from './distinctions.ts';
-import { missingForFluent } from './fluent.ts';
+import { isFluent, missingForFluent } from './fluent.ts';
+import { marksOf } from './marks.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
 
-const distinction = (id: string, ...work: WorkItem[]) => distinctionsOf(work, allOpen).find((one) => one.id === id)!;
+const marks = (slug: string, work: WorkItem[], katas: Kata[] = allOpen): string[] =>
+  marksOf(
+    { work, scores: [], isFluent: isFluent(work, katas) },
+    katas.find((kata) => kata.slug === slug)!,
+    katas,
+  ).map(({ title }) => title);
+const fluent = (...work: WorkItem[]) => (marks('logical-clocks', work).includes('Fluent') ? 'earned' : 'open');
 const pass = (kata: string, more: Parameters<typeof submission>[1] = {}) => submission(attempt(kata, 'timed'), more);
 const analysed = (incident: string) =>
   analysis(attempt('outage-postmortem', 'timed', { incident }), { review: accepted });
@@ -27,26 +33,24 @@ describe('Fluent', () => {
     pass(kata, { language: 'python' }),
   );
   it('Fluent is earned once every coding kata is also passed in Python', () => {
-    expect(distinction('fluent', ...everyKataTwice, ...inPython.slice(1))).toMatchObject({
-      text: expect.stringContaining('Still to do: Lamport and vector clocks.'),
-      state: { kind: 'open' },
-    });
-    expect(distinction('fluent', ...everyKataTwice, ...inPython).state.kind).toBe('earned');
+    expect(fluent(...everyKataTwice, ...inPython.slice(1))).toBe('open');
+    expect(fluent(...everyKataTwice, ...inPython)).toBe('earned');
+    expect(marks('raft-log', [...everyKataTwice, ...inPython])).toEqual([]);
   });
   it('Fluent counts Go as a language of its own, beside TypeScript or Python', () => {
     const inGo = inPython.map(({ kata }) => pass(kata, { language: 'go' }));
     const analyses = everyKataTwice.filter(({ kind }) => kind !== 'submission');
     const inGoAgain = inPython.map(({ kata }) => pass(kata, { language: 'go' }));
-    expect(distinction('fluent', ...everyKataTwice, ...inGo).state.kind).toBe('earned');
-    expect(distinction('fluent', ...analyses, ...inPython, ...inGo).state.kind).toBe('earned');
-    expect(distinction('fluent', ...analyses, ...inGo, ...inGoAgain).state.kind).toBe('open');
+    expect(fluent(...everyKataTwice, ...inGo)).toBe('earned');
+    expect(fluent(...analyses, ...inPython, ...inGo)).toBe('earned');
+    expect(fluent(...analyses, ...inGo, ...inGoAgain)).toBe('open');
   });
   it('Fluent is not offered if a kata has one language only', () => {
     const katas = allOpen.map((kata) => ({
       ...kata,
       languages: kata.languages.filter((one) => one !== 'python' && one !== 'go'),
     }));
-    expect(distinctionsOf(everyKataTwice, katas).map(({ id }) => id)).not.toContain('fluent');
+    expect([isFluent(everyKataTwice, katas), missingForFluent(everyKataTwice, katas)]).toEqual([false, []]);
   });
   it('Fluent names each pass that would complete a family', () => {
     const ways = (work: WorkItem[], katas: Kata[] = allOpen) =>
@@ -74,7 +78,7 @@ describe('Fluent', () => {
     ['Raft in practice, and etcd', 'open', [submission(attempt('raft-election', 'practice')), etcd('timed')]],
   ])('Fluent with %s is %s', (_what, state, family) => {
     const rest = [...everyKataTwice, ...inPython].filter(({ kata }) => kata !== 'raft-election');
-    expect(distinction('fluent', ...rest, ...family).state.kind).toBe(state);
+    expect(fluent(...rest, ...family)).toBe(state);
   });
   it.each([
     ['earned', ['idempotent-payments', 'payments-on-redis']],
@@ -83,57 +87,38 @@ describe('Fluent', () => {
     ['open', ['idempotent-payments', 'election-on-etcd']],
   ])('Fluent is %s with %j for payments', (state, katas) => {
     const rest = [...everyKataTwice, ...inPython].filter(({ kata }) => kata !== 'idempotent-payments');
-    expect(distinction('fluent', ...rest, ...katas.map((kata) => pass(kata))).state.kind).toBe(state);
+    expect(fluent(...rest, ...katas.map((kata) => pass(kata)))).toBe(state);
   });
   it('Fluent needs only two accepted analyses if the catalogue has no coding kata', () => {
     const prose = allOpen.filter(({ languages }) => languages.length === 0);
-    expect(distinctionsOf([analysed('gitlab-2017-01-31')], prose)[0]).toMatchObject({
-      id: 'fluent',
-      state: { kind: 'open' },
-    });
-    expect(distinctionsOf(everyKataTwice, prose)[0]).toMatchObject({ id: 'fluent', state: { kind: 'earned' } });
+    expect(isFluent([analysed('gitlab-2017-01-31')], prose)).toBe(false);
+    expect(isFluent(everyKataTwice, prose)).toBe(true);
   });
 });
 
 describe('a bonus', () => {
-  const bonus = ['partition-majority-elects'];
-  it('passing only a part of a kata earns no bonus', () => {
-    expect(distinction('raft-partition', pass('raft-election', { bonus, part: 'votes' })).state.kind).toBe('open');
+  const raft = 'raft-election';
+  const bonus = [partitionMajorityElects.id];
+  const partition = ['Bonus: Raft’s 2–3 partition'];
+  it('any whole pass that keeps its rule earns a bonus, even in practice', () => {
+    const started = attempt(raft, 'timed');
+    expect(marks(raft, [submission(started)])).toEqual([]);
+    expect(marks(raft, [submission(started), submission(started, { at: into(started, 30), bonus })])).toEqual(
+      partition,
+    );
+    expect(marks(raft, [submission(attempt(raft, 'practice'), { bonus })])).toEqual(partition);
   });
-  it('a learner earns a bonus with the first pass in time that keeps its rule', () => {
-    const started = attempt('raft-election', 'timed');
-    const withBonus = submission(started, { at: into(started, 30), bonus });
-    expect(distinction('raft-partition', submission(started), withBonus).state).toEqual({
-      kind: 'earned',
-      submission: withBonus,
-    });
+  it('a part, a given-up attempt and another kata earn no bonus', () => {
+    const givenUp = submission(attempt(raft, 'timed', { end: 'abandoned' }), { bonus });
+    expect(marks(raft, [pass(raft, { bonus, part: 'votes' }), givenUp, pass('logical-clocks', { bonus })])).toEqual([]);
   });
-  it('neither practice nor another kata earns a bonus', () => {
-    const practised = submission(attempt('raft-election', 'practice'), { bonus });
-    expect(distinction('raft-partition', practised, pass('logical-clocks', { bonus })).state).toEqual({ kind: 'open' });
-    expect(distinction('claim-recovery', pass('raft-election', { bonus })).state).toEqual({ kind: 'open' });
-  });
-  it('a bonus is not earned by a variant that shares its rule', () => {
+  it('a variant that shares its rule earns the family’s bonus', () => {
     const onRedis = pass('payments-on-redis', { bonus: [staleClaimRecovered.id] });
-    expect(distinction('claim-recovery', onRedis).state).toEqual({ kind: 'open' });
+    expect(marks('idempotent-payments', [onRedis])).toEqual(['Bonus: Claim recovery after a crash']);
   });
-  it('a bonus is offered by any open kata that declares it, even an optional one', () => {
-    const distinctions = [{ id: 'tidy', rule: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
+  it('an optional kata can declare a bonus too', () => {
+    const distinctions = [{ rule: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
     const kata = { ...allOpen[0]!, required: false, distinctions };
-    const work = [pass(kata.slug, { bonus: ['no-waste'] })];
-    const tidy = (katas: Kata[]) => distinctionsOf(work, katas).find(({ id }) => id === 'tidy');
-    expect(tidy([kata])).toMatchObject({ title: 'Tidy', state: { kind: 'earned' } });
-    expect(tidy([{ ...kata, status: 'coming' }])).toBeUndefined();
-  });
-  it('a bonus has a unique id', () => {
-    const ids = distinctionsOf([], allOpen).map(({ id }) => id);
-    expect(new Set(ids).size).toBe(ids.length);
-  });
-  it('the suites’ bonus rules earn the Raft and payments distinctions', () => {
-    const held = [
-      pass('raft-election', { bonus: [partitionMajorityElects.id] }),
-      pass('idempotent-payments', { bonus: [staleClaimRecovered.id] }),
-    ];
-    for (const id of ['raft-partition', 'claim-recovery']) expect(distinction(id, ...held).state.kind).toBe('earned');
+    expect(marks(kata.slug, [pass(kata.slug, { bonus: ['no-waste'] })], [kata])).toEqual(['Bonus: Tidy']);
   });
 });
