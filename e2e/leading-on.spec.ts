@@ -69,7 +69,7 @@ test('the main button leads from a pass to the sentence, the next kata and a mis
   await storeJudged(database, attempt, passedVerdict);
   await storeEnd(database, attempt, 'handed_in');
   await page.goto('/katas/logical-clocks/passed');
-  await expect(page.getByRole('main')).toContainText('New steps: solved, in time.');
+  await expect(page.getByRole('main')).toContainText('You solved it in time.');
   await explain(page, 'logical-clocks');
   await follow(page, 'Open kata', /\/katas\/raft-election\?/);
 
@@ -83,7 +83,7 @@ test('the main button leads from a pass to the sentence, the next kata and a mis
 });
 
 // The test above takes the first of these steps, and records.spec.ts the last.
-test('the main button leads a lone learner from a first pass to “5 of 5” and a record @full', async ({
+test('a lone learner goes in one day from a first pass to “5 of 5” and a record @full', async ({
   signedIn: page,
   account,
 }) => {
@@ -101,7 +101,6 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
     await expect(page.getByRole('main')).toContainText(greeting);
   };
   const analyse = async (analysis: typeof goodGithubAnalysis) => {
-    await follow(page, 'Choose an incident', /\/katas\/outage-postmortem$/);
     await page.getByRole('region', { name: 'Choose an incident' }).locator('summary').first().click();
     await page.locator(`main a[href$="/${analysis.incident}"]`).first().click();
     await page.getByRole('radio', { name: /^Timed/ }).check();
@@ -116,7 +115,7 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
 
   await page.goto('/');
   await pass('logical-clocks', correct);
-  await end('New steps: solved, in time.');
+  await end('You solved it in time.');
   await explain(page, 'logical-clocks');
   await takeScreenshots(page, 'writing-leads-on', expectAccessible);
 
@@ -137,10 +136,17 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
   await page.getByRole('link', { name: 'Check your argument' }).click();
   await assess(page);
 
+  await follow(page, 'Choose an incident', /\/katas\/outage-postmortem$/);
   await analyse(goodGithubAnalysis);
   await explain(page, 'outage-postmortem');
 
-  await follow(page, 'From memory', /start=from-memory/);
+  // Today's passes leave only new things to suggest, and the repeats wait for another day.
+  await expect(page.locator('.btn-primary:visible')).toHaveAttribute('href', '/katas/raft-log?start=practice');
+  await page.goto('/');
+  await page
+    .locator('[data-kata=logical-clocks]')
+    .getByRole('link', { name: /^From memory/ })
+    .click();
   await page.getByRole('dialog').getByRole('button', { name: 'Start, 20:00' }).click();
   await workbench.untilReady();
   await workbench.type(correct);
@@ -148,6 +154,11 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
   await workbench.expectVerdict('passed');
   await end('first requirement is met');
 
+  await page.goto('/');
+  await page
+    .locator('[data-kata=outage-postmortem]')
+    .getByRole('link', { name: /^Choose an incident/ })
+    .click();
   await analyse(goodResolverAnalysis);
   await expect(page.getByRole('region', { name: 'Achievement' })).toContainText('All five requirements are met');
 
@@ -155,9 +166,7 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
   await expect(page.getByRole('heading', { name: 'You have met the standard' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'The standard' })).toContainText('5 of 5');
   await takeScreenshots(page, 'home-complete', expectAccessible);
-  await follow(page, 'Timed, 20 min', /logical-clocks/);
-  await expect(page.getByRole('radio', { name: 'Python' })).toBeChecked();
-  await expect(page.getByRole('radio', { name: /^Timed/ })).toBeChecked();
+  await follow(page, 'Open kata', /causal-broadcast/);
   await page.goBack();
   await page.getByRole('link', { name: 'Get your record of completion' }).click();
   await page.getByRole('button', { name: 'Create record' }).click();

@@ -129,7 +129,6 @@ test('a learner finds Raft’s log under the election, and passes it in every mo
   await workbench.judge(figureEight, 'failed');
   await workbench.judge(solution, 'passed');
   await workbench.endPassed();
-  await takeScreenshots(page, 'sequel-beaten', expectAccessible);
   const wild = page.getByRole('region', { name: 'In the wild' });
   await expect(wild).toContainText('LogCabin, issue 44');
   await wild.scrollIntoViewIfNeeded();

@@ -1,15 +1,18 @@
 import { expect, it, vi } from 'vitest';
 import ExplanationPage from '#app/(learn)/explanations/[kata]/page.tsx';
 import WritingPage from '#app/(learn)/writings/[id]/page.tsx';
-import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
 import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/work/review/testing/classroom.ts';
+import { listMistakes } from '#server/work/solution/select-mistakes.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
+import { selectLearnerWork } from '#server/work/standing/work.ts';
 import PassedPage from './page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -47,7 +50,7 @@ it('a cohort’s solutions open after a whole pass, and close during a timed att
   const id = await judged(await pastAttempt(learner), 12, pass, { language: 'python' });
   const whole = await readPassed(learner);
   expect(whole.text).toContain(
-    ', passed New step: in time. The standard’s first requirement is met. Passed in 12:00 of 20:00.',
+    ', passed You solved it in time. The standard’s first requirement is met. Passed in 12:00 of 20:00.',
   );
   expect(whole.each('figcaption')).toEqual(['Yours, Python, 1 line', expect.stringContaining(', Python, ')]);
   expect(whole.targetsOf('See the verdict')).toEqual([`/submissions/${id}`]);
@@ -55,6 +58,36 @@ it('a cohort’s solutions open after a whole pass, and close during a timed att
 
   await startClock(learner, clocks, 'timed');
   expect((await readPassed(learner)).each('h1')).toEqual(['Solutions are hidden during an attempt']);
+});
+
+it('a pass recalls the latest mistakes with their pictures, unless they are hidden', async () => {
+  const learner = await someActor();
+  const attempt = await pastAttempt(learner, untimed);
+  const submit = (minute: number, verdict: Verdict) =>
+    judged(attempt, minute, verdict, { source: Buffer.from(`const minute = ${minute};`) });
+  for (let rule = 0; rule < 8; rule++) await submit(rule, failedAt(0, [`rule-${rule}`]));
+  const shortfall = { kind: 'violation', violation: failedAt(0, ['vote']).violations[0]! } as const;
+  const steps = { perStage: [3, 1, 1], within: { stage: 'Calm', held: 1, shortfall } };
+  await submit(8, { ...failedAt(0, ['unwritten']), steps });
+  const tried = await submit(9, { ...failedAt(0, ['unwritten']), steps });
+  await submit(10, pass);
+
+  const page = await readPassed(learner);
+  expect(page.text).toContain('You beat 9 mistakes on the way These are the last 8.');
+  expect(page.text).not.toMatch(/rule-0|unwritten/);
+  expect(page.html.match(/st-thumb/g)).toHaveLength(8);
+  expect(page.targetsOf('Headline of vote')).toEqual([`/submissions/${tried}/executions/current_step`]);
+
+  await startClock(learner, clocks, 'from_memory');
+  expect(await listMistakes(learner, attempt.id, (await selectLearnerWork(learner)).work)).toEqual([]);
+});
+
+it('a first pass leads to the next kata, and leaves the repeat for another day', async () => {
+  const learner = await someActor();
+  await judged(await pastAttempt(learner, untimed), 5, pass, { createdAt: new Date() });
+  const page = await readPassed(learner);
+  expect(page.text).toMatch(/You solved it\. .*A clean run.*Next: Raft leader election.*Sleep on it first/);
+  expect(page.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
 });
 
 it('a pass shows its bonuses, and leads to Break it and the variants that are left', async () => {

@@ -1,4 +1,4 @@
-/** After a pass: the step reached, the sentence, the next step and other solutions. Without one, only the solutions. */
+/** After a pass: the mistakes beaten, the sentence, what is next and other solutions. Without one, only the solutions. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { SentenceAndStep } from '#app/(learn)/_sentence/sentence-and-step.tsx';
@@ -8,6 +8,7 @@ import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { Beaten } from './_passed/beaten.tsx';
 import { InTheWild } from './_passed/in-the-wild.tsx';
 import { loadPassed, type Passed } from './_passed/load-passed.ts';
 import { GoFurther } from './_passed/go-further.tsx';
@@ -23,7 +24,7 @@ interface PassedPageProps {
 
 export async function generateMetadata({ params }: PassedPageProps): Promise<Metadata> {
   const kata = await selectKata(await requireActor(), (await params).slug);
-  return { title: kata && `Next steps${offersSolutions(kata) ? ' and solutions' : ''}: ${kata.title}` };
+  return { title: kata && `${offersSolutions(kata) ? 'Solutions and what’s next' : 'What’s next'}: ${kata.title}` };
 }
 
 export default async function PassedPage({ params, searchParams }: PassedPageProps) {
@@ -69,6 +70,7 @@ function AfterPass({ account, kata, passed, choice }: AfterPassProps) {
   return (
     <>
       <PassedHead kata={kata} passed={passed} />
+      <Beaten kata={kata.slug} beaten={passed.beaten} />
       <SentenceAndStep account={account} kata={kata.slug} sentence={sentence} progress={progress} reached={reached} />
       {typeof compared === 'string' ? (
         <p className="mt-8 text-ink-2">

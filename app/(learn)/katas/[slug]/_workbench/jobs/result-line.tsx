@@ -1,9 +1,10 @@
 'use client';
-/** Appears above the verdict once the attempt has passed, with its result and the remaining steps. */
+/** Appears above the verdict once the attempt has passed, with its result and the way to the page after it. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
+import { counted } from '#contract/text/counted.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -31,6 +32,10 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
   const open = row.state.kind === 'open';
   const verdict = below?.state.kind === 'done' ? below.state.verdict : null;
   const failed = verdict !== null && verdict.kind !== 'passed' && verdict.kind !== 'internal-error';
+  const isDone = !open || check === null || check.kind === 'ready';
+  // A clock closes that page, so a timed attempt must finish first.
+  const leadsOn = isDone && onward?.solutions;
+  const beaten = onward?.beaten ?? 0;
   return (
     <div className={`note mb-4 items-center ${failed ? '' : 'note-held'}`} role="status" data-result="passed">
       <p>
@@ -42,13 +47,17 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
           onward?.achieved && <b className="block">{onward.achieved} </b>
         )}
         {sentence}
+        {beaten > 0 && ` You beat ${counted(beaten, 'mistake')} on the way.`}
         {open && check?.kind === 'too-short' && ` You still need to finish the argument (${check.message}).`}
         {open && check?.kind === 'too-long' && ` ${check.message}`}
-        {open && (check === null || check.kind === 'ready') && ' Choose Finish to see what comes next.'}
+        {open &&
+          isDone &&
+          !leadsOn &&
+          ` Choose Finish to ${beaten > 0 ? 'look back, and to ' : ''}see what comes next.`}
         {onward?.shortfall && ` ${onward.shortfall}`}
-        {row.state.kind === 'ended' && onward?.solutions && (
+        {leadsOn && (
           <Link className={buttonClass({}, 'mt-2 flex w-fit')} href={`/katas/${kata.slug}/passed`}>
-            See what comes next
+            {beaten > 0 ? 'Look back, and see' : 'See'} what comes next
           </Link>
         )}
       </p>

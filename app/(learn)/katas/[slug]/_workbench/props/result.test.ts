@@ -71,9 +71,10 @@ test('a pass names the steps that it reached, and a requirement that it met', ()
     const steps = stepsReachedBy(pass.attempt.id, [pass], findKata(kata)!, allOpen);
     return reachedSentence(steps, requirementsOf([pass]), pass.attempt.id);
   };
-  expect(said('raft-election', 'timed')).toBe('New steps: solved, in time. The standard’s second requirement is met.');
-  expect(said('logical-clocks', 'timed')).toBe('New steps: solved, in time.');
-  expect(said('raft-election', 'practice')).toBe('New step: solved.');
+  expect(said('raft-election', 'timed')).toBe('You solved it in time. The standard’s second requirement is met.');
+  expect(said('logical-clocks', 'timed')).toBe('You solved it in time.');
+  expect(said('raft-election', 'practice')).toBe('You solved it.');
+  expect(reachedSentence(['from-memory', 'another-way'], [], 'a')).toBe('You solved it from memory and another way.');
   expect(reachedSentence([], [], 'a')).toBeNull();
 });
 

@@ -51,14 +51,16 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
   return sentences.join(' ');
 }
 
-/** "New steps: solved, in time. The standard’s second requirement is met." Null if the attempt adds neither. */
+const withAnd = new Intl.ListFormat('en-GB');
+
+/** "You solved it in time. The standard’s second requirement is met." Null if the attempt adds neither. */
 export function reachedSentence(
   steps: readonly FamilyStep['id'][],
   requirements: readonly RequirementStanding[],
   attempt: string,
 ): string | null {
-  const names = steps.map((id) => stepNames[id].toLowerCase());
-  const sentences = names.length === 0 ? [] : [`New ${names.length === 1 ? 'step' : 'steps'}: ${names.join(', ')}.`];
+  const ways = steps.filter((id) => id !== 'solved').map((id) => stepNames[id].toLowerCase());
+  const sentences = steps.length === 0 ? [] : [`${`You solved it ${withAnd.format(ways)}`.trim()}.`];
   const served = requirements.find(({ evidence }) =>
     evidence.some((one) => one.kind === 'attempt' && one.attempt.id === attempt && one.counting.kind === 'counts'),
   );

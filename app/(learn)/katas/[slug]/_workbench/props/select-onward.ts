@@ -7,6 +7,7 @@ import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { accessToSolutions } from '#server/work/solution/policy.ts';
+import { listMistakes } from '#server/work/solution/select-mistakes.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
 import { argumentSentence, reachedSentence } from './result.ts';
@@ -14,6 +15,8 @@ import { argumentSentence, reachedSentence } from './result.ts';
 export interface Onward {
   /** The steps and the requirement that the newest attempt has reached; null if there are none. */
   achieved: string | null;
+  /** How many mistakes the learner beat on the way to its pass. Zero once it has ended, because only its note says so. */
+  beaten: number;
   /** Why its pass does not count, if its argument is the reason. */
   shortfall: string | null;
   /** Null if the next step is on this very page. */
@@ -37,6 +40,7 @@ export async function selectOnward(actor: Actor, kata: Kata, newest: AttemptRow 
   const reached = stepsReachedBy(newest.id, read.work, kata, katas);
   return {
     achieved: reachedSentence(reached, standing.requirements, newest.id),
+    beaten: newest.state.kind === 'open' ? (await listMistakes(actor, newest.id, read.work)).length : 0,
     shortfall: argumentSentence(standing.requirements, newest.id),
     step: step.kind === 'begin' && step.kata === newest.kata ? null : step,
     solutions,

@@ -5,6 +5,8 @@ import { sequelsOf } from '#content/kata-definition/numbering.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { levelCounts } from '#content/levels/counts.ts';
 import { isSolved } from '#content/standing/family-steps.ts';
+import { stepForKata } from '#content/standing/next-best-step.ts';
+import { canWait } from '#content/standing/next-step.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { liveServers } from '#contract/command/live-servers.ts';
 import { languageTraits } from '#contract/language/languages.ts';
@@ -19,12 +21,19 @@ export function GoFurther({ kata, passed: { pass, progress } }: { kata: Kata; pa
   const variants = kataFamily(kata, progress.katas).filter(
     (one) => isVariant(one) && isLeft(one) && !progress.course.set.includes(one.slug),
   );
-  if (!server && !levels && sequels.length === 0 && variants.length === 0) return null;
+  const needed = stepForKata(progress.studyPlan.requirements, progress.studyPlan.katas, kata.slug);
+  const repeat = needed && canWait(progress, needed) ? needed.step : null;
+  if (!repeat && !server && !levels && sequels.length === 0 && variants.length === 0) return null;
   return (
     <section aria-labelledby="further" className="mt-8">
       <h2 id="further" className="side-head">
         Go further
       </h2>
+      {repeat && (
+        <Way title="Against the clock">
+          {repeat.text} Sleep on it first, and you’ll see what has stuck. <Link href={repeat.href}>{repeat.act}</Link>
+        </Way>
+      )}
       {sequels.map(({ slug, title, summary }) => (
         <Way key={slug} title="The sequel">
           {summary} <Link href={`/katas/${slug}`}>{title}</Link>

@@ -16,6 +16,7 @@ import {
   type RuleInTheWild,
   type SeenSolutions,
 } from '#server/work/solution/queries.ts';
+import { listMistakes, withPictures, type PicturedMistake } from '#server/work/solution/select-mistakes.ts';
 import { selectProgress, type Progress } from '#server/work/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { selectOptionalSentence, type OwnSentence } from '#server/work/writing/own-sentence.ts';
@@ -47,6 +48,8 @@ export interface Passed {
   attempts: readonly AttemptRow[];
   /** A pass of a part opens no solutions by itself. */
   compared: Compared | 'on-request' | 'not-passed';
+  /** The mistakes on the way to the pass. */
+  beaten: { count: number; pictured: readonly PicturedMistake[] };
   sentence: OwnSentence | null;
   /** Empty while the solutions are closed. */
   wild: readonly RuleInTheWild[];
@@ -67,15 +70,17 @@ export async function loadPassed(
     const teaches = kata.own ? kata.own.access === 'staff' : needsNoPass(await listOwnMemberships(actor.id));
     return { kind: 'unpassed', teaches, compared: await compare(actor, kata, seen, progress) };
   }
-  const [latest, attempts, sentence, compared] = await Promise.all([
+  const [latest, attempts, sentence, compared, mistakes] = await Promise.all([
     selectOptionalSubmission(actor, pass.id),
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
     selectOptionalSentence(actor, kata.slug),
     seen.kind === 'shown' ? compare(actor, kata, seen, progress) : seen.kind,
+    listMistakes(actor, pass.attempt.id, progress.read.work),
   ]);
   if (latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
     const wild = seen.kind === 'shown' ? seen.wild : [];
-    return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, sentence, wild, progress };
+    const beaten = { count: mistakes.length, pictured: await withPictures(mistakes) };
+    return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, beaten, sentence, wild, progress };
   }
   // An attempt from memory that has just begun in another tab hides the pass.
   const again = await selectSolutions(actor, kata);

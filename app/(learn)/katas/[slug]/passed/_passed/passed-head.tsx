@@ -1,8 +1,11 @@
 /** The pass in two lines, with its points and the steps that its family has reached. */
+import { CircleCheck } from 'lucide-react';
 import { Grades } from '#app/(learn)/_course/grades.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/material.ts';
 import { familySteps, stepsReachedBy } from '#content/standing/family-steps.ts';
+import { isFluent } from '#content/standing/fluent.ts';
+import { marksOf } from '#content/standing/marks.ts';
 import { awaitsWriter } from '#content/standing/standing.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
@@ -16,18 +19,25 @@ import type { Passed, Unpassed } from './load-passed.ts';
 
 export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   const { pass, verdict, attempts, progress, compared } = passed;
-  const { standing, read, katas } = progress;
+  const { standing, read, scores, katas } = progress;
   const row = attempts.find(({ id }) => id === pass.attempt.id);
   // An exam's pass earns its points without an argument.
   const shortfall = row?.examKind ? null : argumentSentence(standing.requirements, pass.attempt.id);
   const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
   const fresh = stepsReachedBy(pass.attempt.id, read.work, kata, katas);
+  const marks = marksOf({ work: read.work, scores, isFluent: isFluent(read.work, katas) }, kata, katas);
   const isWhole = typeof compared !== 'string' && !compared.unpassed;
   const grades = progress.course.grades[kata.slug]?.filter(isWorthShowing) ?? [];
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
         <h1 className="wrap-anywhere">
+          <CircleCheck
+            size={30}
+            strokeWidth={1.5}
+            className="mr-2 inline align-[-0.2em] text-held"
+            aria-hidden="true"
+          />
           {kata.title}, {isWhole ? 'passed' : 'part passed'}
         </h1>
         <p className="mt-1 text-ink-2">
@@ -54,7 +64,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
         </p>
         <Grades grades={grades} afterPass />
       </div>
-      <Steps steps={familySteps(read.work, kata, katas)} fresh={fresh} />
+      <Steps steps={familySteps(read.work, kata, katas)} marks={marks} fresh={fresh} />
       {shortfall && <p className="note note-ochre w-full">{shortfall}</p>}
     </header>
   );

@@ -1,0 +1,95 @@
+/** Picks the mistakes that a learner beat from the verdicts on their way to a pass. Pure. */
+import { isSuccess } from '#content/standing/family-steps.ts';
+import type { SubmissionItem, WorkItem } from '#content/standing/work.ts';
+import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
+import { crashName, executionOf, stepName } from '#contract/verdict/execution.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
+import { lessonOf, showsUnwritten } from '#contract/verdict/lesson.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { isUnfinished, notStartedId } from '#contract/verdict/stages.ts';
+import { asLesson, shortfallOf, stepsPassed } from '#contract/verdict/steps.ts';
+import { rulesOf, type Verdict } from '#contract/verdict/verdict.ts';
+
+export interface Mistake {
+  /** The id of the submission that first showed it. */
+  submission: string;
+  /** Its execution's name in the viewer's address. */
+  name: string;
+  /** Code is in backticks, here and in `cause`. */
+  headline: string;
+  cause: string | null;
+}
+
+export interface Try {
+  item: SubmissionItem;
+  /** Its traces may be empty. */
+  verdict: Verdict;
+  /** Equal for equal code. */
+  sourceHash: string;
+  /** Whether the code is still the starter's. */
+  isUntouched: boolean;
+}
+
+/** The failures since the kata's previous pass, up to the attempt's first one. `work` is oldest first. */
+export function failuresBefore(attempt: string, work: readonly WorkItem[]): SubmissionItem[] {
+  const submissions = work.filter((item) => item.kind === 'submission');
+  const pass = submissions.find((item) => item.attempt.id === attempt && item.outcome === 'passed');
+  if (!pass) return [];
+  const before = submissions.slice(0, submissions.indexOf(pass)).filter(({ kata }) => kata === pass.kata);
+  // A pass of a part beats no mistake in the rest of the kata.
+  const covered = before.filter((item) => pass.part === null || item.part === pass.part || isSuccess(item));
+  const previous = covered.findLastIndex((item) => isSuccess(item) && (item.part === null || pass.part !== null));
+  return covered.slice(previous + 1).filter(({ outcome }) => outcome === 'failed' || outcome === 'crashed');
+}
+
+/** One per broken rule, or per cause if the verdict names one, in the order of `tries`. Runtime errors count as one. */
+export function mistakesIn(tries: readonly Try[]): Mistake[] {
+  const found = new Map<string, Mistake>();
+  for (const [index, one] of tries.entries()) {
+    const name = mistakeNameOf(one, tries.slice(0, index));
+    const words = name === null ? null : wordsOf(one.verdict, name);
+    if (name === null || words === null) continue;
+    const { kind, ...said } = words;
+    if (!found.has(kind)) found.set(kind, { submission: one.item.id, name, ...said });
+  }
+  return [...found.values()];
+}
+
+/** Mistakes of one `kind` count as one. Null if the verdict has no picture of it. */
+function wordsOf(verdict: Verdict, name: string): ({ kind: string } & Pick<Mistake, 'headline' | 'cause'>) | null {
+  const execution = executionOf(verdict, name);
+  if (execution?.kind === 'crash') return { kind: crashName, headline: execution.error.split('\n')[0]!, cause: null };
+  if (execution?.kind !== 'violation' || execution.violation.invariant === notStartedId) return null;
+  const { invariant, headline, cause } = execution.violation;
+  const title = rulesOf(verdict)?.find(({ id }) => id === invariant)?.title ?? titleFromId(invariant);
+  return {
+    kind: cause?.invariant ?? invariant,
+    headline: headline ?? headlineFromTitle(title),
+    cause: cause?.headline ?? null,
+  };
+}
+
+/** The execution that the verdict opened with. Null if it showed only that something was not written yet. */
+function mistakeNameOf(one: Try, earlier: readonly Try[]): string | null {
+  const { item, verdict, isUntouched } = one;
+  if (isUntouched) return null;
+  const steps = item.attempt.mode === 'practice' ? stepsPassed(verdict) : null;
+  // The lesson needs only the number of its steps, and the verdict's own stays right after its kata has changed.
+  const titles = Array<string>(steps?.of ?? 0).fill('');
+  const lesson = steps ? lessonOf(verdict, titles, { before: stepsBefore(one, earlier), isUntouched }) : undefined;
+  if (showsUnwritten(verdict, lesson) || isUnfinished(lesson ? asLesson(verdict) : verdict)) return null;
+  if (lesson && shortfallOf(verdict)) return stepName;
+  return verdict.kind === 'crashed' ? crashName : (leadOf(verdict)?.invariant ?? null);
+}
+
+/** How many steps the last different code passed, in the same attempt and language. */
+function stepsBefore({ item, sourceHash }: Try, earlier: readonly Try[]): number {
+  const last = earlier.findLast(
+    (one) =>
+      one.item.attempt.id === item.attempt.id &&
+      one.item.language === item.language &&
+      one.sourceHash !== sourceHash &&
+      stagesOf(one.verdict).length > 0,
+  );
+  return (last && stepsPassed(last.verdict)?.passed) ?? 0;
+}
