@@ -20,10 +20,16 @@ export function compareVerdicts(before: Verdict, now: Verdict): Comparison {
 const isWording = (key: string, value: unknown): boolean =>
   key === 'cited' || (key === 'message' && typeof value === 'string');
 
+/** A lesson's steps and a program's own variables decide nothing, and earlier judges have neither. */
+const isAside = (holder: object, key: string): boolean =>
+  (key === 'steps' && 'traceHash' in holder) ||
+  (key === 'values' && 'events' in holder) ||
+  ((key === 'variables' || key === 'lines') && 'at' in holder);
+
 const textOf = (verdict: Verdict, withoutWording: boolean): string =>
-  JSON.stringify({ ...verdict, suite: '', elapsedMs: 0 }, (key, value: unknown) =>
-    withoutWording && isWording(key, value) ? undefined : value,
-  );
+  JSON.stringify({ ...verdict, suite: '', elapsedMs: 0 }, function (this: object, key, value: unknown) {
+    return isAside(this, key) || (withoutWording && isWording(key, value)) ? undefined : value;
+  });
 
 /** Counts the comparisons of one kata's programs, and logs each that is not `same`. */
 export async function compareKata(
