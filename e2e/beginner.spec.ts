@@ -80,7 +80,7 @@ test('a beginner plays Raft, then writes it, among few controls and terms', asyn
   });
 
   await test.step('the hints lead to the solutions, which show only on request', async () => {
-    await workbench.prompt.getByRole('tab', { name: /^Hints/ }).click();
+    await workbench.prompt.getByRole('button', { name: 'Show a hint' }).click();
     await page.getByRole('link', { name: 'See the solutions' }).click();
     await page.getByRole('link', { name: 'Show solutions' }).click();
     await expect(page.getByRole('main')).toContainText('Roles as objects');

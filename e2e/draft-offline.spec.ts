@@ -17,9 +17,8 @@ test('work written offline in two languages is kept, saved once online, and foun
     await workbench.expectSaved('offline');
     await expect(page.locator('.offline-bar')).toHaveText('Offline. Your work is kept in this browser.');
     await takeScreenshots(page, 'attempt-offline', expectAccessible);
-    await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
-    await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();
-    await expect(workbench.prompt).toContainText('Used so far: 1.');
+    await workbench.prompt.getByRole('button', { name: 'Show a hint' }).click();
+    await expect(workbench.prompt.getByRole('heading', { name: /^Hint 1 of/ })).toBeVisible();
     expect(await database.hintUse.count({ where: own })).toBe(0);
     await workbench.choose('javascript');
     await workbench.typeLine('// in JavaScript');

@@ -97,8 +97,7 @@ firstVisit(
       for (const path of asked.filter((one) => /editor\/(bundle|prettier|runner|world).+\.js$/.test(one)))
         expect((await (await page.request.get(path)).text()).includes('ZodError'), path).toBe(false);
 
-      await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
-      const more = workbench.prompt.getByRole('button', { name: /Show hint/ });
+      const more = workbench.prompt.getByRole('button', { name: /^Show (a|another) hint/ });
       while (await more.isVisible()) await more.click();
       await workbench.paste(correctPayments);
       await page.keyboard.press(`Control+'`);

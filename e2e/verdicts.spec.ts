@@ -149,7 +149,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
     await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
     await expect(workbench.verdict.getByRole('listitem').first()).toContainText(headline!);
     await workbench.verdict.getByRole('link', { name: 'view' }).first().click();
-    await expect(page).toHaveTitle(/^2 of 4 stages passed: submission 3 of attempt 1 · Lamport and vector clocks/);
+    await expect(page).toHaveTitle(/^2 of 9 steps passed: submission 3 of attempt 1 · Lamport and vector clocks/);
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByText('Both clocks start at zero')).toBeVisible();
     const printed = page.getByRole('region', { name: 'Source' }).locator('.source-box:visible');
@@ -179,19 +179,20 @@ export function ${name}() { throw new Error('${name} is not written yet'); }`,
 
   await workbench.submit();
   const verdict = await workbench.expectVerdict('crashed');
-  await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Right so far');
-  await expect(stages).toHaveText(['Process passed', ...rest]);
-  await expect(page).toHaveTitle(/^Right so far · /);
+  await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Steps 1 to 3 passed');
+  await expect(stages).toHaveText(['Process passed', 'simulate started', 'concurrentPairs to come', 'verify to come']);
+  await expect(page).toHaveTitle(/^Steps 1 to 3 passed · /);
+  await expect(workbench.prompt.getByRole('tabpanel')).toContainText('Step 4 of 9');
   await takeScreenshots(page, 'workbench-unfinished', expectAccessible);
   await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
-  await expect(workbench.verdict.getByRole('listitem')).toHaveText(/^Right so far.*verify are not started/);
+  await expect(workbench.verdict.getByRole('listitem')).toHaveText(/^3 of 9 steps passed.*verify are not started/);
 });
 
 test('a learner mends one mistake in Raft, and sees the stages rise and the next mistake @full', async ({
   signedIn: page,
 }) => {
   const workbench = new Workbench(page);
-  await workbench.open('/katas/raft-election');
+  await workbench.open('/katas/raft-election', 'timed');
   const countsReplies = readKataFile('raft-election', 'samples/counts-replies.js').replace(
     /this\.env\.disk\.save.*/,
     '',
@@ -206,7 +207,7 @@ test('a learner mends one mistake in Raft, and sees the stages rise and the next
   await takeScreenshots(page, 'workbench-cause', expectAccessible);
 
   await workbench.judge(countsReplies.replace('this.votes++', 'this.votes = this.voters.add(from).size'), 'failed');
-  await expect(page).toHaveTitle(/^3 of 5 stages passed · /);
+  await expect(page).toHaveTitle(/ left · 3 of 5 stages passed · /);
   await page.reload();
   await expect(verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(/Now passes: .*network/);
   await workbench.untilReady();
@@ -235,11 +236,11 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
   const { source, killedBy } = mutant('live-vector-in-stamps.ts');
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { name: '2 of 4 stages passed' })).toBeVisible();
+    await expect(verdict.getByRole('heading', { name: 'Step 1 broke again' })).toBeVisible();
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/changed/);
     await expect(verdict).toContainText('the same object had changed after its event');
     await expect(verdict.getByRole('img').first()).toBeVisible();
-    await expect(page).toHaveTitle('2 of 4 stages passed · Lamport and vector clocks · Quorum Dojo');
+    await expect(page).toHaveTitle('Step 1 broke again · Lamport and vector clocks · Quorum Dojo');
     const estimated = { accountId: account.id, pastedPercent: { not: null } };
     expect(await database.submission.count({ where: estimated }), 'The worker has estimated the pasting').toBe(1);
   });

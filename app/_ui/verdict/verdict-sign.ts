@@ -7,8 +7,9 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { outcomes, type Sign, signOf } from '../signs/status.tsx';
 
 export function verdictSignOf({ verdict, lesson }: { verdict: Verdict; lesson?: Lesson | undefined }): Sign {
-  if (lesson) return lessonSignOf(lesson);
   const shown = asLesson(verdict);
+  // "Runtime error" says more than that the step failed.
+  if (lesson && !(lesson.turn === 'tried' && shown.kind === 'crashed')) return lessonSignOf(lesson);
   return signOf(shownOutcome(shown), headwayOf(shown));
 }
 
