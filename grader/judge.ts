@@ -155,7 +155,8 @@ function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext): Kat
     async grade(request, onProgress) {
       const kata = narrowedTo(request.part, kataOf(request.kata));
       const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
-      const job = { kind: 'grade', schedules, budgeted: request.schedules === undefined, replay } as const;
+      const budgeted = request.schedules === undefined;
+      const job = { kind: 'grade', schedules, budgeted, replay, checksSteps: !replay } as const;
       const verdict = await carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
       return inLanguage(verdict, kata.wordings?.[request.language]);
     },

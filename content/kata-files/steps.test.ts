@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { stepChecksOf } from '#grader/kit/step-checks.ts';
+import { checkNextStep } from '#grader/kit/step-checks.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
+import { checkedSteps } from '#grader/kit/testing/checked-steps.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
@@ -73,7 +74,11 @@ describe.each(bespokeKatas)('the checks of $slug', async ({ slug }) => {
             subject: subjectOf(program),
             seed,
           };
-          const steps = await inTime(stepChecksOf(options, { kind: 'explored', stages } as SessionResult), suite);
+          const result = { kind: 'explored', stages } as SessionResult;
+          const steps = await inTime(
+            checkedSteps((before) => checkNextStep(options, result, before)),
+            suite,
+          );
           expect(steps?.within, `${file} with seed ${seed}`).toEqual({ stage, held: checks.length });
         }
     }

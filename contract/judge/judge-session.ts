@@ -77,6 +77,12 @@ export type LocatedShortfall =
   | { kind: 'violation'; violation: LocatedViolation }
   | ({ kind: 'crash'; counterexample?: Counterexample } & CrashSite);
 
+/** How far the steps' checks have come. */
+export interface CheckedSteps {
+  steps?: LocatedSteps;
+  finished: boolean;
+}
+
 /** A timer or a call that makes events. */
 export type EventSource = Pick<TooManyEvents, 'call' | 'timerMs'> & Partial<Position>;
 
@@ -306,4 +312,6 @@ export interface JudgeSession {
   exploring?(count: number): Generator<void, Explored>;
   /** As `conclude`, in steps. */
   concluding?(): Generator<void, SessionResult>;
+  /** After the conclusion: plays at most one more step's check, so that the caller knows which one never returned. */
+  checking?(): Generator<void, CheckedSteps>;
 }

@@ -5,7 +5,13 @@
  * Seeded schedules are short and varied, because those find more bugs per event than long ones. One process plays them
  * all: if idle slots shared them, a program that leaks memory would get another verdict on a busy machine.
  */
-import type { Exploration, Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
+import type {
+  CheckedSteps,
+  Exploration,
+  Explored,
+  JudgeSession,
+  SessionResult,
+} from '#contract/judge/judge-session.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
 import { atOnce, type Steps } from '../check/steps.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
@@ -20,7 +26,7 @@ import type { First } from './sample.ts';
 import { playOnce } from './scenario/playing.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { stageOf, type StageSheet, stageSheet } from './stages.ts';
-import { stepChecksOf } from './step-checks.ts';
+import { checkNextStep } from './step-checks.ts';
 import { type CeilingReached, tooManyEvents } from './too-many-events.ts';
 import { Overrun, sessionLog } from './world/log.ts';
 import { unstartedOf } from './world/started.ts';
@@ -70,6 +76,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   /** The index of the next schedule. It runs ahead of `explored` if a stage is not played. */
   let next = 0;
   let explored = 0;
+  let concluded: SessionResult | undefined;
+  let checked: CheckedSteps = { finished: false };
   let firstFailure: number | undefined;
   let eventsAtFailure = 0;
   /** By stage: how many of the drawn schedules were played. */
@@ -208,9 +216,10 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       // A broken rule or a crash tells the learner more than a ceiling does.
       if (reached && firstFailure === undefined && !crashed)
         return { ...tally, ...(yield* tooManyEvents(options, reached)) };
-      const result = yield* conclusionOf(options, { tally, failures, crashed, first });
-      const steps = yield* stepChecksOf(options, result);
-      return steps ? { ...result, steps } : result;
+      return (concluded = yield* conclusionOf(options, { tally, failures, crashed, first }));
+    },
+    *checking(): Steps<CheckedSteps> {
+      return (checked = concluded ? yield* checkNextStep(options, concluded, checked.steps) : { finished: true });
     },
   };
   return {

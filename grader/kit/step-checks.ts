@@ -3,7 +3,7 @@
  * that need nothing of the later steps. Checks are played once the verdict is settled, and only in the first stage that
  * did not hold, so they change no outcome and no trace hash.
  */
-import type { LocatedShortfall, LocatedSteps, SessionResult } from '#contract/judge/judge-session.ts';
+import type { CheckedSteps, LocatedShortfall, LocatedSteps, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
 import type { Concluding } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
@@ -24,25 +24,36 @@ interface Failure extends Scheduled {
   rule: string | undefined;
 }
 
-/** Undefined if the kata has no steps, or the result no stages. */
-export function* stepChecksOf(options: Concluding, result: SessionResult): Steps<LocatedSteps | undefined> {
+/**
+ * Plays the check at which `before` stands. Without that, it plays nothing, and says where the checks begin. There are no
+ * `steps` if the kata has none, or the result no stages.
+ */
+export function* checkNextStep(
+  options: Concluding,
+  result: SessionResult,
+  before: LocatedSteps | undefined,
+): Steps<CheckedSteps> {
   const { stages, replay } = options;
-  if (replay || !result.stages || stages.every(({ checks }) => checks === undefined)) return undefined;
+  if (replay || !result.stages || stages.every(({ checks }) => checks === undefined)) return { finished: true };
   const perStage = stages.map(({ checks = [] }) => checks.length + 1);
   const open = stages[result.stages.findIndex(({ outcome }) => outcome !== 'held')];
-  if (!open) return { perStage };
+  if (!open) return { steps: { perStage }, finished: true };
   const { id: stage, title, checks = [] } = open;
-  for (const [held, check] of checks.entries()) {
-    const unstarted = yield* unstartedOf([{ id: stage, title, started: check.started }], options);
-    if (unstarted.size > 0) return { perStage, within: { stage, held } };
-    const failure = yield* firstFailure(options, check);
-    if (!failure) continue;
-    // The verdict's own error says more, because it comes with advice.
-    const hasThrown = result.kind === 'crashed' && !result.unfinished;
-    const shortfall = hasThrown ? undefined : yield* shortfallOf(options, failure, stage);
-    return { perStage, within: { stage, held, ...(shortfall && { shortfall }) } };
-  }
-  return { perStage, within: { stage, held: checks.length } };
+  const at = (held: number): CheckedSteps => ({
+    steps: { perStage, within: { stage, held } },
+    finished: held === checks.length,
+  });
+  if (!before?.within) return at(0);
+  const { held } = before.within;
+  const check = checks[held]!;
+  const unstarted = yield* unstartedOf([{ id: stage, title, started: check.started }], options);
+  if (unstarted.size > 0) return { steps: before, finished: true };
+  const failure = yield* firstFailure(options, check);
+  if (!failure) return at(held + 1);
+  // The verdict's own error says more, because it comes with advice.
+  const hasThrown = result.kind === 'crashed' && !result.unfinished;
+  const shortfall = hasThrown ? undefined : yield* shortfallOf(options, failure, stage);
+  return { steps: { perStage, within: { stage, held, ...(shortfall && { shortfall }) } }, finished: true };
 }
 
 function* firstFailure(options: Concluding, { plays, origin, rules }: StepCheck): Steps<Failure | undefined> {

@@ -2,7 +2,7 @@
  * Messages between the parent and a sandbox process, one JSON object per line. It imports only types, so that the
  * process loads no extra code.
  */
-import type { Crash, Exploration } from '#contract/judge/judge-session.ts';
+import type { Crash, Exploration, LocatedSteps } from '#contract/judge/judge-session.ts';
 import type { AdmittedProgram } from './admitted-program.ts';
 import type { JudgeScript } from './bundle.ts';
 import type { Limits } from './limits.ts';
@@ -14,7 +14,7 @@ export const asLine = (message: ChildRequest | ChildReply): string =>
   `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
 
 /** What to do with a source: judge it on hidden schedules, or execute the visible scenario once. */
-export type Job = ({ kind: 'grade' } & Exploration) | { kind: 'run' };
+export type Job = ({ kind: 'grade'; checksSteps?: boolean } & Exploration) | { kind: 'run' };
 
 /** A judge script, sent once to each process; later named by its hash. */
 type LoadRequest = { kind: 'load' } & JudgeScript;
@@ -42,6 +42,8 @@ export type ChildReply =
   | { kind: 'pulse'; events: number }
   /** A folder kata's suite begins or ends a call. */
   | { kind: 'turn'; isSuites: boolean }
+  /** The verdict is settled, and a step's check begins. Only the first such reply has the `outcome`. */
+  | { kind: 'settled'; steps: LocatedSteps; outcome?: Outcome }
   | { kind: 'loaded'; description: SuiteDescription }
   | { kind: 'judged'; outcome: Outcome }
   | WarmReply

@@ -2,7 +2,7 @@
  * The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON.
  */
 import type { Game, Steered } from '#contract/game/steering.ts';
-import type { Exploration, ExportKind, Missed } from '#contract/judge/judge-session.ts';
+import type { CheckedSteps, Exploration, ExportKind, Missed } from '#contract/judge/judge-session.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */
@@ -33,6 +33,7 @@ export type RealmCommand =
   /** Explores `count` more of the session's `schedules`. */
   | ({ kind: 'explore'; seed: number; count: number } & Exploration)
   | { kind: 'conclude' }
+  | { kind: 'check-step' }
   | { kind: 'run'; seed: number }
   /** Only in a browser. */
   | { kind: 'steer'; game: Game }
@@ -54,6 +55,7 @@ export type RealmReply =
   /** `texts`: the values of the string exports, for static checks. */
   | { kind: 'opened'; texts: Record<string, string> }
   | { kind: 'advanced'; schedules: number; finished: boolean }
+  | ({ kind: 'checked' } & CheckedSteps)
   | { kind: 'missed'; missed: Missed[] }
   | { kind: 'printed'; text: string }
   | { kind: 'steered'; steered: Steered }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { builtBySteps, expectToFollowSteps, sharesOfSteps } from '#content/testing/follows-steps.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { shortfallOf, stepsPassed } from '#contract/verdict/steps.ts';
+import { hastyJudge } from '#grader/sandbox/testing/hasty-judge.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import * as edits from './testing/by-steps.ts';
 
@@ -19,6 +20,21 @@ test.for([
 });
 
 const programs = builtBySteps(kata, 'javascript', edits.javascript);
+
+test(
+  'an endless loop that only a step’s check reaches costs no stage, and the step says why',
+  { timeout: 60_000 },
+  async () => {
+    // Until `simulate` is whole, the verdict plays none of its schedules.
+    const endless: Edit = ['const ids =', 'while (processes === 1 && ticks > 1);\nconst ids ='];
+    const hasty = hastyJudge(500);
+    const request = { kata, language: 'javascript', source: applied([endless], programs[4]!), seed: 1 } as const;
+    const verdict = await hasty.gradeEndless(request).finally(() => hasty.close());
+    expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true, stages: { 0: { outcome: 'held' } } });
+    expect(stepsPassed(verdict)?.passed).toBe(3);
+    expect(shortfallOf(verdict)).toEqual({ kind: 'crash', error: expect.stringContaining('ran too long') });
+  },
+);
 
 test.each<[mistake: string, step: number, edit: Edit, shown: string]>([
   ['shares its vector', 1, ['[...this.vector]', 'this.vector'], 'stamps-never-change'],

@@ -29,14 +29,18 @@ export async function driveRealm<Submission>(
   const consoleUnits = job.kind === 'run' ? limits.consoleKib * 1024 : 0;
   const play = () => (job.kind === 'run' ? ask({ kind: 'run', seed }) : grade(ask, seed, job, progress, report));
   const output = async () => (job.kind === 'run' ? { console: await printed(ask) } : {});
+  const tooLong: Outcome = { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
   try {
     const opened = await ask({ kind: 'open', seed, consoleUnits, memoryMib: limits.memoryMib }, module);
     const last = fitting(opened.kind === 'opened' ? await play() : opened, limits.answerKib * 1024);
-    if (!last) return { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
+    if (!last) return tooLong;
     const outcome = asOutcome(last);
     // Only a session that concluded has a whole tally.
-    if ('traceHash' in outcome && opened.kind === 'opened')
-      return { ...outcome, texts: { ...outcome.texts, ...opened.texts } };
+    if ('traceHash' in outcome && opened.kind === 'opened') {
+      const settled = { ...outcome, texts: { ...outcome.texts, ...opened.texts } };
+      if (job.kind !== 'grade' || !job.checksSteps) return settled;
+      return asOutcome(fitting(await withSteps(ask, settled, report), limits.answerKib * 1024) ?? tooLong);
+    }
     if (outcome.kind === 'crashed') return { ...outcome, missed: await missed(ask), ...progress, ...(await output()) };
     return outcome.kind === 'ran' ? { ...outcome, ...(await output()) } : outcome;
   } catch (thrown) {
@@ -79,12 +83,29 @@ async function grade(
   }
 }
 
+/** Tells the parent the settled outcome first, so that a check that ends the job cannot cost the learner the verdict. */
+async function withSteps(
+  ask: Ask<never>,
+  settled: Extract<Outcome, { kind: 'explored' | 'crashed' }>,
+  report: (progress: ChildReply) => void,
+): Promise<RealmReply> {
+  for (let isFirst = true; ; isFirst = false) {
+    const reply = await ask({ kind: 'check-step' });
+    if (reply.kind !== 'checked') return reply;
+    const { steps, finished } = reply;
+    if (!steps) return settled;
+    if (finished) return { ...settled, steps };
+    report({ kind: 'settled', steps, ...(isFirst && { outcome: settled }) });
+  }
+}
+
 function asOutcome(reply: RealmReply): Outcome {
   const { kind } = reply;
   if (
     kind === 'described' ||
     kind === 'opened' ||
     kind === 'advanced' ||
+    kind === 'checked' ||
     kind === 'missed' ||
     kind === 'printed' ||
     kind === 'steered'

@@ -12,7 +12,8 @@ import { keepLastWords } from '../confine/last-words.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
 import { endsWithParent } from '../confine/steps.ts';
 import type { Limits } from '../limits.ts';
-import type { Exhausted } from '../outcome.ts';
+import type { Exhausted, Outcome } from '../outcome.ts';
+import { cutShort, type Settled } from './cut-short.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import { readUsage } from './process-usage.ts';
 import { within, type Excess, type GetsOn } from './watch-process.ts';
@@ -20,9 +21,9 @@ import { within, type Excess, type GetsOn } from './watch-process.ts';
 export type Exchange =
   /**
    * `swollen`: the process holds much more memory than before. The next submission's limit would then count from too
-   * high a baseline.
+   * high a baseline. It is also set if a step's check ended the process.
    */
-  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'turn' }>; swollen?: true }
+  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'turn' | 'settled' }>; swollen?: true }
   | Excess
   /** It exceeded a limit within a call of a folder kata's suite. Only a request with `tellsTurns` can end so. */
   | { kind: 'suite-exhausted'; resource: Exhausted['resource'] }
@@ -58,12 +59,14 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     const end = Promise.withResolvers<Exchange>();
     let getsOn: GetsOn = () => undefined;
     let isSuitesTurn = false;
+    let settled: Settled | undefined;
     const onLine = (line: string) => {
       const reply = parseReply(line);
       if (!reply)
         end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
       else if (reply.kind === 'pulse') getsOn(reply.events);
       else if (reply.kind === 'turn') isSuitesTurn = reply.isSuites;
+      else if (reply.kind === 'settled') settled = { ...settled, ...reply };
       else if (reply.kind === 'progress') {
         getsOn();
         onProgress?.(reply.schedules, reply.of);
@@ -78,6 +81,12 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       return end.promise;
     });
     replies.off('line', onLine);
+    const ended = outcomeOf(exchanged);
+    const kept = settled && ended && cutShort(settled, ended);
+    if (kept) {
+      confined.kill();
+      return { kind: 'replied', reply: { kind: 'judged', outcome: kept }, swollen: true };
+    }
     if (exchanged.kind !== 'replied') {
       confined.kill();
       const isSuites = isSuitesTurn && exchanged.kind === 'exhausted';
@@ -95,6 +104,11 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     await gone;
   };
   return { exchange, pid, kill };
+}
+
+function outcomeOf(exchanged: Exchange): Outcome | undefined {
+  if (exchanged.kind === 'exhausted') return exchanged;
+  return exchanged.kind === 'replied' && exchanged.reply.kind === 'judged' ? exchanged.reply.outcome : undefined;
 }
 
 function deathOf(how: string, complaints: string, limits: Limits): Exchange {

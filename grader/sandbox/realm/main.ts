@@ -151,6 +151,8 @@ export function openRealm(
         if (sharing !== undefined) return { kind: 'crashed', error: sharing };
         return { ...result, remarks: remarks() };
       }
+      case 'check-step':
+        return { kind: 'checked', ...(session!.checking ? yield* session!.checking() : { finished: true }) };
       case 'run': {
         const options = { seed: command.seed };
         const result = suite.running ? yield* suite.running(program!, options) : suite.run(program!, options);

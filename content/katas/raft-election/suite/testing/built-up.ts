@@ -1,6 +1,8 @@
 /** A node that grows from the real starter, as a learner's does, and a quick way to judge it. */
 import { builtBySteps } from '#content/testing/follows-steps.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
+import { atOnce } from '#grader/check/steps.ts';
+import { checkedSteps } from '#grader/kit/testing/checked-steps.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { javaScriptStages } from '../../testing/javascript-steps.ts';
 import suite from '../index.ts';
@@ -13,7 +15,7 @@ export const builtUp = (count: number, ...mistakes: Edit[]): string =>
 export function concluded(source: string, { seed = 1, effort = 1 } = {}) {
   const session = suite.open(inProcessProgram(source), { seed, effort, schedules: suite.directed + 60 });
   session.explore(Infinity);
-  return session.conclude();
+  return { ...session.conclude(), steps: atOnce(checkedSteps(session.checking)) };
 }
 
 /** The same for a node that must not throw. */

@@ -3,6 +3,7 @@ import { applied, type Edit } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import type { LocatedViolation, SessionResult } from '#contract/judge/judge-session.ts';
 import { byDepth } from '#contract/testing/depth.ts';
+import { checkedSteps } from '#grader/kit/testing/checked-steps.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import suite from '../index.ts';
@@ -16,7 +17,7 @@ export async function judged(source: string, seeded = byDepth(60, 3_000)): Promi
     schedules: suite.directed + seeded,
   });
   await inTime(session.exploring(Infinity));
-  return inTime(session.concluding());
+  return { ...(await inTime(session.concluding())), steps: await inTime(checkedSteps(session.checking)) };
 }
 
 export const leadIn = (result: SessionResult): LocatedViolation | undefined =>
