@@ -28,7 +28,8 @@ describe.each(
   const javaScriptIn = (text: string) =>
     (text.replaceAll(attribute, '').match(javaScript) ?? []).filter(
       // A step names the starter's own functions, which Go spells in camelCase too.
-      (word) => !shared[language]?.includes(word) && !texts.starters[language]!.includes(`func ${word}(`),
+      (word) =>
+        !shared[language]?.includes(word) && !new RegExp(`func (\\(.*\\) )?${word}\\(`).test(texts.starters[language]!),
     );
 
   test('the prompt, the hints and the steps use no JavaScript terms', () => {
