@@ -43,6 +43,7 @@ test('a beginner builds Raft step by step, and sees red only for a step that the
     await submit(after(1), 'Step 1 passed', 2);
     await expect(verdict).toContainText(`Next, step 2 of ${titles.length}: ${titles[1]}`);
     await expect(verdict).toHaveAttribute('data-unwritten');
+    await expect(verdict.getByRole('article')).toBeHidden();
     await expect(verdict.locator('[data-stage=broken]')).toHaveCount(0);
     await takeScreenshots(page, 'lesson-gained', expectAccessible);
   });
@@ -64,16 +65,16 @@ test('a beginner builds Raft step by step, and sees red only for a step that the
     await expect(workbench.verdict.locator('[data-replay]')).toContainText('It no longer breaks here');
   });
 
-  await test.step('a step that breaks again comes back, also after a reload and on a phone', async () => {
+  await test.step('a step that breaks again joins the current one, also after a reload and on a phone', async () => {
     await submit(after(3), 'Steps 2 and 3 passed', 4);
-    await submit(after(1), 'Step 2 broke again', 2);
+    await submit(after(1), 'Step 2 no longer passes', 4);
     await page.setViewportSize({ width: 390, height: 844 });
     await page.reload();
     await workbench.untilReady();
     await page.getByRole('navigation', { name: 'Panes' }).getByRole('button', { name: 'Verdict' }).click();
     await takeScreenshots(page, 'lesson-lost');
     await verdict.getByRole('link', { name: 'Read the step' }).click();
-    await expect(step.getByRole('heading', { name: titles[1] })).toBeVisible();
+    await expect(step.getByRole('heading', { name: `Step 2 no longer passes: ${titles[1]}` })).toBeVisible();
     await takeScreenshots(page, 'lesson-step');
   });
 });

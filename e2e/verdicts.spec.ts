@@ -236,11 +236,11 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
   const { source, killedBy } = mutant('live-vector-in-stamps.ts');
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { name: 'Step 1 broke again' })).toBeVisible();
+    await expect(verdict.getByRole('heading', { name: 'Step 1 no longer passes' })).toBeVisible();
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/changed/);
     await expect(verdict).toContainText('the same object had changed after its event');
     await expect(verdict.getByRole('img').first()).toBeVisible();
-    await expect(page).toHaveTitle('Step 1 broke again · Lamport and vector clocks · Quorum Dojo');
+    await expect(page).toHaveTitle('Step 1 no longer passes · Lamport and vector clocks · Quorum Dojo');
     const estimated = { accountId: account.id, pastedPercent: { not: null } };
     expect(await database.submission.count({ where: estimated }), 'The worker has estimated the pasting').toBe(1);
   });

@@ -11,7 +11,7 @@ import { DiamondX } from '../signs/diamond-x.ts';
 import { Status } from '../signs/status.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { EndingView, Place, Thrown, type LineLinks } from './ending-view.tsx';
-import { answerOf, type ReplayAnswer } from './replay-words.ts';
+import { answerOf, type ReplayAnswer, withoutOtherRules } from './replay-words.ts';
 import { ViolationView } from './violation-view.tsx';
 
 interface ReplayLinks extends LineLinks {
@@ -23,11 +23,15 @@ interface ReplayViewProps extends ReplayLinks {
   report: Exclude<RunOutcome, { kind: 'ran' }>;
   /** Lines of the source edited since. */
   edited: number;
+  /** Whether steps are still to be written. Any other rule that breaks is then probably theirs. */
+  inLesson?: boolean;
 }
 
 const glyphs: Record<ReplayAnswer['tone'], LucideIcon> = { broken: DiamondX, held: Check, caution: Info };
 
-export function ReplayView({ report, edited, ...links }: ReplayViewProps) {
+export function ReplayView({ report: given, edited, inLesson, stepThrough, ...lines }: ReplayViewProps) {
+  const report = inLesson ? withoutOtherRules(given) : given;
+  const links = { ...lines, stepThrough: report === given && stepThrough };
   const { tone, heading, sentence } = answerOf(report);
   return (
     <div data-replay={report.kind}>

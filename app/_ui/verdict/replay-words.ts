@@ -52,6 +52,15 @@ export function answerOf(report: RunOutcome): ReplayAnswer {
   }
 }
 
+/** The report as if only the replayed rule had been checked. */
+export function withoutOtherRules<Report extends RunOutcome>(report: Report): Report | Replayed {
+  if (report.kind !== 'replayed' || report.found.kind !== 'broken') return report;
+  const { invariant, counterexample } = report.found.violation;
+  return invariant === report.rule?.id
+    ? report
+    : { ...report, found: { kind: 'nothing', trace: counterexample.trace } };
+}
+
 function whatChanged(rule: Replayed['rule']): string {
   if (rule === undefined) return 'Your code got through this execution without an error.';
   return rule.outcome === 'held'

@@ -23,6 +23,8 @@ export interface RunViewProps extends LineLinks {
   report: RunReport;
   createdAt: number;
   edited: number;
+  /** Whether steps are still to be written. A run knows nothing of them, so it then calls nothing wrong. */
+  inLesson?: boolean;
   /** The button that opens the viewer. */
   stepThrough?: ReactNode;
 }
@@ -33,11 +35,12 @@ function headOf(report: RunReport) {
   return { ...runSigns[outcome], word: headline };
 }
 
-export function RunView({ report, createdAt, edited, stepThrough, ...links }: RunViewProps) {
+export function RunView({ report, createdAt, edited, inLesson, stepThrough, ...links }: RunViewProps) {
   const { tone, glyph, word } = headOf(report);
   const stages = stagesOf(report);
+  const isEarly = inLesson && report.kind === 'ran' && summaryOf(report).outcome !== 'fine';
   return (
-    <div data-run={report.kind}>
+    <div data-run={report.kind} data-unwritten={isEarly || undefined}>
       <div className="verdict-head">
         <h2>
           <Status tone={tone} glyph={glyph}>
@@ -49,6 +52,9 @@ export function RunView({ report, createdAt, edited, stepThrough, ...links }: Ru
           {edited > 0 && `; ${counted(edited, 'line')} edited since`}
         </p>
       </div>
+      {isEarly && (
+        <p className="mt-1 text-13 text-ink-2">Run tries the whole task, so a later step may deal with this.</p>
+      )}
       {/* A row of stages that are all started would look like a row that holds. */}
       {stages.some(({ outcome }) => outcome === 'not-started') && <StageRow stages={stages} />}
       {report.kind === 'ran' ? (

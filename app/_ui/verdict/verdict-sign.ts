@@ -22,7 +22,7 @@ function lessonSignOf({ turn, before, passed }: Lesson): Sign {
     case 'tried':
       return { ...outcomes.failed, word: `Step ${passed + 1} failed` };
     case 'lost':
-      return { ...outcomes.failed, word: `Step ${passed + 1} broke again` };
+      return { ...outcomes.failed, word: `Step ${passed + 1} no longer passes` };
   }
 }
 

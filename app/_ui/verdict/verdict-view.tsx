@@ -14,6 +14,7 @@ import { asLesson, shortfallOf } from '#contract/verdict/steps.ts';
 import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
 import { TraceLogs } from '#ui/execution/logs/trace-logs.tsx';
 import { NotesOn } from '../announcement/notes-on.tsx';
+import { Fold } from '../controls/fold.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { withCode } from '../execution/story/cited-sentence.tsx';
@@ -67,6 +68,27 @@ export function VerdictView(props: VerdictViewProps) {
       </Details>
     </>
   );
+  // A learner who gains several steps at once writes ahead, and so probably needs the counterexample.
+  const isFolded = isUnwritten && findings.lead && lesson?.turn === 'gained' && lesson.passed === lesson.before + 1;
+  const whyNotYet = lesson && `What step ${lesson.passed + 1} must fix`;
+  const body = (
+    <>
+      {!(lesson && isUnfinished(verdict)) && <Summary verdict={verdict} ruleNotes={ruleNotes} {...links} />}
+      {findings.lead ? (
+        <Lead finding={findings.lead} name={ownName} verdict={verdict} fold={fold} {...links} />
+      ) : verdict.kind === 'crashed' && verdict.counterexample ? (
+        <UpToTheThrow
+          kata={verdict.kata}
+          counterexample={verdict.counterexample}
+          submission={links.submission}
+          name={ownName}
+          fold={fold}
+        />
+      ) : (
+        fold(null)
+      )}
+    </>
+  );
   return (
     <div key={links.submission} data-verdict={verdict.kind} data-unwritten={isUnwritten || undefined}>
       <div className="verdict-head">
@@ -84,20 +106,15 @@ export function VerdictView(props: VerdictViewProps) {
       <StageRow stages={stagesOf(verdict)} lesson={lesson} />
       <Changes changes={changes} />
       {lesson && <CurrentStep lesson={lesson} />}
-      {isUnwritten && !isUnfinished(verdict) && <p className="quiet-h">Why it does not pass yet</p>}
-      {!(lesson && isUnfinished(verdict)) && <Summary verdict={verdict} ruleNotes={ruleNotes} {...links} />}
-      {findings.lead ? (
-        <Lead finding={findings.lead} name={ownName} verdict={verdict} fold={fold} {...links} />
-      ) : verdict.kind === 'crashed' && verdict.counterexample ? (
-        <UpToTheThrow
-          kata={verdict.kata}
-          counterexample={verdict.counterexample}
-          submission={links.submission}
-          name={ownName}
-          fold={fold}
-        />
+      {isFolded ? (
+        <div className="verdict-folds">
+          <Fold title={whyNotYet}>{body}</Fold>
+        </div>
       ) : (
-        fold(null)
+        <>
+          {isUnwritten && !isUnfinished(verdict) && <p className="quiet-h">{whyNotYet}</p>}
+          {body}
+        </>
       )}
     </div>
   );

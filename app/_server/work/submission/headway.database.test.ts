@@ -22,7 +22,7 @@ async function judged({ id: attemptId, accountId }: Attempt, source: string, ver
     .id;
 }
 
-test('practice tells a gained, a tried and a lost step apart, however often the same code is submitted', async () => {
+test('practice tells a gained, a tried and a lost step apart, whatever happens to comments', async () => {
   const actor = await someActor();
   const practice = await someAttempt(database(), actor.id, { kata });
   const threwOnLoading: Verdict = { ...at(0), kind: 'crashed', error: 'No.', stages: undefined, steps: undefined };
@@ -31,6 +31,8 @@ test('practice tells a gained, a tried and a lost step apart, however often the 
     ['a', at(0), 'tried'],
     ['b', at(2), 'gained'],
     ['b', at(2), 'gained'],
+    ['b // Now with a comment.', at(2), 'gained'],
+    [' b ', at(2), 'gained'],
     ['c', threwOnLoading, undefined],
     ['d', at(2), 'tried'],
     ['d', at(2), 'tried'],

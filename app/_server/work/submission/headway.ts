@@ -24,37 +24,54 @@ export interface Headway {
 /** The verdict before, whose fields are all null if there is none. */
 interface Earlier {
   isLesson: boolean;
-  /** This submission's own, if it passes no step. */
+  /** The later submission's, and then the earlier one's. Only a lesson has them. */
+  ownSource: Uint8Array | null;
   source: Uint8Array | null;
+  id: string | null;
   kind: Verdict['kind'] | null;
   stages: StageResult[] | null;
   steps: StepChecks | null;
 }
 
+/** How many submissions that changed only comments or white space a lesson looks past. */
+const rewordingsMax = 5;
+
 export async function selectHeadway(row: Row, verdict: Verdict): Promise<Headway> {
-  const earlier = stagesOf(verdict).length > 0 ? await selectEarlier(row, verdict) : undefined;
+  if (stagesOf(verdict).length === 0) return { isLesson: false, changes: [] };
+  const hasSteps = stepsPassed(verdict) !== null;
+  let earlier = await selectEarlier(row.id, hasSteps);
+  for (let left = rewordingsMax; left > 0 && earlier?.id && isSameCode(earlier, row); left--)
+    earlier = await selectEarlier(earlier.id, hasSteps);
   if (!earlier) return { isLesson: false, changes: [] };
   const { isLesson } = earlier;
   const changes = changesSince(baselineSchema.safeParse(earlier).data, verdict);
   return { isLesson, changes, lesson: isLesson ? await lessonAfter(earlier, row, verdict) : undefined };
 }
 
+function isSameCode({ ownSource, source }: Earlier, { language }: Row): boolean {
+  return (
+    ownSource !== null &&
+    source !== null &&
+    addsNoCode(decodeText(ownSource), decodeText(source), languageSchema.parse(language))
+  );
+}
+
 /**
  * Finds the last verdict that ran the rules, in the same attempt and language. Other code is no edit of this. A lesson
  * skips equal code, so that submitting again does not make an unwritten step look tried.
  */
-async function selectEarlier({ id }: Row, verdict: Verdict): Promise<Earlier | undefined> {
-  const steps = stepsPassed(verdict);
+async function selectEarlier(id: string, hasSteps: boolean): Promise<Earlier | undefined> {
   const [earlier] = await database().$queryRaw<Earlier[]>`
-    select "isLesson", case when "isLesson" and ${steps?.passed === 0} then own.source end as source,
+    select "isLesson", case when "isLesson" then own.source end as "ownSource",
+      case when "isLesson" then previous.source end as source, previous.id,
       v.kind, v.suite, v.schedules, v.stages, v.steps #- '{within,shortfall}' as steps,
       case when not "isLesson" or v.steps #> '{within,shortfall}' is null
         then jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' end as lead
     from "Submission" as own
     cross join lateral (
-      select ${steps !== null} and mode = 'practice' as "isLesson" from "Attempt" where id = own."attemptId") as attempt
+      select ${hasSteps} and mode = 'practice' as "isLesson" from "Attempt" where id = own."attemptId") as attempt
     left join lateral (
-      select verdict from "Submission"
+      select id, source, verdict from "Submission"
       where "attemptId" = own."attemptId" and language = own.language and outcome in ('passed', 'failed', 'crashed')
         and ("createdAt", id) < (own."createdAt", own.id)
         and (not "isLesson" or source <> own.source and (outcome = 'passed' or progress is not null))
@@ -74,6 +91,6 @@ async function lessonAfter(earlier: Earlier, row: Row, verdict: Verdict): Promis
   const starter = material.texts.starters[language] ?? '';
   return lessonOf(verdict, titles, {
     before: earlier.kind === 'passed' ? titles.length : (stepsPassed(earlier)?.passed ?? 0),
-    isUntouched: earlier.source !== null && addsNoCode(decodeText(earlier.source), starter, language),
+    isUntouched: earlier.ownSource !== null && addsNoCode(decodeText(earlier.ownSource), starter, language),
   });
 }

@@ -2,6 +2,7 @@
 /** Run, submit, step through, show the argument and jump to a line. Each brings its pane to the front. */
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import type { Front } from '#ui/desk/desk.tsx';
 import { unsavedFor } from '#ui/draft/draft-sync.ts';
 import { firstExecution } from '#ui/execution/story/execution.ts';
@@ -119,7 +120,13 @@ export type Commands = ReturnType<typeof useCommands>;
 /** The verdict that the workbench shows, with its submission's id and code. */
 function judgedIn({ submission: { followed } }: WorkbenchState['jobs']) {
   if (followed?.state.kind !== 'done') return null;
-  return { submission: followed.subject.id, verdict: followed.state.verdict, code: followed.subject };
+  const { verdict, lesson } = followed.state;
+  return {
+    submission: followed.subject.id,
+    verdict,
+    isUnwritten: showsUnwritten(verdict, lesson),
+    code: followed.subject,
+  };
 }
 
 /** Maps the lines of a job's source to the editor's current text. */

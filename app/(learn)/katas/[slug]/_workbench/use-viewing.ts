@@ -31,6 +31,8 @@ interface OfVerdict {
   verdict: Verdict;
   /** The execution's name in the verdict. */
   name: string;
+  /** See `showsUnwritten`. */
+  isUnwritten: boolean;
   /** The step whose comments the learner came for. */
   step?: number;
 }

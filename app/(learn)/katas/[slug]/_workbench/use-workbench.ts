@@ -15,6 +15,7 @@ import { useRemarks } from './jobs/use-followed-submission.ts';
 import { useJobs } from './jobs/use-jobs.ts';
 import { useRunHere } from './jobs/use-run-here.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
+import { useLesson } from './texts/use-lesson.ts';
 import { useKeptTexts } from './texts/use-texts.tsx';
 
 export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>) {
@@ -36,6 +37,7 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
   });
   const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution), phase === 'over');
   useRemarks(solution, jobs.submission.followed);
+  const lesson = useLesson(attempt?.id, jobs.submissions, solution, texts);
 
   const cameLate = useCameLate(given, draft);
   const [wantsOvertime, setWantsOvertime] = useState(asked.overtime);
@@ -54,6 +56,7 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
     solution,
     controls,
     jobs,
+    lesson,
     /** Null while the start page replaces the desk. */
     active: isWorking ? { attempt, clock, draft } : null,
     hintNotes: isWorking ? hintNotes : null,

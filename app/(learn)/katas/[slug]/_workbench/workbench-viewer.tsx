@@ -18,18 +18,21 @@ interface WorkbenchViewerProps {
   active: ActiveAttempt;
   /** Whether the learner can ask for help. */
   asks: boolean;
+  /** Whether the execution may show only that a step is unwritten. */
+  isUnwritten: boolean;
   /** The attempt's notices, which would otherwise be covered. */
   foot: ReactNode;
   onBack(): void;
 }
 
 /** Render it before the workbench, so that the link to the main content finds the viewer's. */
-export function WorkbenchViewer({ viewed, steerable, active, asks, foot, onBack }: WorkbenchViewerProps) {
+export function WorkbenchViewer(props: WorkbenchViewerProps) {
+  const { viewed, steerable, active, asks, isUnwritten, foot, onBack } = props;
   useEffect(focusMain, []);
   const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />;
   const frame = { steerable, crumbs: [], attempt: { timer, onBack }, code: viewed.code, isAuthor: true };
   return (
-    <div className="viewer-cover">
+    <div className="viewer-cover" data-unwritten={isUnwritten || undefined}>
       {viewed.kind === 'verdict' ? (
         <VerdictViewer viewed={viewed} asks={asks} hasPage={!active.attempt.exam} {...frame} />
       ) : (

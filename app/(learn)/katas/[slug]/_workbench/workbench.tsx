@@ -36,7 +36,6 @@ import type { WorkbenchProps } from './props/workbench-props.ts';
 import { StartPage } from './start-page.tsx';
 import { firstLanguage } from './start-panel.tsx';
 import { TaskNote } from './task-note.tsx';
-import { currentStepOf } from './texts/current-step.ts';
 import { PromptPane } from './texts/prompt-pane.tsx';
 import { useTexts } from './texts/use-texts.tsx';
 import { useCommands, type Commands } from './use-commands.ts';
@@ -60,7 +59,7 @@ export function Workbench(props: WorkbenchProps) {
 
 function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<number> }) {
   const { kata } = page;
-  const front = useFront<PaneName>('code');
+  const front = useFront<PaneName>(opensOnStep(page) ? 'prompt' : 'code');
   const side = useSidePane(front.pane);
   const workbench = useWorkbench(page, arrivals);
   const commands = useCommands(kata.slug, workbench, front);
@@ -96,6 +95,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
           steerable={kata.steerable === true}
           active={active}
           asks={page.canAsk}
+          isUnwritten={viewed.kind === 'verdict' ? viewed.isUnwritten : workbench.lesson.isUnderWay}
           foot={notices}
           onBack={commands.backToCode}
         />
@@ -153,6 +153,10 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
   );
 }
 
+/** A small window shows one pane, and a beginner must read the first step before there is anything to write. */
+const opensOnStep = ({ attempt, submissions, texts }: WorkbenchProps): boolean =>
+  !attempt?.draft && submissions.length === 0 && Boolean(Object.values(texts)[0]?.rendered?.steps.length);
+
 function tabsOf({ jobs }: WorkbenchState): PaneTab<PaneName>[] {
   const state = jobs.submission.followed?.state;
   const sign = state && (state.kind === 'done' ? verdictSignOf(state) : outcomes[state.kind]);
@@ -193,7 +197,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
   const prompt = (
     <PromptPane
       shown={texts}
-      step={currentStepOf(jobs.submissions, controls.attempt?.id, solution.language, texts?.steps.length ?? 0)}
+      lesson={workbench.lesson}
       contract={contract}
       taskNote={<TaskNote kata={kata} workbench={workbench} />}
       note={workbench.hintNotes}
@@ -229,6 +233,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
           run={jobs.runJob}
           replay={jobs.replayJob}
           openers={commands.runOpeners}
+          inLesson={workbench.lesson.isUnderWay}
           linksOf={commands.linksOf}
           onAgain={commands.run}
         />

@@ -17,13 +17,15 @@ interface RunPanelProps {
   run: Job<RunState>;
   replay: Job<RunState> | null;
   openers: RunOpeners;
+  /** Whether steps are still to be written. */
+  inLesson: boolean;
   linksOf: LinksOf;
   onAgain(): void;
 }
 
 const caption = 'mb-1 text-12 text-ink-2';
 
-export function RunPanel({ run, replay, openers, ...shared }: RunPanelProps) {
+export function RunPanel({ run, replay, openers, inLesson, ...shared }: RunPanelProps) {
   return (
     <>
       {replay && (
@@ -38,6 +40,7 @@ export function RunPanel({ run, replay, openers, ...shared }: RunPanelProps) {
               state.report.kind !== 'ran' && (
                 <ReplayView
                   report={state.report}
+                  inLesson={inLesson}
                   stepThrough={openers.replay && <StepThroughRun first onClick={openers.replay} />}
                   {...links}
                 />
@@ -59,6 +62,7 @@ export function RunPanel({ run, replay, openers, ...shared }: RunPanelProps) {
             <RunView
               report={state.report}
               createdAt={subject.createdAt}
+              inLesson={inLesson}
               stepThrough={openers.run && <StepThroughRun first={!openers.replay} onClick={openers.run} />}
               {...links}
             />

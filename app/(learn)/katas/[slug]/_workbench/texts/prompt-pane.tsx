@@ -12,12 +12,13 @@ import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import type { RenderedTexts } from '../props/workbench-props.ts';
 import { StepView } from './step-view.tsx';
+import type { LessonPlace } from './use-lesson.ts';
 
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */
   shown: RenderedTexts | null;
-  /** The current step's index, if the texts have steps. */
-  step: number;
+  /** It counts only if the texts have steps. */
+  lesson: LessonPlace;
   contract: ReactNode;
   /** Stands above the task. */
   taskNote: ReactNode;
@@ -35,8 +36,9 @@ interface PromptPaneProps {
 type TabName = 'step' | 'prompt' | 'contract' | 'hints';
 
 export function PromptPane(props: PromptPaneProps) {
-  const { shown, step, contract, taskNote, note, kata, solutions, inExam, onShow, bodyRef } = props;
+  const { shown, lesson, contract, taskNote, note, kata, solutions, inExam, onShow, bodyRef } = props;
   const steps = shown?.steps ?? [];
+  const { current: step, broken } = lesson;
   const isLesson = steps.length > 0;
   const [selected, select] = useTab(isLesson, step);
   const hints = useRef<HintsHandle>(null);
@@ -53,7 +55,7 @@ export function PromptPane(props: PromptPaneProps) {
   );
   const task = shown === null ? <HiddenPrompt kata={kata} inExam={inExam} /> : <PromptView parts={shown.prompt} />;
   const ofStep = (
-    <StepHints key={step} ref={hints} hints={offered} first={steps[step]?.hint ?? 1} note={note}>
+    <StepHints key={step} ref={hints} hints={offered} first={steps[broken ?? step]?.hint ?? 1} note={note}>
       {toSolutions}
     </StepHints>
   );
@@ -64,7 +66,7 @@ export function PromptPane(props: PromptPaneProps) {
     panel: (
       <>
         {shown && taskNote}
-        {isLesson ? <StepView steps={steps} current={step} hints={ofStep} /> : task}
+        {isLesson ? <StepView steps={steps} current={step} broken={broken} hints={ofStep} /> : task}
       </>
     ),
   } as const;

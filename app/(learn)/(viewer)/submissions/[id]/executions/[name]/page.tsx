@@ -13,6 +13,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/material.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
+import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
@@ -78,25 +79,28 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
     kata && submission.owner === actor.id ? selectRunning(actor, kata) : null,
     selectDiscussion(actor, id),
   ]);
-  const { language, source } = submission;
+  const { language, source, state } = submission;
+  const isUnwritten = state.kind === 'done' && showsUnwritten(verdict, state.lesson);
   const rule = execution.kind === 'violation' && findRule(material, execution.violation.invariant, language);
   return (
     <InSeat seat={actor.seat}>
-      <OpenedViewer
-        json={JSON.stringify(execution)}
-        kata={submission.kata}
-        steerable={kata?.steerable === true}
-        part={verdict.part}
-        suite={verdict.suite}
-        rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
-        crumbs={crumbsOf(submission)}
-        code={{ language, source }}
-        isAuthor={mayTakeOver(actor, submission).kind === 'allowed'}
-        running={running}
-        submission={id}
-        name={decodeURIComponent(name)}
-        discussion={discussion}
-      />
+      <div className="contents" data-unwritten={isUnwritten || undefined}>
+        <OpenedViewer
+          json={JSON.stringify(execution)}
+          kata={submission.kata}
+          steerable={kata?.steerable === true}
+          part={verdict.part}
+          suite={verdict.suite}
+          rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
+          crumbs={crumbsOf(submission)}
+          code={{ language, source }}
+          isAuthor={mayTakeOver(actor, submission).kind === 'allowed'}
+          running={running}
+          submission={id}
+          name={decodeURIComponent(name)}
+          discussion={discussion}
+        />
+      </div>
     </InSeat>
   );
 }
