@@ -63,7 +63,13 @@ class CataloguePool extends pg.Pool {
   }
 }
 
-async function connectToCatalogue(url: string): Promise<Awaited<ReturnType<PrismaPg['connect']>>> {
+type Adapter = Awaited<ReturnType<PrismaPg['connect']>>;
+
+/** The adapter would cut a script at every semicolon, even in a function's body. */
+const runningWholeScripts = (adapter: Adapter, pool: pg.Pool): Adapter =>
+  Object.assign(adapter, { executeScript: async (script: string) => void (await pool.query(script)) });
+
+async function connectToCatalogue(url: string): Promise<Adapter> {
   const pool = new CataloguePool({ connectionString: url, max: 1 });
   const adapter = await new PrismaPg(pool, { disposeExternalPool: true }).connect();
   const queryRaw = adapter.queryRaw.bind(adapter);
@@ -72,12 +78,14 @@ async function connectToCatalogue(url: string): Promise<Awaited<ReturnType<Prism
     const { Character, CharacterArray } = ColumnTypeEnum;
     return { ...result, columnTypes: result.columnTypes.map((type) => (type === CharacterArray ? Character : type)) };
   };
-  return adapter;
+  return runningWholeScripts(adapter, pool);
 }
 
 function adapterFactory(databaseUrl: string): PrismaPg & { close(): Promise<void> } {
   const pool = new pg.Pool({ connectionString: databaseUrl, max: 2 });
   const factory = Object.assign(new PrismaPg(pool), { close: () => pool.end() });
+  const connect = factory.connect.bind(factory);
+  factory.connect = async () => runningWholeScripts(await connect(), pool);
   // The adapter's default drops the shadow database while still connected to it, which PostgreSQL refuses.
   factory.connectToShadowDb = async () => {
     const name = `shadow_${crypto.randomUUID().replaceAll('-', '')}`;
