@@ -27,15 +27,17 @@ export function brokenRulesOf<T extends Try>(tries: readonly T[]): RuleBroken<T>
     for (const rule of last.rules)
       broken.set(rule, { rule, tries: (broken.get(rule)?.tries ?? 0) + 1, mended: false, last });
   for (const one of broken.values())
-    one.mended = tries.findLast((each) => each === one.last || keeps(each, one.rule)) !== one.last;
+    one.mended = tries.findLast((each) => each === one.last || keeps(each, one)) !== one.last;
   return [...broken.values()];
 }
 
 /**
  * Whether a try that doesn't name the rule shows that it holds. A crash is inconclusive, and so is a verdict with no
  * room for more violations. If only some of the kata was judged, the verdict says nothing about the other rules.
+ * A lesson names only its current step's rules, so it mends only those of an earlier step.
  */
-function keeps({ outcome, rules, progress }: Try, rule: string): boolean {
+function keeps({ outcome, rules, progress, steps }: Try, { rule, last }: RuleBroken<Try>): boolean {
+  if (steps) return steps.passed > (last.steps?.passed ?? Infinity);
   if (progress?.heldRules?.includes(rule) === false) return false;
   if (outcome === 'passed' || progress?.unfinished) return true;
   return outcome === 'failed' && rules.length > 0 && rules.length < violationsShown;

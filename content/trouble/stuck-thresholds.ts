@@ -1,6 +1,7 @@
 /** When a learner counts as stuck. The board shows these, so they stand apart from stuck.ts, which reads the catalogue. */
 import { dayMs, minuteMs } from '#contract/time-units.ts';
 
+/** In practice, a step further counts as a stage further. */
 export const stuckThresholds = {
   /** Judged submissions in a row that open with the same rule or end the same way, and get no stage further. */
   sameRuleTries: 4,

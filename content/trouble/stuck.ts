@@ -1,4 +1,5 @@
 /** Decides from a learner's work whether they need an instructor, and why. Pure. */
+import type { StepsPassed } from '#contract/verdict/steps.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { findKata } from '../catalogue.ts';
 import type { Progress } from './progress.ts';
@@ -16,6 +17,8 @@ export interface Try {
   /** Both are absent if its verdict has no stages, or is a whole pass. */
   progress?: Progress | undefined;
   stages?: readonly Pick<StageResult, 'id' | 'outcome'>[] | undefined;
+  /** Only in practice, and unless every step passes. */
+  steps?: StepsPassed | undefined;
   /** Set if only a part of the kata was judged. */
   isPart?: true;
 }
@@ -114,19 +117,19 @@ const lastFailures = (tries: readonly Try[]): readonly Try[] => tries.slice(trie
 /**
  * The tries from the last advance: a rise to a number of stages that have not held since the advance before. So a second
  * climb advances, but going back and forth does not. If fewer stages are started than held then, the learner has
- * begun again.
+ * begun again. In practice, each step counts as a fraction of a stage.
  */
 function sinceAdvance(tries: readonly Try[]): readonly Try[] {
   let from = 0;
   let seen = new Set([0]);
   let previous = 0;
-  for (const [index, { progress, rules }] of tries.entries()) {
+  for (const [index, { progress, rules, steps }] of tries.entries()) {
     if (progress === undefined) continue;
-    const { held, started } = progress;
+    const held = progress.held + (steps ? steps.passed / steps.of : 0);
     // An older verdict has no stages. If it opens with the same rule, they may all have held already.
     const before = tries[index - 1];
     const repeatsOlder = rules.length > 0 && !before?.progress && before?.rules[0] === rules[0];
-    if ((held > previous && !repeatsOlder && !seen.has(held)) || started < Math.max(...seen)) {
+    if ((held > previous && !repeatsOlder && !seen.has(held)) || progress.started < Math.floor(Math.max(...seen))) {
       from = index;
       seen = new Set();
     }

@@ -49,4 +49,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261231233756_endings': 'Keeps earlier code for an attempt’s end, and lets a clock start when its task arrives.',
   '20270101140000_assignments': 'Gives assignments their own ids, titles and closes, and adds assistants.',
   '20270101213003_own_katas': 'Adds the katas that instructors upload, with their versions and checks.',
+  '20270102010927_lesson_steps': 'Lets dashboards see which steps a learner has passed in practice.',
 };

@@ -2,7 +2,8 @@
  * The context of a learner's attempts: who granted them time, which hints they opened, when they last saved, and which
  * rules they broke.
  */
-import { tryIn } from '#content/trouble/stored-try.ts';
+import { excusingGains } from '#content/trouble/gained-steps.ts';
+import { judgedTryIn, type JudgedColumns } from '#content/trouble/stored-try.ts';
 import type { Try } from '#content/trouble/stuck.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
@@ -52,9 +53,11 @@ export async function readAround(accountId: string): Promise<(attempt: string) =
 
 /** The rules that each submission broke and how far it got, by submission id. Reads no verdicts. */
 export async function readResults(accountId: string): Promise<Map<string, Omit<Try, 'outcome'>>> {
-  const rows = await database().submission.findMany({
-    where: { accountId },
-    select: { id: true, brokenRules: true, progress: true, outline: true, judgedPart: true },
-  });
-  return new Map(rows.map((row) => [row.id, tryIn(row)]));
+  const rows = await database().$queryRaw<(JudgedColumns & { id: string; kata: string })[]>`
+    select id, kata, language, outcome, "brokenRules", progress, outline, "judgedPart", steps from "Submission"
+    where "accountId" = ${accountId}::uuid and outcome <> 'internal-error' order by "createdAt", id`;
+  const tries = [...Map.groupBy(rows, ({ kata }) => kata).values()].flatMap((own) =>
+    excusingGains(own.map((row) => ({ ...judgedTryIn(row), id: row.id }))),
+  );
+  return new Map(tries.map((one) => [one.id, one]));
 }

@@ -163,7 +163,11 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
 function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: TodaysStages): SheetSubmission {
   const stages = today.get(item.kata)?.stages ?? [];
   const index = stageAt(result, stages);
-  return { ...item, rules: result.rules, stage: index === null ? undefined : stages[index]!.title };
+  // In a lesson, the current step decides whether anything is wrong.
+  const lesson = result.steps && {
+    unfinished: result.progress?.unfinished ? (item.unfinished ?? 'right-so-far') : undefined,
+  };
+  return { ...item, ...lesson, rules: result.rules, stage: index === null ? undefined : stages[index]!.title };
 }
 
 /** Reduces an attempt to what every learner shares: that it is open, and until when. */

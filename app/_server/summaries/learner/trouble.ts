@@ -3,6 +3,7 @@ import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Stuck } from '#content/trouble/stuck.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
+import { asLesson } from '#contract/verdict/steps.ts';
 import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 import { database } from '#server/database.ts';
 import type { TitleOfRule } from '#server/work/submission/rule-titles.ts';
@@ -57,13 +58,13 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
 export async function selectTrouble(failed: FailedTry, titleOf: TitleOfRule): Promise<Trouble | null> {
   const row = await database().submission.findUniqueOrThrow({
     where: { id: failed.submission },
-    select: { language: true, source: true, verdict: true },
+    select: { language: true, source: true, verdict: true, steps: true },
   });
   const verdict = verdictSchema.safeParse(row.verdict).data;
   if (verdict === undefined) return null;
   const ruleTitle = failed.rule && titleOf(failed.kata, failed.rule);
   const code = { language: row.language as Language, source: decodeText(row.source) };
-  return { ...failed, ruleTitle, ...code, ...whatWentWrong(verdict, failed.rule) };
+  return { ...failed, ruleTitle, ...code, ...whatWentWrong(row.steps ? asLesson(verdict) : verdict, failed.rule) };
 }
 
 function whatWentWrong(verdict: Verdict, rule: string | null): Pick<Trouble, 'line' | 'shown'> {

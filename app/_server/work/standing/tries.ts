@@ -1,8 +1,8 @@
 /** Reads every judged submission of many learners, from one index. Checks no policy. */
 import type { Tried } from '#content/course/measure.ts';
+import { excusingGains } from '#content/trouble/gained-steps.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
-import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
-import { languageSchema } from '#contract/language/languages.ts';
+import { judgedTryIn, type JudgedColumns } from '#content/trouble/stored-try.ts';
 import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
 import { rowsByLearner, type Versions } from '#domain/grade/rows-by-learner.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -24,7 +24,7 @@ interface Row {
 let known = new Map<string, TryInLanguage>();
 const knownMax = 50_000;
 
-const tryHash = Prisma.sql`"resultHash" || "outlineHash"`;
+const tryHash = Prisma.sql`"resultHash" || "outlineHash" || coalesce("stepsHash", '')`;
 
 const readRows = rowsByLearner<Row>(
   (ids) => Prisma.sql`
@@ -70,29 +70,20 @@ function triedOf({ kata, triedMs, passedMs, hashes, minutes }: Row, results: typ
     kata,
     triedAt: new Date(triedMs),
     passedAt: dateOf(passedMs),
-    tries: found.filter((result) => result !== undefined),
+    tries: excusingGains(found.filter((result) => result !== undefined)),
     minutes: minutes.filter((_, index) => found[index] !== undefined),
   };
 }
 
-interface ResultRow extends TryColumns {
+interface ResultRow extends JudgedColumns {
   hash: string;
-  language: string;
-  outcome: TryInLanguage['outcome'];
 }
 
 async function readResults(ids: readonly string[], hashes: string[]): Promise<[string, TryInLanguage][]> {
   const rows = await database().$queryRaw<ResultRow[]>`
-    select ${tryHash} as hash, language, outcome, "brokenRules", progress, outline, "judgedPart" from "Submission"
+    select ${tryHash} as hash, language, outcome, "brokenRules", progress, outline, "judgedPart", steps from "Submission"
     where id in (
       select (array_agg(id))[1] from "Submission"
       where "accountId" = any(${uuids(ids)}) and ${tryHash} = any(${hashes}::text[]) group by ${tryHash})`;
-  return rows.map(({ hash, language, outcome, ...columns }) => [
-    hash,
-    {
-      outcome: columns.brokenRules === '' ? outcome : 'failed',
-      ...tryIn(columns),
-      language: languageSchema.parse(language),
-    },
-  ]);
+  return rows.map(({ hash, ...row }) => [hash, judgedTryIn(row)]);
 }
