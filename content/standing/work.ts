@@ -2,6 +2,7 @@
 import type { End, Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { StepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** One attempt of a kata. */
@@ -37,8 +38,10 @@ export interface SubmissionItem {
   part: string | null;
   /** Set if nothing is wrong but stages that are not started. Pages show it in place of `outcome`. */
   unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
-  /** "2 of 5 stages passed", which pages show in place of "Failed". */
+  /** "2 of 5 stages passed", or in practice "2 of 9 steps passed". Pages show it in place of "Failed". */
   headway?: string;
+  /** Only in practice, and unless every step passes. */
+  steps?: StepsPassed;
   /** How many of today's stages held, up to the first that did not. Absent if it passed, or none did. */
   held?: number;
   /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */

@@ -28,10 +28,12 @@ export function stepsPassed(result: Stepped): StepsPassed | null {
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
+export const stepsPassedText = ({ passed, of }: StepsPassed): string => `${passed} of ${of} steps passed`;
+
 /** "3 of 9 steps passed". A result without steps, such as one under a clock, counts its stages. */
 export function shownHeadwayOf(result: Stepped): string | null {
   const steps = stepsPassed(result);
-  return steps ? `${steps.passed} of ${steps.of} steps passed` : headwayOf(result);
+  return steps ? stepsPassedText(steps) : headwayOf(result);
 }
 
 const openStageOf = (result: Stepped): StageResult | undefined =>

@@ -1,11 +1,13 @@
 import { expect, it, vi } from 'vitest';
 import { folderKatas } from '#content/catalogue.ts';
+import { readShippedMaterial } from '#content/kata-files/material.ts';
+import { failedAtStep } from '#contract/testing/verdicts.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { pageTextOf } from '#server/testing/page-text.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { someClass } from '#server/work/announcement/testing/class.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
@@ -43,6 +45,23 @@ it('the home page leads from a failure to its counterexample', async () => {
   const home = await readHome(learner);
   expect(home.text).toContain('Your last verdict: Broke “Title of order”.');
   expect(home.targetsOf('Step through the counterexample')).toEqual([`/submissions/${id}`]);
+});
+
+it('the home page names the step to go on with, and shows a counterexample only once that was tried', async () => {
+  const learner = await someActor();
+  const attempt = await pastAttempt(learner, untimed);
+  const { steps } = await readShippedMaterial(attempt.kata);
+  const verdict = failedAtStep(1, [steps.length - 2, 1, 1]);
+  const headway = `1 of ${steps.length} steps passed.`;
+  await judged(attempt, 1, verdict, { source: Buffer.from('let one;') });
+  const gained = await readHome(learner);
+  expect(gained.text).toContain(`${headway} Go on with step 2: ${steps[1]!.title}.`);
+  expect(gained.html).not.toContain('counterexample');
+
+  const id = await judged(attempt, 2, verdict, { source: Buffer.from('let one, two;') });
+  const tried = await readHome(learner);
+  expect(tried.text).toContain(`${headway} Your last verdict: Headline of step.`);
+  expect(tried.targetsOf('Step through the counterexample')).toEqual([`/submissions/${id}`]);
 });
 
 it('a first pass in practice shows as progress, and on a later day leads to a timed attempt', async () => {

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it, vi } from 'vitest';
+import { failedAtStep } from '#contract/testing/verdicts.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -8,6 +9,7 @@ import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, minuteOf, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
+import StandingPage from '../standing/page.tsx';
 import ComparePage from './[id]/compare/page.tsx';
 import DraftPage from './[id]/drafts/[revision]/page.tsx';
 import AttemptPage from './[id]/page.tsx';
@@ -33,6 +35,20 @@ it('a learner pages through one kata’s history, and keeps the filter both ways
   expect(older.text.match(/attempt \d+/g)).toEqual(['attempt 1']);
   expect(older.targetsOf('Newest')).toEqual(['/attempts?kata=logical-clocks']);
   expect(older.targetsOf('Older')).toEqual([]);
+});
+
+it('History, an attempt’s page and Progress count a lesson’s steps, and call none of it a failure', async () => {
+  const learner = await someActor();
+  const attempt = await pastAttempt(learner, untimed);
+  await judged(attempt, 1, failedAtStep(2));
+  for (const { text } of [
+    await readPage(HistoryPage, learner),
+    await readPage(AttemptPage, learner, { params: { id: attempt.id } }),
+    await readPage(StandingPage, learner),
+  ]) {
+    expect(text).toContain('2 of 5 steps passed');
+    expect(text).not.toMatch(/failed|not passed/i);
+  }
 });
 
 it('the history gives each attempt’s outcome, mode, hints, submissions and time', async () => {

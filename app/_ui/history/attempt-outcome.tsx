@@ -3,8 +3,9 @@ import { Check, Circle, CircleDashed, CircleDot, CircleSlash, Hourglass, type Lu
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { End, Mode } from '#contract/attempt/attempt.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { stepsPassedText, type StepsPassed } from '#contract/verdict/steps.ts';
 import { DiamondX } from '../signs/diamond-x.ts';
-import { Status, type Tone } from '../signs/status.tsx';
+import { signOf, Status, type Tone } from '../signs/status.tsx';
 
 export type AttemptOutcome =
   | 'open'
@@ -67,8 +68,16 @@ const attemptOutcomes: Record<AttemptOutcome, { tone: Tone; glyph: LucideIcon; w
   ended: { tone: 'none', glyph: Circle, word: 'Ended' },
 };
 
-export function AttemptOutcomeStatus({ outcome, small }: { outcome: AttemptOutcome; small?: boolean }) {
-  const { tone, glyph, word } = attemptOutcomes[outcome];
+interface AttemptOutcomeStatusProps {
+  outcome: AttemptOutcome;
+  /** How far a lesson got without a pass. It stands for the outcome once the attempt has ended. */
+  steps?: StepsPassed | null | undefined;
+  small?: boolean;
+}
+
+export function AttemptOutcomeStatus({ outcome, steps, small }: AttemptOutcomeStatusProps) {
+  const { tone, glyph, word } =
+    steps && outcome !== 'open' ? signOf('failed', stepsPassedText(steps)) : attemptOutcomes[outcome];
   return (
     <Status tone={tone} glyph={glyph} small={small}>
       {word}

@@ -1,6 +1,7 @@
 /** Says in a few words why evidence counts or doesn't. Pure. */
 import type { Evidence, WhyNot } from '#content/standing/standing.ts';
 import type { ReviewState, SubmissionItem } from '#content/standing/work.ts';
+import { stepsPassedText } from '#contract/verdict/steps.ts';
 
 const reasons: Record<WhyNot, string> = {
   practice: 'in practice',
@@ -22,8 +23,9 @@ const reasons: Record<WhyNot, string> = {
 export function reasonWords({
   counting,
   submission,
-}: Pick<Evidence, 'counting'> & { submission?: Pick<SubmissionItem, 'unfinished'> }): string | null {
+}: Pick<Evidence, 'counting'> & { submission?: Pick<SubmissionItem, 'unfinished' | 'steps'> }): string | null {
   if (counting.kind !== 'does-not-count') return null;
+  if (counting.why === 'not-passed' && submission?.steps) return stepsPassedText(submission.steps);
   return counting.why === 'not-passed' && submission?.unfinished ? 'unfinished' : reasons[counting.why];
 }
 

@@ -56,7 +56,7 @@ export async function Home() {
         <Unread account={actor.id} />
         <ExamNotes home={home} />
         {complete && <MilestoneNote reached={['standard']} record={complete.record} className="mt-5" />}
-        <NextPanel next={home.next} violation={home.violation} />
+        <NextPanel next={home.next} violation={home.violation} stepTitle={home.stepTitle} />
         <ShareQuestion cohort={unanswered} />
         <div className={showsStandard ? 'beside-standard [--standard:15rem]' : undefined}>
           <div>

@@ -1,13 +1,18 @@
 /** Computes everything on the home page from one read of the learner's work. */
 import { ofKata } from '#content/find-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { readShippedMaterial, textsIn } from '#content/kata-files/material.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
 import { isFluent } from '#content/standing/fluent.ts';
 import type { Earner } from '#content/standing/marks.ts';
 import { stepForKata } from '#content/standing/next-best-step.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
+import { showsUnwritten } from '#contract/verdict/lesson.ts';
+import { asLesson } from '#contract/verdict/steps.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import type { CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -32,8 +37,10 @@ export interface Home extends Earner {
   next: NextStep;
   /** Null until the standard is met. `record` is the token of the learner's record of completion. */
   complete: { record: string | null } | null;
-  /** The violation that opens the submission that needs fixing, if it broke a rule. */
+  /** The violation that opens the submission that needs fixing, if it broke a rule in a step that was tried. */
   violation: Violation | null;
+  /** The title of the step that this submission has reached in practice. Code is in backticks. */
+  stepTitle: string | null;
   course: CourseProgress;
 }
 
@@ -57,6 +64,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
     cohorts: cohorts.map(({ name }) => name),
     stricter: cohorts.filter((cohort) => countsLess(cohort.standing, standing)),
     violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,
+    stepTitle: mend && (await stepTitleOf(mend)),
     work: read.work,
     scores,
     isFluent: isFluent(read.work, katas),
@@ -66,7 +74,15 @@ export async function loadHome(actor: Actor): Promise<Home> {
 async function firstViolation(actor: Actor, id: string): Promise<Violation | null> {
   const submission = await selectOptionalSubmission(actor, id);
   if (submission?.state.kind !== 'done') return null;
-  const { verdict } = submission.state;
-  const first = leadOf(verdict);
+  const { verdict, lesson } = submission.state;
+  if (showsUnwritten(verdict, lesson)) return null;
+  const first = leadOf(asLesson(verdict));
   return first ? { ...first, counterexample: ofKata(verdict.kata, first.counterexample) } : null;
+}
+
+/** Null if the kata has other steps now. A cohort's own kata would cost statements, so its step goes by its number. */
+async function stepTitleOf({ kata, language, steps }: SubmissionItem): Promise<string | null> {
+  if (!steps || isOwnKata(kata)) return null;
+  const today = textsIn(language, await readShippedMaterial(kata)).steps;
+  return today.length === steps.of ? today[steps.passed]!.title : null;
 }

@@ -45,6 +45,7 @@ export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
         </h1>
         <AttemptOutcomeStatus
           outcome={outcomeOf({ mode, state, passed: pass, submissions, last, prose: kata?.languages.length === 0 })}
+          steps={timeline.steps}
         />
       </div>
       {incident && <p className="wrap-anywhere text-ink-2">{incidentTitle(incident, titles)}</p>}

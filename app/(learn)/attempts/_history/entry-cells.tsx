@@ -4,6 +4,7 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
+import { stepsPassedText } from '#contract/verdict/steps.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { HistoryEntry, WritingEntry } from '#server/summaries/history/history-page.ts';
@@ -51,6 +52,7 @@ function AttemptCells({ attempt, analysis, katas, titles, now }: AttemptCellsPro
     language && languageTraits[language].name,
     state.kind === 'open' && passed && 'passed',
     attempt.stagesHeld && `${attempt.stagesHeld} stages`,
+    state.kind === 'open' && attempt.steps && stepsPassedText(attempt.steps),
     passed?.part && partOnly(passed.part),
   ];
   return (
@@ -61,6 +63,7 @@ function AttemptCells({ attempt, analysis, katas, titles, now }: AttemptCellsPro
         ) : (
           <AttemptOutcomeStatus
             outcome={outcomeOf({ mode, state, passed: pass, submissions, last: outcome, prose })}
+            steps={attempt.steps}
             small
           />
         )}

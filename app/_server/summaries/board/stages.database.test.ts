@@ -2,10 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { findShippedRule } from '#content/testing/shipped-rule.ts';
-import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
@@ -48,13 +49,13 @@ const standIn = (held: number): object => ({
 const partPassed = { ...passedWith([ruleThat('held', early)]), part: 'process', stages: stagesWith(1, 1) };
 
 /** A cohort whose only learner got these verdicts in one attempt, one a minute. */
-async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' = 'timed', language = 'typescript') {
+async function after(verdicts: readonly object[], mode: Attempt['mode'] = 'timed', language = 'typescript') {
   const instructor = await someActor();
   const learner = await someActor();
   const learns = { accountId: learner.id, role: 'learner', sharesSince: minute(0) } as const;
   const memberships = { create: [{ accountId: instructor.id, role: 'instructor' } as const, learns] };
   const cohort = await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } });
-  const times = { startedAt: minute(0), deadlineAt: minute(20), endedAt: minute(15) };
+  const times = { startedAt: minute(0), deadlineAt: mode === 'practice' ? null : minute(20), endedAt: minute(15) };
   const attempt = await someAttempt(database(), learner.id, { kata, mode, end: 'handed_in', ...times });
   const work = { accountId: learner.id, attemptId: attempt.id, kata, language, source: Buffer.from('') };
   await database().submission.createMany({
@@ -102,6 +103,36 @@ describe.each([
       { mark: '6 tries, same stage', why: 'Lamport and vector clocks: still at 2 of 4 stages after 6 tries.' },
     ]);
     expect(sheet.work).toMatchObject({ stuck: work.stuck, trouble: null });
+  });
+});
+
+describe('a lesson whose first stage has six steps', () => {
+  const at = (passed: number) => failedAtStep(passed, [6, 1, 1]);
+
+  it('a learner who gains step after step is not stuck, and has broken no rule', async () => {
+    const { work, rules, sheet, exported, history, timeline } = await after([1, 2, 3, 4, 5].map(at), 'practice');
+    expect([work.stuck, rules, exported.stuck]).toEqual([[], [], []]);
+    expect(sheet.work).toMatchObject({ stuck: [], trouble: null });
+    const steps = { passed: 5, of: 8 };
+    expect(sheet.attempts[0]!.submissions.at(-1)).toMatchObject({ steps, rules: [], unfinished: 'right-so-far' });
+    expect([history.steps, timeline.steps]).toEqual([steps, steps]);
+  });
+
+  it('a learner who keeps failing a step is stuck on its rule, until they gain it', async () => {
+    const tries = [1, 2, 2, 2, 2, 2];
+    const { work, rules, sheet } = await after(tries.map(at), 'practice');
+    expect(work.stuck).toMatchObject([{ mark: '4 tries, same rule' }]);
+    expect(rules).toMatchObject([{ rule: 'step', still: 1 }]);
+    expect(sheet.work!.trouble).toMatchObject({ rule: 'step', alike: 4, shown: { violation: { invariant: 'step' } } });
+    const gained = await after([...tries, 3].map(at), 'practice');
+    expect(gained).toMatchObject({ work: { stuck: [] }, rules: [{ rule: 'step', still: 0 }] });
+  });
+
+  it('steps count for nothing under a clock', async () => {
+    const { work, rules, history } = await after([1, 2, 3, 4].map(at));
+    expect(work.stuck).toMatchObject([{ mark: '4 tries, same rule' }]);
+    expect(rules).toMatchObject([{ rule: 'later' }]);
+    expect(history.steps).toBeUndefined();
   });
 });
 

@@ -1,9 +1,11 @@
 /** A learner's attempts, without those that are hidden now. */
 import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
+import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { StepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
@@ -31,8 +33,10 @@ export type AttemptRow = AttemptSummary & {
   argument: 'complete' | 'unfinished' | null;
   /** The best submission's outcome: a pass, or else the last one judged. Null if there is none. */
   outcome: ShownOutcome | null;
-  /** "2 of 5", if none passed and some of the last one's stages hold. */
+  /** "2 of 5", if none passed and some of the last one's stages hold. A lesson has `steps` instead. */
   stagesHeld?: string;
+  /** In practice without a pass: those of the last verdict that counted steps. */
+  steps?: StepsPassed;
   /** The first pass, if any. `usedMs` counts from the attempt's start. */
   passed: {
     submission: string;
@@ -56,6 +60,8 @@ interface Totals {
   last: Verdict['kind'] | null;
   /** The `progress` column of the last submission that was judged. */
   progress: unknown;
+  /** The last submission that has steps. */
+  lesson: TryColumns | null;
   argumentComplete: boolean | null;
 }
 
@@ -102,6 +108,7 @@ async function withTotals(rows: readonly Attempt[]): Promise<AttemptRow[]> {
       outcome.passed && outcome.passedAt
         ? { submission: outcome.passed, at: outcome.passedAt, part: outcome.part }
         : null;
+    const steps = outcome.lesson && !passed ? tryIn(outcome.lesson).steps : undefined;
     return {
       ...attemptSummary(row, at),
       examKind: examKindOf(row),
@@ -111,7 +118,8 @@ async function withTotals(rows: readonly Attempt[]): Promise<AttemptRow[]> {
       draftSubmitted: byDeadline ?? false,
       argument: argumentComplete === null ? null : argumentComplete ? 'complete' : 'unfinished',
       outcome: passed ? 'passed' : lastOutcome(outcome),
-      stagesHeld: passed ? undefined : (stagesHeld(progressIn(outcome.progress)) ?? undefined),
+      steps,
+      stagesHeld: passed || steps ? undefined : (stagesHeld(progressIn(outcome.progress)) ?? undefined),
       passed: passed && { ...passed, usedMs: usedMs(row, passed.at), inTime: inTime(row, passed.at) },
     };
   });
@@ -134,6 +142,10 @@ async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
     select attempt.id, submitted.*,
       (select s.verdict->>'part' from "Submission" s join "Attempt" a on a.id = s."attemptId"
         where s.id = submitted.passed and a.mode = 'from-memory') as part,
+      (select to_jsonb(stepped) from (
+          select "brokenRules", progress, outline, "judgedPart", steps from "Submission"
+          where "attemptId" = attempt.id and "stepsHash" is not null order by "createdAt" desc, id desc limit 1
+        ) as stepped) as lesson,
       (select count(*)::int from "HintUse" where "attemptId" = attempt.id) as "hintsOpened",
       (select language from (
           select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id and language is not null

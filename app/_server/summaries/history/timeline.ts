@@ -6,6 +6,7 @@ import { usedMs } from '#contract/attempt/used-time.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { StepsPassed } from '#contract/verdict/steps.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
@@ -53,6 +54,8 @@ export type Timeline = AttemptSummary & {
   passed: { usedMs: number; inTime: boolean; covers: string | null } | null;
   /** The last verdict. Null if there is none. */
   last: ShownOutcome | null;
+  /** In practice without a pass: those of the last verdict that counted steps. */
+  steps?: StepsPassed | null | undefined;
   /** Oldest first. */
   events: TimelineEvent[];
   /** The `before` that fetches earlier events; null if this page reaches back to the start. */
@@ -152,6 +155,7 @@ export async function selectOptionalTimeline(
       ? { usedMs: usedMs(row, pass.createdAt), inTime: inTime(row, pass.createdAt), covers: pass.summary }
       : null,
     last: submissions.find(({ shown }) => shown !== null)?.shown ?? null,
+    steps: pass ? null : submissions.find(({ steps }) => steps)?.steps,
     events: inOrder(events).filter(
       ({ at }) => (before === undefined || at < before) && (earlier === null || at >= earlier),
     ),

@@ -5,11 +5,11 @@ import { sameAsColumn } from '#domain/grade/work-rows.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { attemptColumns } from '../attempt/rows.ts';
-import { leadColumn, type Gist } from '../submission/summary.ts';
+import { leadColumn, stepsColumn, type Gist } from '../submission/summary.ts';
 import type { ReviewSummary } from '../writing/state.ts';
 import type { WinRow } from './scores.ts';
 
-export type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
+export type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished' | 'steps'> &
   Omit<Gist, 'outcome'> & { attemptId: string };
 
 export type WritingRow = Omit<Writing, 'by' | 'text'> & {
@@ -70,11 +70,12 @@ const submissionsOf = (accountId: string, kata: string | null): Prisma.Sql => Pr
   select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
     coalesce(v.kind, s.state::text) as outcome, v.part,
     coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, ${leadColumn},
+    ${stepsColumn(Prisma.sql`s."attemptId"`)},
     coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
   from "Submission" s
   left join lateral jsonb_to_record(s.verdict) as v(
     kind text, part text, violations jsonb, rules jsonb, stages jsonb, unfinished boolean, error text, message text, resource text,
-    suite text, "traceHash" text, bonus text[]) on true
+    steps jsonb, suite text, "traceHash" text, bonus text[]) on true
   where s."accountId" = ${accountId}::uuid and s.kata = coalesce(${kata}, s.kata)
   order by s."createdAt", s.id`;
 

@@ -72,7 +72,7 @@ const attemptItem = (row: Attempt): AttemptItem => ({
 });
 
 function submissionItem(
-  { attemptId: _attemptId, unfinished, stages, lead, ...row }: SubmissionRow,
+  { attemptId: _attemptId, unfinished, stages, steps: checks, lead, ...row }: SubmissionRow,
   attempt: AttemptItem,
   hidings: readonly Hiding[],
   rules: readonly RuleWords[] | undefined,
@@ -80,13 +80,15 @@ function submissionItem(
   const hidden = maySeeOldWork(hidings, { kata: row.kata, attempt: attempt.id }).kind === 'denied';
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
-  const { shown, headway, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, lead }, rules);
+  const gist = { outcome, part: row.part, unfinished, stages, steps: checks, lead };
+  const { shown, headway, steps, summary } = summaryOf(gist, rules);
   const held = outcome === null ? 0 : heldStages(row.kata, stages ?? []);
   return {
     kind: 'submission',
     ...row,
     ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
     ...(headway && { headway }),
+    ...(steps && { steps }),
     ...(held > 0 && { held }),
     headline: hidden ? null : (summary ?? row.headline),
     attempt,

@@ -1,11 +1,9 @@
 /** The next step, with the page's only filled button. */
-import type { Violation } from '#contract/verdict/verdict.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { exchange } from '#ui/execution/diagram/exchange.ts';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
-import type { NextStep } from './next-step.ts';
-import { nextWords } from './next-words.tsx';
+import { nextWords, type NextFacts } from './next-words.tsx';
 
 // Next refuses to bundle it for a server component, so Node loads it.
 const { renderToStaticMarkup } = await import(/* turbopackIgnore: true */ 'react-dom/server');
@@ -15,8 +13,9 @@ const usualDiagram = renderToStaticMarkup(
   <SpaceTimeThumbnail id="next-diagram" title="Space-time diagram of three processes" trace={exchange} />,
 );
 
-export function NextPanel({ next, violation }: { next: NextStep; violation: Violation | null }) {
-  const { title, text, act, href } = nextWords(next, violation);
+export function NextPanel(facts: NextFacts) {
+  const { next, violation } = facts;
+  const { title, text, act, href } = nextWords(facts);
   const mend = next.kind === 'advance' ? next.mend : null;
   return (
     <section

@@ -16,7 +16,15 @@ export interface NextWords {
   href: string;
 }
 
-export function nextWords(next: NextStep, violation: Violation | null): NextWords {
+export interface NextFacts {
+  next: NextStep;
+  /** Both are about the submission that needs fixing. */
+  violation: Violation | null;
+  stepTitle: string | null;
+}
+
+export function nextWords(facts: NextFacts): NextWords {
+  const { next } = facts;
   switch (next.kind) {
     case 'exam': {
       const { grade } = next;
@@ -60,7 +68,7 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
       };
     case 'advance': {
       const { step, mend } = next;
-      return { ...step, title: titleOf(next), text: (mend && mendText(mend, violation)) ?? step.text };
+      return { ...step, title: titleOf(next), text: (mend && mendText(mend, facts)) ?? step.text };
     }
   }
 }
@@ -73,7 +81,15 @@ function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 
   return step.kata === null ? step.title : `Next: ${step.title}`;
 }
 
-function mendText({ outcome, unfinished, headway, headline }: SubmissionItem, violation: Violation | null): ReactNode {
+function mendText(mend: SubmissionItem, { violation, stepTitle }: NextFacts): ReactNode {
+  const { outcome, unfinished, headway, headline, steps } = mend;
+  if (steps && !violation)
+    return (
+      <>
+        {steps.passed > 0 ? `${headway}. Go on` : 'Begin'} with step {steps.passed + 1}
+        {stepTitle && <WithCode>{`: ${stepTitle}`}</WithCode>}.
+      </>
+    );
   if (unfinished)
     return (
       <>

@@ -1,9 +1,10 @@
 /** An attempt's outcome in a word or two. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
+import { stepsPassedText } from '#contract/verdict/steps.ts';
 import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
-import { outcomes, Status, type StatusProps } from '#ui/signs/status.tsx';
+import { outcomes, OutcomeStatus, Status, type StatusProps } from '#ui/signs/status.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
 
 export type Sign = Pick<StatusProps, 'tone' | 'glyph'> & { word: string };
@@ -19,6 +20,8 @@ export const reviewSigns: Record<Review, Sign> = {
 
 export function RowOutcome({ outcome, open }: { outcome: LineOutcome; open: boolean }) {
   if (outcome.kind === 'attempt') return <AttemptOutcomeStatus outcome={outcome.outcome} small />;
+  if (outcome.kind === 'steps')
+    return <OutcomeStatus outcome="failed" headway={stepsPassedText(outcome.steps)} small />;
   const { tone, glyph, word } = signOf(outcome);
   return (
     <Status tone={tone} glyph={glyph} small>
@@ -28,7 +31,7 @@ export function RowOutcome({ outcome, open }: { outcome: LineOutcome; open: bool
   );
 }
 
-function signOf(outcome: Exclude<LineOutcome, { kind: 'attempt' }>): Sign {
+function signOf(outcome: Exclude<LineOutcome, { kind: 'attempt' | 'steps' }>): Sign {
   if (outcome.kind === 'prose') return reviewSigns[outcome.review];
   if (outcome.kind === 'rules') return { tone: 'broken', glyph: DiamondX, word: counted(outcome.count, 'rule') };
   const { broken, title } = outcome;

@@ -51,6 +51,16 @@ describe('an attempt', () => {
     expect(passed.outcome).toEqual({ kind: 'attempt', outcome: 'passed' });
   });
 
+  it('a lesson counts its steps, and marks only one that was tried as failed', () => {
+    const steps = { passed: 2, of: 12 };
+    const tried = { ...submission(4, 'failed', ['a']), steps };
+    const gained = { ...submission(2, 'failed'), steps, unfinished: 'right-so-far' as const };
+    const { marks, outcome } = line({ mode: 'practice', submissions: [gained, tried, submission(5, 'rejected')] });
+    expect(outcome).toEqual({ kind: 'steps', steps });
+    expect(marks.map(({ kind }) => kind)).toEqual(['undecided', 'failed', 'failed']);
+    expect(marks[0]!.name).toMatch(/: 2 of 12 steps passed$/);
+  });
+
   it('an attempt that passed only a part names the part', () => {
     const submissions = [{ ...submission(2, 'passed'), part: 'process' }];
     const { about, marks, outcome } = line({ mode: 'from-memory', submissions });

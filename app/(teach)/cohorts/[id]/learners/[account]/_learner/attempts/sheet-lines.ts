@@ -4,6 +4,7 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
+import { stepsPassedText, type StepsPassed } from '#contract/verdict/steps.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { SheetAttempt, SheetSubmission } from '#server/summaries/learner/sheet.ts';
@@ -29,6 +30,8 @@ export type LineOutcome =
   | { kind: 'rules'; count: number }
   /** The stage that the last submission reached. It is `broken`, or else not started. */
   | { kind: 'stage'; title: string; broken: boolean }
+  /** How far a lesson has got. */
+  | { kind: 'steps'; steps: StepsPassed }
   | { kind: 'prose'; review: WritingItem['review']['kind'] };
 
 export interface AttemptLine extends LineAttempt {
@@ -84,6 +87,8 @@ function outcomeOfLine(
 ): LineOutcome {
   const writing = writings.at(-1);
   if (prose && writing) return { kind: 'prose', review: writing.review.kind };
+  const steps = submissions.findLast((one) => one.steps)?.steps;
+  if (!pass && steps) return { kind: 'steps', steps };
   const last = submissions.at(-1);
   if (!pass && !isGivenUp({ mode, end }) && last) {
     if (last.stage && last.unfinished !== 'not-started')
@@ -112,7 +117,8 @@ function submissionMark(submission: SheetSubmission, index: number): LineMark {
   };
 }
 
-function resultWords({ outcome, unfinished, headline, stage, part, pastedPercent }: SheetSubmission): string {
+function resultWords({ outcome, unfinished, steps, headline, stage, part, pastedPercent }: SheetSubmission): string {
+  if (steps) return stepsPassedText(steps);
   const word = outcomes[unfinished ?? outcome].word.toLowerCase();
   if (outcome === 'passed')
     return [word, part && partOnly(part), isPasted(pastedPercent) && 'pasted'].filter(Boolean).join(', ');
