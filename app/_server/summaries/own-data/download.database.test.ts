@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
+import { failedAtStep } from '#contract/testing/verdicts.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { someScene } from '#server/people/erasure/testing/scene.ts';
@@ -7,6 +8,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { kata, started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
+import { judged, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { cohortOf, learnerIn } from '#server/work/review/testing/classroom.ts';
 import { exportOwnData } from './download.ts';
 
@@ -119,4 +121,12 @@ it('a newcomer’s download holds nothing of anyone else’s', async () => {
   await someScene();
   const lists = Object.entries(JSON.parse(await download(await someActor())) as object);
   expect(lists.filter(([, rows]) => Array.isArray(rows) && rows.length > 0)).toEqual([]);
+});
+
+it('only the verdicts of practice keep their steps', async () => {
+  const learner = await someActor();
+  const verdict = failedAtStep(1);
+  for (const attempt of [untimed, {}]) await judged(await pastAttempt(learner, attempt), 1, verdict);
+  const { submissions } = JSON.parse(await download(learner)) as { submissions: { verdict: unknown }[] };
+  expect(submissions.map((one) => one.verdict)).toEqual([verdict, { ...verdict, steps: undefined }]);
 });

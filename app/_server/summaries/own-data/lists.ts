@@ -170,11 +170,19 @@ async function* submissions(accountId: string, closed: string[] = []): AsyncIter
         pastedPercent: true,
         source: true,
         verdict: true,
+        attempt: { select: { mode: true } },
       },
     });
-    for (const row of rows) yield { ...row, source: decodeText(row.source) };
+    for (const { attempt, ...row } of rows) {
+      const verdict = attempt.mode === 'practice' ? row.verdict : withoutSteps(row.verdict);
+      yield { ...row, source: decodeText(row.source), verdict };
+    }
   }
 }
+
+/** Only practice shows steps. The rest stays as it is stored, even if today's schema cannot read it. */
+const withoutSteps = (verdict: unknown): unknown =>
+  typeof verdict === 'object' && verdict !== null ? { ...verdict, steps: undefined } : verdict;
 
 /** Those on the account's own submissions. What it wrote as an instructor is about other people's work. */
 async function conversations(accountId: string, closed: string[] = []): Promise<object[]> {

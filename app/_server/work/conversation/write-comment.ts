@@ -94,9 +94,13 @@ async function add(
 }
 
 async function checkPlace(transaction: Transaction, { submission: id, place }: Written): Promise<Decision> {
-  const { source, verdict } = await transaction.submission.findUniqueOrThrow({
+  const row = await transaction.submission.findUniqueOrThrow({
     where: { id },
-    select: { source: true, verdict: true },
+    select: { source: true, verdict: true, attempt: { select: { mode: true } } },
   });
-  return mayStartAt(place, decodeText(source), verdictSchema.safeParse(verdict).data ?? null);
+  const stored = verdictSchema.safeParse(row.verdict).data ?? null;
+  // Outside practice, nobody sees a step's execution, and the answer must not tell of one.
+  const verdict =
+    stored && 'steps' in stored && row.attempt.mode !== 'practice' ? { ...stored, steps: undefined } : stored;
+  return mayStartAt(place, decodeText(row.source), verdict);
 }
