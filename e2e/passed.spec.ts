@@ -39,5 +39,5 @@ test('a pass in practice recalls each mistake with its picture, and leads to the
 
   await beaten.getByRole('listitem').first().click();
   await expect(page).toHaveURL(new RegExp(`/executions/${brokenRule}`));
-  await expect(page.getByRole('main')).toContainText('its own entry stayed 0');
+  await expect(page.getByRole('region', { name: mistakes[0]!.headline })).toContainText('its own entry stayed 0');
 });

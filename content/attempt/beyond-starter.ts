@@ -16,6 +16,9 @@ const withoutSpace = (source: string): string => source.replaceAll(/\s+/g, '');
 export const addsNothing = (source: string, starter: string): boolean =>
   ['', withoutSpace(starter)].includes(withoutSpace(source));
 
+/** Equal for two sources that differ only in comments and white space. */
+export const bareCode = (source: string, language: Language): string => withoutSpace(withoutComments(source, language));
+
 /** As `addsNothing`, but comments do not count either. */
 export const addsNoCode = (source: string, starter: string, language: Language): boolean =>
-  addsNothing(withoutComments(source, language), withoutComments(starter, language));
+  ['', bareCode(starter, language)].includes(bareCode(source, language));

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { AttemptItem } from '#content/standing/work.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
-import { failedAt } from '#contract/testing/verdicts.ts';
+import { failedAt, failedAtStep } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { failuresBefore, mistakesIn, type Try } from './mistakes.ts';
+import { failuresBefore, isCleanRun, mistakesIn, type Try } from './mistakes.ts';
 
 const kata = 'logical-clocks';
 const timed = attempt(kata, 'timed');
@@ -12,7 +12,7 @@ const failed = (of: AttemptItem, part: string | null = null) => submission(of, {
 
 function tryOf(of: AttemptItem, verdict: Verdict, more: Partial<Try> = {}): Try {
   const item = failed(of);
-  return { item, verdict, sourceHash: item.id, isUntouched: false, ...more };
+  return { item, verdict, code: item.id, isUntouched: false, ...more };
 }
 
 /** The first stage's check after the `held` ones fails by `rule`, while the stage itself breaks a later rule. */
@@ -81,7 +81,7 @@ test('the starter and unfinished code are no mistakes', () => {
 
 test('in practice, a step is a mistake only once it was tried', () => {
   const gained = tryOf(practice, atStep(1, 'vote'));
-  const again = tryOf(practice, gained.verdict, { sourceHash: gained.sourceHash });
+  const again = tryOf(practice, gained.verdict, { code: gained.code });
   const way = [gained, again, tryOf(practice, atStep(2, 'win'))];
   expect(told(way)).toEqual([]);
   expect(told([...way, tryOf(practice, atStep(2, 'win')), tryOf(practice, atStep(0, 'stand'))])).toEqual([
@@ -92,4 +92,16 @@ test('in practice, a step is a mistake only once it was tried', () => {
 
 test('under a clock, the mistake is the one that the whole verdict opened with', () => {
   expect(told([tryOf(timed, atStep(1, 'vote'))])).toEqual(['later: Headline of later']);
+});
+
+test('a learner who gains three steps at once writes ahead, so their next step is a mistake', () => {
+  const ahead = tryOf(practice, failedAtStep(3, [5, 1, 1]));
+  expect(told([ahead])).toEqual(['current_step: Headline of step']);
+  expect(told([tryOf(practice, failedAtStep(1, [5, 1, 1])), ahead])).toEqual([]);
+});
+
+test('a run is clean only if no submission on its way failed, with a picture or without', () => {
+  const outcomes = ['internal-error', 'failed', 'crashed', 'exhausted', 'rejected'] as const;
+  const clean = outcomes.filter((outcome) => isCleanRun(timed.id, [submission(timed, { outcome }), submission(timed)]));
+  expect(clean).toEqual(['internal-error']);
 });

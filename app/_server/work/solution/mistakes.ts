@@ -24,14 +24,14 @@ export interface Try {
   item: SubmissionItem;
   /** Its traces may be empty. */
   verdict: Verdict;
-  /** Equal for equal code. */
-  sourceHash: string;
+  /** Without comments and white space. */
+  code: string;
   /** Whether the code is still the starter's. */
   isUntouched: boolean;
 }
 
-/** The failures since the kata's previous pass, up to the attempt's first one. `work` is oldest first. */
-export function failuresBefore(attempt: string, work: readonly WorkItem[]): SubmissionItem[] {
+/** The submissions since the kata's previous pass, up to the attempt's first one. `work` is oldest first. */
+function wayToPass(attempt: string, work: readonly WorkItem[]): SubmissionItem[] {
   const submissions = work.filter((item) => item.kind === 'submission');
   const pass = submissions.find((item) => item.attempt.id === attempt && item.outcome === 'passed');
   if (!pass) return [];
@@ -39,8 +39,16 @@ export function failuresBefore(attempt: string, work: readonly WorkItem[]): Subm
   // A pass of a part beats no mistake in the rest of the kata.
   const covered = before.filter((item) => pass.part === null || item.part === pass.part || isSuccess(item));
   const previous = covered.findLastIndex((item) => isSuccess(item) && (item.part === null || pass.part !== null));
-  return covered.slice(previous + 1).filter(({ outcome }) => outcome === 'failed' || outcome === 'crashed');
+  return covered.slice(previous + 1);
 }
+
+/** Those on the way to the attempt's first pass that may show a mistake. */
+export const failuresBefore = (attempt: string, work: readonly WorkItem[]): SubmissionItem[] =>
+  wayToPass(attempt, work).filter(({ outcome }) => outcome === 'failed' || outcome === 'crashed');
+
+/** Whether nothing failed on that way. Many failures have no picture, so a lack of mistakes to recall proves nothing. */
+export const isCleanRun = (attempt: string, work: readonly WorkItem[]): boolean =>
+  wayToPass(attempt, work).every(({ outcome }) => outcome === 'passed' || outcome === 'internal-error');
 
 /** One per broken rule, or per cause if the verdict names one, in the order of `tries`. Runtime errors count as one. */
 export function mistakesIn(tries: readonly Try[]): Mistake[] {
@@ -69,6 +77,9 @@ function wordsOf(verdict: Verdict, name: string): ({ kind: string } & Pick<Mista
   };
 }
 
+/** Someone who gains this many steps at once writes ahead, and so has written the next one too. */
+const stepsOfWritingAhead = 3;
+
 /** The execution that the verdict opened with. Null if it showed only that something was not written yet. */
 function mistakeNameOf(one: Try, earlier: readonly Try[]): string | null {
   const { item, verdict, isUntouched } = one;
@@ -77,18 +88,20 @@ function mistakeNameOf(one: Try, earlier: readonly Try[]): string | null {
   // The lesson needs only the number of its steps, and the verdict's own stays right after its kata has changed.
   const titles = Array<string>(steps?.of ?? 0).fill('');
   const lesson = steps ? lessonOf(verdict, titles, { before: stepsBefore(one, earlier), isUntouched }) : undefined;
-  if (showsUnwritten(verdict, lesson) || isUnfinished(lesson ? asLesson(verdict) : verdict)) return null;
+  const writesAhead = lesson !== undefined && lesson.passed - lesson.before >= stepsOfWritingAhead;
+  if (showsUnwritten(verdict, lesson) && !writesAhead) return null;
+  if (isUnfinished(lesson ? asLesson(verdict) : verdict)) return null;
   if (lesson && shortfallOf(verdict)) return stepName;
   return verdict.kind === 'crashed' ? crashName : (leadOf(verdict)?.invariant ?? null);
 }
 
 /** How many steps the last different code passed, in the same attempt and language. */
-function stepsBefore({ item, sourceHash }: Try, earlier: readonly Try[]): number {
+function stepsBefore({ item, code }: Try, earlier: readonly Try[]): number {
   const last = earlier.findLast(
     (one) =>
       one.item.attempt.id === item.attempt.id &&
       one.item.language === item.language &&
-      one.sourceHash !== sourceHash &&
+      one.code !== code &&
       stagesOf(one.verdict).length > 0,
   );
   return (last && stepsPassed(last.verdict)?.passed) ?? 0;

@@ -1,5 +1,5 @@
 /** Reads the mistakes that a learner beat on the way to a pass, and only then the few traces that a page draws. */
-import { addsNoCode } from '#content/attempt/beyond-starter.ts';
+import { addsNoCode, bareCode } from '#content/attempt/beyond-starter.ts';
 import type { SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { type Execution, executionOf } from '#contract/verdict/execution.ts';
@@ -32,8 +32,8 @@ const noTrace = JSON.stringify({ nodes: 1, events: [] });
 
 async function readTries(items: readonly SubmissionItem[]): Promise<Try[]> {
   // `offset 0` keeps the planner from unpacking the verdict again at each mention.
-  const rows = await database().$queryRaw<{ id: string; source: Uint8Array; sourceHash: string; verdict: unknown }[]>`
-    select id, source, md5(source) as "sourceHash",
+  const rows = await database().$queryRaw<{ id: string; source: Uint8Array; verdict: unknown }[]>`
+    select id, source,
       jsonb_set(jsonb_set(jsonb_set(whole,
         '{counterexample,trace}', ${noTrace}::jsonb),
         '{steps,within,shortfall,counterexample,trace}', ${noTrace}::jsonb),
@@ -49,8 +49,9 @@ async function readTries(items: readonly SubmissionItem[]): Promise<Try[]> {
     const verdict = verdictSchema.safeParse(row?.verdict).data;
     if (!row || !verdict) return [];
     const starter = (texts && untouched(item.attempt.mode, texts)[item.language]) ?? '';
-    const isUntouched = addsNoCode(decodeText(row.source), starter, item.language);
-    return { item, verdict, sourceHash: row.sourceHash, isUntouched };
+    const source = decodeText(row.source);
+    const isUntouched = addsNoCode(source, starter, item.language);
+    return { item, verdict, code: bareCode(source, item.language), isUntouched };
   });
 }
 

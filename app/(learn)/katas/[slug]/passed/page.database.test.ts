@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import ExplanationPage from '#app/(learn)/explanations/[kata]/page.tsx';
 import WritingPage from '#app/(learn)/writings/[id]/page.tsx';
-import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAt, failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -80,6 +80,17 @@ it('a pass recalls the latest mistakes with their pictures, unless they are hidd
 
   await startClock(learner, clocks, 'from_memory');
   expect(await listMistakes(learner, attempt.id, (await selectLearnerWork(learner)).work)).toEqual([]);
+});
+
+it('a pass neither recalls an unwritten step after a new comment, nor calls that run clean', async () => {
+  const learner = await someActor();
+  const attempt = await pastAttempt(learner, untimed);
+  for (const [minute, source] of ['let a;', 'let  a; // Next: b.'].entries())
+    await judged(attempt, minute, failedAtStep(1), { source: Buffer.from(source) });
+  await judged(attempt, 2, pass);
+  const { text } = await readPassed(learner);
+  expect(text).toContain('You solved it.');
+  expect(text).not.toMatch(/You beat|clean run/);
 });
 
 it('a first pass leads to the next kata, and leaves the repeat for another day', async () => {

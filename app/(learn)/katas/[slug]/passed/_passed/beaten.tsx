@@ -8,9 +8,10 @@ import { executionPath, shownOf } from '#ui/execution/story/execution.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import type { Passed } from './load-passed.ts';
 
-export function Beaten({ kata, beaten: { count, pictured } }: { kata: string } & Pick<Passed, 'beaten'>) {
-  if (count === 0)
+export function Beaten({ kata, beaten: { count, pictured, isClean } }: { kata: string } & Pick<Passed, 'beaten'>) {
+  if (isClean)
     return <p className="mt-6 font-serif text-17">A clean run: the judge caught no mistake on your way here.</p>;
+  if (count === 0) return null;
   return (
     <section aria-labelledby="beaten" className="mt-6">
       <div className="side-head flex-wrap gap-x-6">

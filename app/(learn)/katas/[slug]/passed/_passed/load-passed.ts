@@ -8,6 +8,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectPracticeWork } from '#server/work/attempt/queries.ts';
 import { selectLastLanguage } from '#server/work/attempt/work.ts';
+import { isCleanRun } from '#server/work/solution/mistakes.ts';
 import { needsNoPass, passesOf } from '#server/work/solution/policy.ts';
 import {
   selectSolutions,
@@ -49,7 +50,7 @@ export interface Passed {
   /** A pass of a part opens no solutions by itself. */
   compared: Compared | 'on-request' | 'not-passed';
   /** The mistakes on the way to the pass. */
-  beaten: { count: number; pictured: readonly PicturedMistake[] };
+  beaten: { count: number; pictured: readonly PicturedMistake[]; isClean: boolean };
   sentence: OwnSentence | null;
   /** Empty while the solutions are closed. */
   wild: readonly RuleInTheWild[];
@@ -79,7 +80,8 @@ export async function loadPassed(
   ]);
   if (latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
     const wild = seen.kind === 'shown' ? seen.wild : [];
-    const beaten = { count: mistakes.length, pictured: await withPictures(mistakes) };
+    const isClean = isCleanRun(pass.attempt.id, progress.read.work);
+    const beaten = { count: mistakes.length, pictured: await withPictures(mistakes), isClean };
     return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, beaten, sentence, wild, progress };
   }
   // An attempt from memory that has just begun in another tab hides the pass.
