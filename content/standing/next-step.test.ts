@@ -215,6 +215,8 @@ describe('after a pass', () => {
     expect(hrefAfter(work, { scores: levels(null) })).toBe('/katas/causal-broadcast?start=practice');
     work.push(practised('causal-broadcast'));
     expect(hrefAfter(work, { scores: levels(3, null) })).toBe('/break-it/raft-election/2');
+    const inPart = work.map((item) => (item.kata === 'raft-election' ? { ...item, part: 'a-part' } : item));
+    expect(hrefAfter(inPart, { scores: levels(null) })).toMatch(/^\/katas\//);
     const attempts = [attempt('election-on-etcd', 'timed', { end: null })];
     expect(hrefAfter(work, { scores: levels(null), attempts })).toMatch(/^\/katas\//);
     for (let left = allOpen.filter(({ slug }) => !isSolved(work, slug)).length; left > 0; left--) {

@@ -34,17 +34,18 @@ export function somethingNew(done: Done, scores: readonly KataScores[], open: re
 const stepInto = (kata: Kata | undefined): NextBestStep | null =>
   kata ? { kind: 'begin', kata: kata.slug, title: kata.title, text: kata.summary, ...wayInto(kata, 'practice') } : null;
 
-/** A pass opens a kata's levels under any cohort's rule, and a clock in its family closes them. */
+/** A whole pass opens a kata's levels under any cohort's rule, and a clock in its family closes them. */
 function nextLevel(
   { work, attempts }: Done,
   scores: readonly KataScores[],
   open: readonly Kata[],
 ): NextBestStep | null {
   const running = attempts.filter(({ mode, end }) => mode !== 'practice' && end === null).map(({ kata }) => kata);
+  const whole = work.filter((item) => item.kind === 'submission' && item.part === null);
   for (const { kata: slug, name, levels } of scores) {
     const kata = open.find((one) => one.slug === slug);
     const level = levels.find(({ best }) => best === null);
-    if (!kata || !level || !isSolved(work, slug)) continue;
+    if (!kata || !level || !isSolved(whole, slug)) continue;
     if (kataFamily(kata, open).some((one) => running.includes(one.slug))) continue;
     return {
       kind: 'play',
