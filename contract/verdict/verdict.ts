@@ -127,7 +127,7 @@ const shortfallSchema = z.discriminatedUnion('kind', [
 export type Shortfall = z.infer<typeof shortfallSchema>;
 
 /** How far a program has come through its kata's steps, which earn nothing. Read it with `stepsPassed`. */
-export const stepChecksSchema = z.object({
+const stepChecksSchema = z.object({
   /** How many steps each stage has. A stage's last step passes with the stage, and the others have checks. */
   perStage: z.array(z.number().int().positive()),
   /** The first stage that its schedules did not pass, and how many of its checks held. */

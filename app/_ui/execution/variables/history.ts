@@ -10,7 +10,7 @@ import { differ, entryAt, type Path } from './values.ts';
 export type Fields = ReadonlyMap<string, OwnValue>;
 
 /** What is known of the acting node's fields after an event. */
-export type Reading =
+type Reading =
   /** `before` is absent at a node's first reading. Unless `isExact`, an unseen event may have made the changes. */
   | { kind: 'read'; fields: Fields; before?: Fields; isExact: boolean }
   | { kind: 'down' }
