@@ -1,5 +1,6 @@
 // @slow
 import { expect, test } from 'vitest';
+import { stepsPassed } from '#contract/verdict/steps.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { tutorialCode } from './tours.ts';
@@ -11,7 +12,8 @@ test('the tutorial’s mistake shows in one send and its receive', async () => {
   expect(first!.counterexample.trace.events.map(({ kind }) => kind)).toEqual(['send', 'receive']);
 });
 
-test('the tutorial’s fix passes the first stage, and leaves three not started', async () => {
-  const stages = ['held', 'not-started', 'not-started', 'not-started'].map((outcome) => ({ outcome }));
-  expect(await grade(tutorialCode().fixed)).toMatchObject({ unfinished: true, stages });
+test('the tutorial’s code passes two steps, and its fix the third', async () => {
+  const passed = [];
+  for (const source of Object.values(tutorialCode())) passed.push(stepsPassed(await grade(source))?.passed);
+  expect(passed).toEqual([2, 2, 3]);
 });

@@ -8,15 +8,16 @@ import { root } from '#ops/build/root.ts';
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 /** What the tutorial's reader has in the editor. It comes from the page itself, so the pictures show the same code. */
-export function tutorialCode(): { wrong: string; fixed: string } {
-  const methods = /^```ts\n([^]+?)^```/m.exec(read('docs/learn/tutorial.md'))![1]!;
-  const wrong = read('content/katas/logical-clocks/starter.ts').replace(
-    /^ {2}localEvent[^]+?(?=^\})/m,
-    methods.replace(/^(?=.)/gm, '  '),
+export function tutorialCode(): Record<'begun' | 'wrong' | 'fixed', string> {
+  const [first, receive] = [...read('docs/learn/tutorial.md').matchAll(/^```ts\n([^]+?)^```/gm)].map(([, code]) =>
+    code!.replace(/^(?=.)/gm, '  '),
   );
+  const starter = read('content/katas/logical-clocks/starter.ts');
+  const begun = starter.replace(/^ {2}localEvent[^]+?(?=^\n {2}receive)/m, first!);
+  const wrong = begun.replace(/^ {2}receive[^]+?(?=^\})/m, receive!);
   // The page leaves this line to the reader, and no picture shows it.
   const merge = '    this.vector = this.vector.map((own, id) => Math.max(own, message.vector[id]));\n';
-  return { wrong, fixed: wrong.replace(/^ {2}receive.*\n/m, `$&${merge}`) };
+  return { begun, wrong, fixed: wrong.replace(/^ {2}receive.*\n/m, `$&${merge}`) };
 }
 
 interface Tour {
@@ -76,16 +77,15 @@ export const tours: readonly Tour[] = [
         await page.goto('/');
       },
       'tutorial-start': (page) => openAtStep(page, 'logical-clocks', 6),
-      async 'tutorial-run'(page) {
-        await press(page, 'Start practice');
-        await paste(page, tutorialCode().wrong);
-        await press(page, /^Run/);
-        await page.locator('[data-run]').waitFor();
-      },
-      'tutorial-verdict': (page) => submit(page, 'Step through'),
       async 'tutorial-stage'(page) {
-        await tryFix(page, tutorialCode().fixed);
-        return submit(page, 'Right so far');
+        await press(page, 'Start practice');
+        await paste(page, tutorialCode().begun);
+        await submit(page, 'Steps 1 and 2 passed');
+        await page.locator('[data-step="3"]').waitFor();
+      },
+      async 'tutorial-verdict'(page) {
+        await paste(page, tutorialCode().wrong);
+        return submit(page, 'Step 3 failed');
       },
     },
   },
