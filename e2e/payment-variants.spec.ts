@@ -65,7 +65,7 @@ test('a learner steps through a failover on Redis, and their pass counts for Flu
   await takeScreenshots(page, 'redis-passed', expectAccessible);
 
   await page.goto('/standing');
-  await expect(page.locator('[data-kata=raft-election]')).toContainText('Another way: Raft leader election in Python');
+  await expect(page.locator('[data-kata=raft-election]')).toContainText('Another way: in Python');
   const payments = page.locator('[data-kata=idempotent-payments]');
   await expect(payments.locator('[data-step=another-way]')).toHaveAttribute('data-reached', 'true');
   await expect(payments.getByRole('list', { name: 'Earned' })).toContainText('Bonus: Claim recovery');

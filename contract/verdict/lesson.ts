@@ -39,3 +39,6 @@ export function lessonOf(verdict: Verdict, titles: string[], { before, isUntouch
 /** Whether the verdict's counterexample shows only that the next step is unwritten, which is no mistake. */
 export const showsUnwritten = (verdict: Verdict, lesson: Lesson | undefined): boolean =>
   lesson?.turn === 'untried' || (lesson?.turn === 'gained' && failsAtStep(verdict));
+
+/** A learner who gains three steps at once writes ahead of the lesson, and has probably written the next one too. */
+export const writesAhead = ({ before, passed }: Pick<Lesson, 'before' | 'passed'>): boolean => passed - before >= 3;

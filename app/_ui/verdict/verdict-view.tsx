@@ -68,9 +68,8 @@ export function VerdictView(props: VerdictViewProps) {
       </Details>
     </>
   );
-  // A learner who gains several steps at once writes ahead, and so probably needs the counterexample.
+  // A learner who gains several steps at once may have tried the next, and then needs the counterexample.
   const isFolded = isUnwritten && findings.lead && lesson?.turn === 'gained' && lesson.passed === lesson.before + 1;
-  const whyNotYet = lesson && `What step ${lesson.passed + 1} must fix`;
   const body = (
     <>
       {!(lesson && isUnfinished(verdict)) && <Summary verdict={verdict} ruleNotes={ruleNotes} {...links} />}
@@ -108,11 +107,11 @@ export function VerdictView(props: VerdictViewProps) {
       {lesson && <CurrentStep lesson={lesson} />}
       {isFolded ? (
         <div className="verdict-folds">
-          <Fold title={whyNotYet}>{body}</Fold>
+          <Fold title={`What step ${lesson.passed + 1} must fix`}>{body}</Fold>
         </div>
       ) : (
         <>
-          {isUnwritten && !isUnfinished(verdict) && <p className="quiet-h">{whyNotYet}</p>}
+          {isUnwritten && !isUnfinished(verdict) && <p className="quiet-h">Where your code still falls short</p>}
           {body}
         </>
       )}

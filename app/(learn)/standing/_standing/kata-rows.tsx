@@ -5,6 +5,7 @@ import { onService } from '#content/kata-definition/variants.ts';
 import { familyRows } from '#content/standing/family-rows.ts';
 import { isSolved } from '#content/standing/family-steps.ts';
 import { isFluent, missingForFluent, timesInTime, type MissingPass } from '#content/standing/fluent.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Progress } from '#server/work/standing/progress.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { FamilyRow, type Line } from '#ui/standing/family-row.tsx';
@@ -21,7 +22,7 @@ export function KataRows({ progress: { read, scores, katas, course } }: { progre
     solved: isSolved(work, kata.slug),
     isOpen: kata.status === 'open',
     optional: !kata.required && !isSet(kata),
-    notes: <AnotherWay missing={missing.find((one) => one.kata === kata)} />,
+    notes: <AnotherWay missing={missing.find((one) => one.kata === kata)} katas={katas} />,
   });
   const serviceOf = (kata: Kata) => ({ slug: kata.slug, title: onService(kata), solved: isSolved(work, kata.slug) });
   return (
@@ -46,14 +47,20 @@ export function KataRows({ progress: { read, scores, katas, course } }: { progre
   );
 }
 
-const AnotherWay = ({ missing }: { missing: MissingPass | undefined }) =>
+/** The row already names the kata. */
+function shortNameOf(way: NextBestStep, { title }: Kata, katas: readonly Kata[]): string {
+  const variant = katas.find(({ slug, variantOf }) => variantOf && way.kind === 'begin' && slug === way.kata);
+  return variant ? onService(variant) : way.title.replace(`${title} in `, 'in ');
+}
+
+const AnotherWay = ({ missing, katas }: { missing: MissingPass | undefined; katas: readonly Kata[] }) =>
   missing && (
     <p className="text-13 leading-6 text-ink-2">
       Another way:{' '}
-      {missing.ways.map(({ title, href }, index) => (
-        <Fragment key={href}>
-          {index > 0 && ', or '}
-          <Link href={href}>{title}</Link>
+      {missing.ways.map((way, index, all) => (
+        <Fragment key={way.href}>
+          {index > 0 && (index === all.length - 1 ? ' or ' : ', ')}
+          <Link href={way.href}>{shortNameOf(way, missing.kata, katas)}</Link>
         </Fragment>
       ))}
     </p>

@@ -128,6 +128,10 @@ describe('a lesson whose first stage has six steps', () => {
     expect(gained).toMatchObject({ work: { stuck: [] }, rules: [{ rule: 'step', still: 0 }] });
   });
 
+  it('a learner who writes far ahead has broken the rule that stops them', async () => {
+    expect((await after([at(4)], 'practice')).rules).toMatchObject([{ rule: 'step', still: 1 }]);
+  });
+
   it('steps count for nothing under a clock', async () => {
     const { work, rules, history } = await after([1, 2, 3, 4].map(at));
     expect(work.stuck).toMatchObject([{ mark: '4 tries, same rule' }]);

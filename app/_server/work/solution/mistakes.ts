@@ -4,7 +4,7 @@ import type { SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
 import { crashName, executionOf, stepName } from '#contract/verdict/execution.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
-import { lessonOf, showsUnwritten } from '#contract/verdict/lesson.ts';
+import { lessonOf, showsUnwritten, writesAhead } from '#contract/verdict/lesson.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedId } from '#contract/verdict/stages.ts';
 import { asLesson, shortfallOf, stepsPassed } from '#contract/verdict/steps.ts';
@@ -77,9 +77,6 @@ function wordsOf(verdict: Verdict, name: string): ({ kind: string } & Pick<Mista
   };
 }
 
-/** Someone who gains this many steps at once writes ahead, and so has written the next one too. */
-const stepsOfWritingAhead = 3;
-
 /** The execution that the verdict opened with. Null if it showed only that something was not written yet. */
 function mistakeNameOf(one: Try, earlier: readonly Try[]): string | null {
   const { item, verdict, isUntouched } = one;
@@ -88,8 +85,7 @@ function mistakeNameOf(one: Try, earlier: readonly Try[]): string | null {
   // The lesson needs only the number of its steps, and the verdict's own stays right after its kata has changed.
   const titles = Array<string>(steps?.of ?? 0).fill('');
   const lesson = steps ? lessonOf(verdict, titles, { before: stepsBefore(one, earlier), isUntouched }) : undefined;
-  const writesAhead = lesson !== undefined && lesson.passed - lesson.before >= stepsOfWritingAhead;
-  if (showsUnwritten(verdict, lesson) && !writesAhead) return null;
+  if (showsUnwritten(verdict, lesson) && !(lesson && writesAhead(lesson))) return null;
   if (isUnfinished(lesson ? asLesson(verdict) : verdict)) return null;
   if (lesson && shortfallOf(verdict)) return stepName;
   return verdict.kind === 'crashed' ? crashName : (leadOf(verdict)?.invariant ?? null);
