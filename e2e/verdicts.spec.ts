@@ -137,9 +137,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
   const seed = await seedOfVerdict();
   expect(seed).toMatch(/^Seed\d+$/);
   await expectNextPasses(workbench);
-  await expect(workbench.verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(
-    `Fixed: ${headline}`,
-  );
+  await expect(workbench.verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText('Now passes');
   expect(await seedOfVerdict()).toBe(seed);
   await takeScreenshots(workbench.page, 'workbench-failed', expectAccessible, { thorough: true });
 
@@ -209,7 +207,9 @@ test('a learner mends one mistake in Raft, and sees the stages rise and the next
   await workbench.judge(countsReplies.replace('this.votes++', 'this.votes = this.voters.add(from).size'), 'failed');
   await expect(page).toHaveTitle(/ left · 3 of 5 stages passed · /);
   await page.reload();
-  await expect(verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(/Now passes: .*network/);
+  await expect(verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(
+    /Fixed: .*Now passes: .*network/s,
+  );
   await workbench.untilReady();
   await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
   await expect(workbench.verdict.getByRole('listitem')).toHaveText([/^3 of 5/, /^2 of 5.*Two leaders in one term/]);

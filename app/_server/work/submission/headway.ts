@@ -23,6 +23,7 @@ export interface Headway {
 
 /** The verdict before, whose fields are all null if there is none. */
 interface Earlier {
+  isPractice: boolean;
   isLesson: boolean;
   /** The later submission's, and then the earlier one's. Only a lesson has them. */
   ownSource: Uint8Array | null;
@@ -44,8 +45,11 @@ export async function selectHeadway(row: Row, verdict: Verdict): Promise<Headway
     earlier = await selectEarlier(earlier.id, hasSteps);
   if (!earlier) return { isLesson: false, changes: [] };
   const { isLesson } = earlier;
+  const lesson = isLesson ? await lessonAfter(earlier, row, verdict) : undefined;
   const changes = changesSince(baselineSchema.safeParse(earlier).data, verdict);
-  return { isLesson, changes, lesson: isLesson ? await lessonAfter(earlier, row, verdict) : undefined };
+  // The failure that a new step ends may never have been shown as a mistake.
+  const gainsStep = lesson?.turn === 'gained' || (earlier.isPractice && earlier.steps && verdict.kind === 'passed');
+  return { isLesson, lesson, changes: gainsStep ? changes.filter(({ kind }) => kind === 'gained') : changes };
 }
 
 function isSameCode({ ownSource, source }: Earlier, { language }: Row): boolean {
@@ -62,14 +66,15 @@ function isSameCode({ ownSource, source }: Earlier, { language }: Row): boolean 
  */
 async function selectEarlier(id: string, hasSteps: boolean): Promise<Earlier | undefined> {
   const [earlier] = await database().$queryRaw<Earlier[]>`
-    select "isLesson", case when "isLesson" then own.source end as "ownSource",
+    select "isPractice", "isLesson", case when "isLesson" then own.source end as "ownSource",
       case when "isLesson" then previous.source end as source, previous.id,
       v.kind, v.suite, v.schedules, v.stages, v.steps #- '{within,shortfall}' as steps,
       case when not "isLesson" or v.steps #> '{within,shortfall}' is null
         then jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' end as lead
     from "Submission" as own
     cross join lateral (
-      select ${hasSteps} and mode = 'practice' as "isLesson" from "Attempt" where id = own."attemptId") as attempt
+      select mode = 'practice' as "isPractice", ${hasSteps} and mode = 'practice' as "isLesson"
+      from "Attempt" where id = own."attemptId") as attempt
     left join lateral (
       select id, source, verdict from "Submission"
       where "attemptId" = own."attemptId" and language = own.language and outcome in ('passed', 'failed', 'crashed')
