@@ -42,9 +42,7 @@ it('the standing page says which attempts count, and why the others don’t', as
   expect(page.targetsOf('Attempt 1')).toEqual([`/attempts/${counted.id}`]);
   expect(page.text).toMatch(/from memory\. 1 of 2 .*Not yet/);
   expect(page.text).not.toContain('Create record');
-  expect(page.targetsOf('Lamport and vector clocks in Python')).toEqual([
-    '/katas/logical-clocks?start=timed&language=python',
-  ]);
+  expect(page.targetsOf('in Python')).toEqual(['/katas/logical-clocks?start=timed&language=python']);
 });
 
 it('Progress shows what home shows of each kata: practice, optional katas, bonuses and wins', async () => {

@@ -4,7 +4,6 @@ import type { Ref } from 'react';
 import type { Language } from '#contract/language/languages.ts';
 import type { Token } from './colour-lines.ts';
 import { Coloured, hangingIndent, useColours } from './coloured.tsx';
-import './listing.css';
 
 interface ExcerptProps {
   /** The whole file: colours depend on what comes before the excerpt. */

@@ -18,7 +18,8 @@ test.each([
 
     expect(sent.map(({ id }) => id)).toEqual(expect.arrayContaining(received.map(({ id }) => id)));
     expect(sent.filter(({ arrives }) => arrives?.length)).toHaveLength(received.length);
-    expect(JSON.stringify(report.trace)).not.toMatch(/\d{12}/);
+    // Only the program's own variables hold a lease's whole id.
+    expect(JSON.stringify({ ...report.trace, values: undefined })).not.toMatch(/\d{12}/);
     const renewals = spans!.flatMap(({ renewed }) => renewed).length;
     expect(sent.filter(({ type }) => /^(ping|leaseKeepAlive)/.test(type!)).length).toBeLessThan(renewals / 2);
 

@@ -3,17 +3,12 @@
 import { Hand } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { Language } from '#contract/language/languages.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { OwnGame } from '../steering/own-game.tsx';
 import { steerableIn } from '../story/execution.ts';
-
-export interface OwnCode {
-  language: Language;
-  source: string;
-}
+import type { OwnCode } from '../variables/own-code.ts';
 
 type State =
   | { kind: 'offered' | 'loading' | 'unreachable' }

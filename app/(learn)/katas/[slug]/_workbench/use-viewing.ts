@@ -8,7 +8,7 @@ import { flushSync } from 'react-dom';
 import type { RunState } from '#contract/job/progress.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { OwnCode } from '#ui/execution/viewer/take-over.tsx';
+import type { OwnCode } from '#ui/execution/variables/own-code.ts';
 import type { Job } from '#ui/job/job.ts';
 import { executionIn } from '#ui/verdict/run-execution.ts';
 import { reportOf } from './jobs/replay-turn.ts';

@@ -6,7 +6,7 @@ import { useColours } from '#ui/listing/coloured.tsx';
 import { ListedLines } from '#ui/listing/listing.tsx';
 import type { Narration } from '../stepping/narration.ts';
 import { FieldNames } from '../stepping/outcome.tsx';
-import type { OwnCode } from '../take-over.tsx';
+import type { OwnCode } from '../../variables/own-code.ts';
 
 interface ActingCodeProps {
   narration: Narration;

@@ -8,7 +8,7 @@ import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { Narration } from '../stepping/narration.ts';
 import type { Moves } from '../stepping/use-stepping.ts';
-import type { OwnCode } from '../take-over.tsx';
+import type { OwnCode } from '../../variables/own-code.ts';
 import { ActingCode } from './acting-code.tsx';
 import { OwnFields } from './own-fields.tsx';
 import { StateTable } from './state-table.tsx';

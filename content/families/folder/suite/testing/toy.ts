@@ -5,6 +5,7 @@ import type { Question } from '#contract/judge/suite-link.ts';
 import { playOnce } from '#grader/kit/scenario/playing.ts';
 import type { Outcome, Play } from '#grader/kit/scenario/scenario.ts';
 import { schedulesOf } from '#grader/kit/scenario/schedules.ts';
+import { checkedSteps } from '#grader/kit/testing/checked-steps.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { tallyLog } from '#grader/kit/world/log.ts';
 import { Entry } from '#grader/kit/world/schedule-data.ts';
@@ -82,7 +83,7 @@ export function toy(description: Description, source: string, authors: Suite = l
     verdict(schedules: number) {
       const session = suite.open(program, { seed: 1, schedules });
       finished(session.exploring(Infinity));
-      return finished(session.concluding());
+      return { ...finished(session.concluding()), steps: finished(checkedSteps(session.checking)) };
     },
   };
 }

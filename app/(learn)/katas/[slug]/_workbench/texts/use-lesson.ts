@@ -3,7 +3,6 @@
 import { useState } from 'react';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Solution } from '../editor/use-solution.ts';
 import type { TextsByLanguage } from '../props/workbench-props.ts';
 
 type Row = Pick<SubmissionRow, 'attempt' | 'language' | 'outcome' | 'steps'>;
@@ -38,7 +37,7 @@ export function placeInLesson(
 export function useLesson(
   attempt: string | undefined,
   submissions: readonly SubmissionRow[],
-  { language, source }: Solution,
+  { language, source }: { language: Language; source: string | undefined },
   texts: TextsByLanguage,
 ): LessonPlace & { isUnderWay: boolean } {
   /** By language: the newest submission when the editor last held the starter, as after a reset. */
