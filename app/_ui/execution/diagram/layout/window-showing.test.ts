@@ -8,7 +8,7 @@ function shownIn(room: PaneRoom, needed = [2, 1]) {
   const { height, offset } = windowShowing(ys, needed, [2, 1, 0], room);
   return {
     height,
-    events: [...ys.keys()].filter((one) => ys[one]! >= offset + 40 && ys[one]! <= offset + height - 40),
+    events: [...ys.keys()].filter((one) => ys[one]! >= offset + 64 && ys[one]! <= offset + height - 40),
   };
 }
 

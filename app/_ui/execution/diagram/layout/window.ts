@@ -47,8 +47,10 @@ export function within(layout: SpaceTimeLayout, { from, to }: Window): SpaceTime
   };
 }
 
-/** Pixels on either side of an event, for its label and the lanes' pinned names. */
+/** Pixels on either side of an event, for its label. */
 const labelRoom = 44;
+/** Pixels that the lanes' pinned names cover at the top of a verdict's diagram. */
+const headRoom = 24;
 
 /**
  * How far to scroll a diagram of which `room` pixels show, so that the first of `events` is in view, with as many of
@@ -96,9 +98,10 @@ export function windowShowing(
   cited: readonly number[],
   { pane, left }: PaneRoom,
 ): { height: number; offset: number } {
-  const lengthOf = ({ from, to }: Window): number => to - from + 2 * labelRoom;
-  const room = left < leastLeft ? Math.max(pane, leastLeft) : Math.max(left, lengthOf(spanOf(ys, needed, pane)) + 1);
-  const span = spanOf(ys, [...needed, ...cited], room);
+  const lengthOf = ({ from, to }: Window): number => to - from + 2 * labelRoom + headRoom;
+  const room =
+    left < leastLeft ? Math.max(pane, leastLeft) : Math.max(left, lengthOf(spanOf(ys, needed, pane - headRoom)) + 1);
+  const span = spanOf(ys, [...needed, ...cited], room - headRoom);
   const height = Math.ceil(Math.max(lengthOf(span), room - buttonRoom, Math.min(room, usualHeight)));
-  return { height, offset: needed.length === 0 ? 0 : Math.max(0, (span.from + span.to - height) / 2) };
+  return { height, offset: needed.length === 0 ? 0 : Math.max(0, (span.from + span.to - height - headRoom) / 2) };
 }
