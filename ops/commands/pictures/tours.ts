@@ -94,7 +94,9 @@ export const tours: readonly Tour[] = [
     stops: {
       opening: (page) => openAtStep(page, 'raft-election', 6),
       async viewer(page) {
-        await press(page, 'Start practice');
+        // Practice would draw a first verdict's counterexample in blue.
+        await page.goto('/katas/raft-election?start=timed', { waitUntil: 'networkidle' });
+        await press(page, /^Start the \d+-minute clock/);
         await paste(page, requestFor('wrong').source);
         const verdict = await submit(page, 'Step through');
         await verdict.getByText('Step through').first().click();
