@@ -75,7 +75,7 @@ test('a beginner plays Raft, then writes it, among few controls and terms', asyn
     await workbench.judge(requestFor('wrong').source, 'failed');
     await expect(workbench.verdict.getByText('Step through').first()).toBeVisible();
     await expect(page.getByRole('banner').getByRole('button')).toHaveText([/^Run/, /^Submit/]);
-    await expectControls(28);
+    await expectControls(25);
     await look('failed');
   });
 

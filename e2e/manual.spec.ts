@@ -61,7 +61,7 @@ test('Help shows the tutorial with its pictures, except during an attempt from m
   await takeScreenshots(page, 'help-tutorial', expectAccessible);
 
   const statusOf = async (path: string) => (await page.request.get(`/help/${path}`)).status();
-  expect(await statusOf('tutorial/tutorial-run.png')).toBe(200);
+  expect(await statusOf('tutorial/tutorial-stage.png')).toBe(200);
   for (const released of ['judge', 'executions/viewer.png', 'teaching/rule.png'])
     expect(await statusOf(released), released).toBe(200);
   for (const path of ['tutorial/nothing.png', 'tutorial/..%2Flearn%2Fverdicts.md', 'nothing/viewer.png'])
@@ -70,7 +70,7 @@ test('Help shows the tutorial with its pictures, except during an attempt from m
     mode: 'from_memory',
     startedAt: new Date(),
   });
-  for (const path of ['tutorial/tutorial-run.png', 'executions/viewer.png', 'teaching/rule.png'])
+  for (const path of ['tutorial/tutorial-stage.png', 'executions/viewer.png', 'teaching/rule.png'])
     expect(await statusOf(path), path).toBe(404);
   expect(await (await page.request.get('/help/helping')).text()).not.toContain('rule.png');
 });

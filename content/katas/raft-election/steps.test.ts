@@ -59,7 +59,7 @@ test.each<[step: number, mistake: string, rule: string, edit: Edit]>([
   [8, 'leaves an old request unanswered', 'every-request-answered', ['switch (', 'if (current) switch (']],
   [9, 'only stops its heartbeats', 'election-not-late', ["'Leader') this.wait();", "'Leader') this.stop();"]],
   [9, 'restarts its timer in any role', 'election-not-late', ["if (this.state === 'Leader') ", '']],
-])('step %i stops a node that %s', (step, _, invariant, edit) => {
+])('step %i stops a node that %s @full', (step, _, invariant, edit) => {
   const result = concluded(applied([edit], programs.javascript[step]!), { effort: 0 });
   expect(result.steps?.within?.shortfall).toMatchObject({ violation: { invariant } });
   expect(stepsPassed(result)?.passed).toBe(step - 1);

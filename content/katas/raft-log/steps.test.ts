@@ -54,7 +54,7 @@ test.each<[step: number, mistake: string, rule: string, edit: Edit]>([
   [9, 'obeys an old leader', 'older-term-refused', ['request.term < this.currentTerm', 'false']],
   [9, 'counts an old reply', 'commit-needs-majority', ['reply.term !== this.currentTerm ||', '']],
   [10, 'backs out of its log', 'index-stays-in-log', ['Math.max(this.match.get(peer) + 1, ', '(']],
-])('step %i stops a replica that %s', async (step, _, invariant, edit) => {
+])('step %i stops a replica that %s @full', async (step, _, invariant, edit) => {
   const result = await judged(applied([edit], programs.javascript[step]!), 0);
   expect(result.steps?.within?.shortfall).toMatchObject({ violation: { invariant } });
   expect(stepsPassed(result)?.passed).toBe(step - 1);
