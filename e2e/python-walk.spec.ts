@@ -142,10 +142,7 @@ test('Progress leads a learner who met the standard to Python, and on to Fluent 
   for (const kata of ['raft-election', 'idempotent-payments']) {
     await page.goto('/standing');
     await takeScreenshots(page, 'python-repeat');
-    await katas
-      .locator(`[data-kata=${kata}]`)
-      .getByRole('link', { name: / in Python$/ })
-      .click();
+    await katas.locator(`[data-kata=${kata}]`).getByRole('link', { name: 'in Python' }).click();
     await expect(page).toHaveURL(new RegExp(`/katas/${kata}`));
     await pass(kata);
   }
