@@ -22,7 +22,7 @@ async function judged({ id: attemptId, accountId }: Attempt, source: string, ver
     .id;
 }
 
-test('practice tells a gained, a tried and a lost step apart, whatever happens to comments', async () => {
+test('practice tells a gained, a tried and a lost step apart, and ignores edits to comments', async () => {
   const actor = await someActor();
   const practice = await someAttempt(database(), actor.id, { kata });
   const threwOnLoading: Verdict = { ...at(0), kind: 'crashed', error: 'No.', stages: undefined, steps: undefined };

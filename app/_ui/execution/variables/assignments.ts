@@ -46,7 +46,7 @@ export function linesAssigning(lines: readonly string[], field: string): number[
   });
 }
 
-/** Follows a use of the field through its members, indices and calls, to whatever is done with it. */
+/** Follows a use of the field through its members, indices and calls, to the operation at its end. */
 function assigns(before: string, after: string): boolean {
   if (changingPrefix.test(before)) return true;
   let rest = after;
