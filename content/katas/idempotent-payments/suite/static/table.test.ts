@@ -49,6 +49,24 @@ test.each([
   expect(await tableProblem(schema)).toContain(words);
 });
 
+test.each([
+  ['id uuid PRIMARY KEY', 'key'],
+  ['id uuid PRIMARY KEY DEFAULT gen_random_uuid()', 'idempotency_key'],
+  ['id bigserial PRIMARY KEY', 'request_key'],
+])('%s does not excuse a column %s that may repeat', async (id, key) => {
+  const schema = `${table({ key: `${id}, ${key} text NOT NULL` })} CREATE INDEX ON keys (${key});`;
+  expect(await tableProblem(schema)).toContain(`The column ${key} of the table keys is not unique`);
+});
+
+test.each([
+  'id uuid PRIMARY KEY',
+  'id uuid PRIMARY KEY, downstream_key text',
+  'id text PRIMARY KEY, idempotency_key text',
+  'key_hash bytea PRIMARY KEY, key text',
+])('the primary key in “%s” may hold the key', async (key) => {
+  expect(await tableProblem(table({ key }))).toBeNull();
+});
+
 test('a table that refuses two keys with one body is rejected', async () => {
   const refuses = async (schema: string) => expect(await tableProblem(schema), schema).toContain('only once');
   await refuses(table({ hash: 'request_hash char(64) NOT NULL UNIQUE' }));

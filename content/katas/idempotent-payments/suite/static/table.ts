@@ -108,6 +108,14 @@ function colliding({ columns, exclusive }: Table, keys: readonly string[]): stri
   return exclusive.find(collides) ?? null;
 }
 
+/** The key's column, if it may repeat and only a row id is unique. That id has a key's type, but guards nothing. */
+function keyBesideRowId({ columns, exclusive }: Table, unique: readonly Column[]): Column | undefined {
+  const isRowId = ({ name, type }: Column) => /^id$/i.test(name) && type === 'uuid';
+  if (!unique.every(isRowId)) return undefined;
+  const named = columns.filter(({ name }) => /^(?:idempotency|idem|request)?_?key$/i.test(name));
+  return named.some(({ name }) => exclusive.flat().includes(name)) ? undefined : named[0];
+}
+
 function problemOf(table: Table, madeTypes: ReadonlySet<string>, claim: Claim | null): string | null {
   const { name, columns, unique, referredTo } = table;
   const names = columns.map((column) => column.name);
@@ -127,6 +135,8 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>, claim: Claim | 
     (column) =>
       isTextual(column.type) && unique.some((together) => together.length === 1 && together[0] === column.name),
   );
+  const repeatable = keyBesideRowId(table, keys);
+  if (repeatable) return keyProblem(table, repeatable, isTextual);
   const lacking = keys.map(firstLacking);
   const complete = keys.filter((_, index) => lacking[index] === undefined).map((column) => column.name);
   if (complete.length > 0) {
