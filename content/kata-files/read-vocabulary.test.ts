@@ -25,8 +25,10 @@ describe.each(
   const { texts, rules } = material;
   const worded = textsIn(language, material);
   const stepTexts = ({ steps }: Pick<typeof worded, 'steps'>) => steps.flatMap(({ title, text }) => [title, text]);
+  const withoutStartersFields = (text: string) =>
+    text.replaceAll(/`(\w\.\w+)`/g, (code, field: string) => (texts.starters[language]!.includes(field) ? '' : code));
   const javaScriptIn = (text: string) =>
-    (text.replaceAll(attribute, '').match(javaScript) ?? []).filter(
+    (withoutStartersFields(text).replaceAll(attribute, '').match(javaScript) ?? []).filter(
       // A step names the starter's own functions, which Go spells in camelCase too.
       (word) =>
         !shared[language]?.includes(word) && !new RegExp(`func (\\(.*\\) )?${word}\\(`).test(texts.starters[language]!),
