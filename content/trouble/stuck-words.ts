@@ -83,7 +83,7 @@ function wordsOf(stuck: Stuck, nameKata: NameKata, nameRule: NameRule, endings: 
 export const stuckRules: readonly string[] = [
   `${stuckThresholds.sameRuleTries} tries in a row break the same rule or end the same way`,
   `${stuckThresholds.failedTries} tries in a row fail`,
-  `${stuckThresholds.sameStageTries} tries in a row stay at the same stage`,
+  `${stuckThresholds.sameStageTries} tries in a row gain no stage or step`,
   `no activity for ${spanOf(stuckThresholds.silentInAttemptMs)} after a failure, in an open attempt`,
   `no activity for ${spanOf(stuckThresholds.silentAfterFailureMs)} after a failure`,
   `no activity for ${spanOf(stuckThresholds.idleMs)}, with requirements still unmet`,

@@ -154,7 +154,7 @@ it('the explanation of “stuck” states every threshold', () => {
   expect(stuckRules).toEqual([
     '4 tries in a row break the same rule or end the same way',
     '6 tries in a row fail',
-    '6 tries in a row stay at the same stage',
+    '6 tries in a row gain no stage or step',
     'no activity for 10 min after a failure, in an open attempt',
     'no activity for 2 days after a failure',
     'no activity for 7 days, with requirements still unmet',
