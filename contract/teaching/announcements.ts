@@ -1,6 +1,7 @@
 /** What a cohort's instructors write for all its learners: its notice, and notes on rules. All of it is hostile text. */
 import { z } from 'zod';
 import { plainTextOrEmpty } from '../text/plain-text.ts';
+import { asLesson } from '../verdict/steps.ts';
 import { rulesOf, type Verdict, violationsOf } from '../verdict/verdict.ts';
 
 /** A notice travels in a NOTIFY, which holds 8,000 bytes. In JSON, a character takes at most six. */
@@ -43,4 +44,4 @@ export type InstructorNote = z.infer<typeof instructorNoteSchema>;
 
 /** Whether a note could go with this verdict. A missed bonus counts, and so does a rule without a counterexample. */
 export const breaksRules = (verdict: Verdict): boolean =>
-  violationsOf(verdict).length > 0 || (rulesOf(verdict) ?? []).some(({ outcome }) => outcome === 'broken');
+  violationsOf(asLesson(verdict)).length > 0 || (rulesOf(verdict) ?? []).some(({ outcome }) => outcome === 'broken');

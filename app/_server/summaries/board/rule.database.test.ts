@@ -4,6 +4,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { stories } from '#content/spotting/stories/stories.ts';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { failedAtStep } from '#contract/testing/verdicts.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { listSharing } from '#server/cohorts/cohort/managed.ts';
@@ -172,6 +173,15 @@ it('a rule’s page takes its names and execution from the language in which mos
   const whyStuck = (learner: string) => rows.find(({ id }) => id === learner)!.work!.stuck[0]!.why;
   expect(whyStuck(python)).toContain('broke “handle_payment is under');
   expect(whyStuck(typescript)).toContain('broke “handlePayment is under');
+});
+
+it('a rule’s page shows a counterexample that only a step’s check found', async () => {
+  const work = { kata: 'raft-election' };
+  const shortfall = { kind: 'violation', violation: violation('election-not-early', 3) };
+  const steps = { perStage: [3, 1, 1], within: { stage: 'Calm', held: 0, shortfall } };
+  await learns([{ ...failedAtStep(0), steps }], {}, work);
+  const found = (await selectOptionalRule(instructor, { id: cohort, ...work, rule: 'election-not-early' }))!;
+  expect((await selectOptionalClearest(found))?.message).toBe('3 events break it.');
 });
 
 it('the concepts page lists the concepts that sharing learners miss', async () => {

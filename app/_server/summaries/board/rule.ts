@@ -14,6 +14,7 @@ import { readCourse } from '#domain/grade/read-course.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { showsOthersWork } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import {
   listSharing,
   selectManagedCohort,
@@ -107,6 +108,8 @@ interface RuleBoard {
 /** Each candidate is a verdict to unpack. Equally long ones are often the same mistake, so few of each length count. */
 const candidatesMax = 16;
 const candidatesPerLength = 2;
+/** No column has the lengths of the steps' counterexamples, which are all short. */
+const stepCandidatesMax = 4;
 
 /**
  * The clearest of the short executions that break the rule and use the same names as its text, or null if there is
@@ -114,7 +117,14 @@ const candidatesPerLength = 2;
  * which a class should not see.
  */
 export async function selectOptionalClearest({ kata, rule, language, sharing }: CohortRule): Promise<Violation | null> {
-  const rows = await database().$queryRaw<{ violation: unknown }[]>`
+  const isTheirs = Prisma.sql`"accountId" = any(${uuids(sharing.map(({ id }) => id))}) and kata = ${kata.slug}
+    and language = any(${familyOf(language)}::text[])`;
+  const ofSteps = await database().$queryRaw<{ violation: unknown }[]>`
+    select verdict #> '{steps,within,shortfall,violation}' as violation
+    from (
+      select verdict from "Submission" where ${isTheirs} and steps #>> '{shortfall,rule}' = ${rule.id}
+      order by "createdAt", id limit ${stepCandidatesMax}) as candidates`;
+  const ofStages = await database().$queryRaw<{ violation: unknown }[]>`
     select jsonb_path_query_first(verdict, '$.violations[*] ? (@.invariant == $rule)', jsonb_build_object('rule', ${rule.id}::text)) as violation
     from (
       select id, events, place from (
@@ -122,13 +132,14 @@ export async function selectOptionalClearest({ kata, rule, language, sharing }: 
           row_number() over (partition by broken.events order by "createdAt", id) as place
         from "Submission"
         cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
-        where "accountId" = any(${uuids(sharing.map(({ id }) => id))}) and kata = ${kata.slug}
-          and language = any(${familyOf(language)}::text[]) and broken.rule = ${rule.id}) as tries
+        where ${isTheirs} and broken.rule = ${rule.id}) as tries
       where place <= ${candidatesPerLength}
       order by events, place
       limit ${candidatesMax}) as candidates
     join "Submission" using (id)
     order by events, place`;
-  const violations = rows.flatMap(({ violation }) => violationSchema.safeParse(violation).data ?? []);
+  const violations = [...ofStages, ...ofSteps].flatMap(
+    ({ violation }) => violationSchema.safeParse(violation).data ?? [],
+  );
   return clearestOf(violations.filter(({ counterexample }) => counterexample.schedule.length > 0));
 }

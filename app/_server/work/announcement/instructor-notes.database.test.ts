@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { violationsOf, type Verdict } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
@@ -59,6 +59,17 @@ it('a learner gets only the notes on rules that they broke, with or without a co
   await note('a', '');
   await note('b', 'Changed.');
   expect(await textsFor(learner, failed)).toEqual(['Autumn: Changed.']);
+});
+
+it('a learner gets the note on a rule that only their step’s check broke, unless a clock ran', async () => {
+  const { admit, note } = await someClass();
+  const learner = await admit();
+  await note('step', 'On the step.');
+  const unfinished: Verdict = { ...failedAtStep(1), kind: 'crashed', error: '', unfinished: true, rules: [] };
+  for (const verdict of [failedAtStep(1), unfinished]) {
+    expect(await textsFor(learner, await judged(learner, verdict))).toEqual(['Autumn: On the step.']);
+    expect(await textsFor(learner, await judged(learner, verdict, { ...fromMemory, ...ended }))).toEqual([]);
+  }
 });
 
 it('a learner gets notes from each of their open cohorts, and from no other', async () => {

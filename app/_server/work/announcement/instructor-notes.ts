@@ -27,7 +27,8 @@ async function selectNotes(
     with broken as materialized (
       select jsonb_path_query_array(verdict, '$.violations[*].invariant')
         || jsonb_path_query_array(verdict, '$.bonusViolations[*].invariant')
-        || jsonb_path_query_array(verdict, '$.rules[*] ? (@.outcome == "broken").id') as rules
+        || jsonb_path_query_array(verdict, '$.rules[*] ? (@.outcome == "broken").id')
+        || jsonb_build_array(steps #> '{shortfall,rule}') as rules
       from "Submission" where id = ${submission}::uuid)
     select kata, ${hidingColumn(accountId)}, (
       select coalesce(json_agg(json_build_object('rule', rule, 'cohort', name, 'text', text) order by name, own.id, rule), '[]')
