@@ -36,6 +36,13 @@ function headOf(report: RunReport) {
 }
 
 export function RunView({ report, createdAt, edited, inLesson, stepThrough, ...links }: RunViewProps) {
+  if (inLesson && isUnfinished(report))
+    return (
+      <div data-run={report.kind}>
+        <p className="explain">A run needs more steps than you have written so far. Submit to check this one.</p>
+        <ConsoleOutput output={report.console} />
+      </div>
+    );
   const { tone, glyph, word } = headOf(report);
   const stages = stagesOf(report);
   const isEarly = inLesson && report.kind === 'ran' && summaryOf(report).outcome !== 'fine';

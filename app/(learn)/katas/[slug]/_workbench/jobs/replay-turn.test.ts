@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunState } from '#contract/job/progress.ts';
-import { failedWith } from '#contract/testing/verdicts.ts';
+import { failedAtStep, failedWith } from '#contract/testing/verdicts.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Job } from '#ui/job/job.ts';
@@ -23,6 +23,8 @@ const request = (source: string, submission = 'failure'): JobRequest => ({
   source,
   replay: { submission },
 });
+const unfinished = done({ ...common, kind: 'crashed', error: 'Not started.', unfinished: true });
+const ofStep: JobRequest = { ...request('new'), replay: { submission: 'failure', ofStep: true } };
 const usual: Replaying = {
   wanted: request('new'),
   sent: request('old'),
@@ -41,6 +43,8 @@ test.each<[string, Partial<Replaying>, string]>([
     'none',
   ],
   ['skips an endless loop', { run: done({ ...common, kind: 'exhausted', resource: 'time', limit: 1 }) }, 'none'],
+  ['skips unfinished code', { run: unfinished }, 'none'],
+  ['plays a step’s check on unfinished code', { run: unfinished, wanted: ofStep }, 'due'],
   ['does not follow a refused run', { run: refused }, 'none'],
   ['keeps its answer for unchanged code', { sent: request('new') }, 'sent'],
   ['plays a new verdict on unchanged code', { sent: request('new', 'earlier') }, 'due'],
@@ -52,7 +56,7 @@ test.each<[string, Partial<Replaying>, string]>([
 
 test('Run replays the counterexample that the verdict opens with', () => {
   const choice = (verdict: Verdict) =>
-    replayChoiceOf({ subject, state: { kind: 'done', verdict }, connection: 'live' });
+    replayChoiceOf({ subject, state: { kind: 'done', verdict }, connection: 'live' }, '');
   const failed = failedWith([], ['first', 'second']);
   failed.violations[1]!.lead = true;
   expect(choice(failed)).toEqual({ submission: 'failure', rule: 'second' });
@@ -61,4 +65,12 @@ test('Run replays the counterexample that the verdict opens with', () => {
   expect(choice({ ...crashed, counterexample: failed.violations[0]!.counterexample })).toEqual({
     submission: 'failure',
   });
+});
+
+test('Run replays the next step’s check only once the learner has edited their code', () => {
+  const lesson = { turn: 'gained' as const, before: 0, passed: 1, titles: [] };
+  const state = { kind: 'done', verdict: failedAtStep(1), lesson } as const;
+  const choice = (source: string) => replayChoiceOf({ subject, state, connection: 'live' }, source);
+  expect(choice('# A comment.')).toBeUndefined();
+  expect(choice('vote()')).toEqual({ submission: 'failure', rule: 'step', ofStep: true });
 });

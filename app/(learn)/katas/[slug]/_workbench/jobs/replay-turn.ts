@@ -1,15 +1,20 @@
 /** Decides what Run replays, and when. Only the server can play a replay, so none is sent in vain. Pure. */
+import { addsNoCode } from '#content/attempt/beyond-starter.ts';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
+import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import { asLesson, shortfallOf } from '#contract/verdict/steps.ts';
 import { type Followed, isUnderWay, type Job } from '#ui/job/job.ts';
 import type { JobRequest } from '#ui/job/send-job.ts';
 
-/** The counterexample that the submission's verdict opens with, if it has one. */
-export function replayChoiceOf(followed: Followed<SubmissionState> | null): ReplayChoice | undefined {
+/** The counterexample that the submission's verdict opens with, if it has one. `source` is the code to run. */
+export function replayChoiceOf(followed: Followed<SubmissionState> | null, source: string): ReplayChoice | undefined {
   if (followed?.state.kind !== 'done') return undefined;
+  // The replay would call a step broken that the learner has yet to try.
+  const isUnedited = addsNoCode(source, followed.subject.source, followed.subject.language);
+  if (isUnedited && showsUnwritten(followed.state.verdict, followed.state.lesson)) return undefined;
   const verdict = asLesson(followed.state.verdict);
   const choice = {
     submission: followed.subject.id,
@@ -39,7 +44,9 @@ export function replayTurn({ wanted, sent, run, replay }: Replaying): 'none' | '
   if (isUnderWay(run)) return 'waiting';
   const report = reportOf(run);
   // Code that does not compile, or never returns, would only end in the same way again.
-  if ((report?.kind !== 'ran' && report?.kind !== 'crashed') || isUnfinished(report)) return 'none';
+  if (report?.kind !== 'ran' && report?.kind !== 'crashed') return 'none';
+  // A step's check needs less of the program than a run does.
+  if (isUnfinished(report) && !wanted.replay?.ofStep) return 'none';
   if (wanted === sent) return 'sent';
   if (isUnderWay(replay)) return 'waiting';
   return sent && playsAlike(wanted, sent) && reportOf(replay)?.kind === 'replayed' ? 'sent' : 'due';

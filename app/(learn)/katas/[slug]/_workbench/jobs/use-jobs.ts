@@ -38,6 +38,6 @@ export function useJobs(page: WorkbenchProps, runHere: RunHere, isOver: boolean)
     /** Null if the last run replays nothing. */
     replayJob: runs.replay,
     isRunning: isUnderWay(runs.run),
-    run: (work: JobRequest) => runs.start(work, replayChoiceOf(submission.job.followed)),
+    run: (work: JobRequest) => runs.start(work, replayChoiceOf(submission.job.followed, work.source)),
   };
 }
