@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
 import { errorBody } from '#contract/api/errors.ts';
-import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { serve } from '#ops/server/front/testing/serve.ts';
 import { verdictText } from '../grade/verdict-text.ts';
@@ -64,6 +64,12 @@ test.each([
   const { code, out, err, site } = await run([accepted, judged(null), judged(verdict)], usual, { colours: true });
   expect([code, out]).toEqual([exitCode, verdictText(verdict, { colours: true })]);
   expect(err).toBe(`Submitted as practice: ${site}/submissions/${id}\n`);
+});
+
+test('submit counts the steps that passed, apart from the verdict that scripts read', async () => {
+  const { out, err } = await run([accepted, judged(failedAtStep(2))]);
+  expect(out).toBe(verdictText(failedAtStep(2), { colours: false }));
+  expect(err).toContain('2 of 5 steps passed.');
 });
 
 test('submit leaves a kata that it lacks to the site, and prints the counterexample and the version', async () => {

@@ -4,6 +4,7 @@ import { receiptSchema, submissionSchema } from '#contract/api/submissions.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { stepsPassed, stepsPassedText } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { exitCodeOf } from '../grade/exit-code.ts';
 import { verdictText } from '../grade/verdict-text.ts';
@@ -26,6 +27,8 @@ export async function submit(args: string[], terminal: Terminal): Promise<number
     terminal.warn(`Submitted as practice: ${origin}/submissions/${id}`);
     const verdict = await awaitVerdict(site, id);
     terminal.print(json ? harmlessJson(verdict) : harmlessText(verdict, terminal.colours));
+    const steps = stepsPassed(verdict);
+    if (steps) terminal.warn(`${stepsPassedText(steps)}. The kata’s page on the site explains the next one.`);
     return exitCodeOf(verdict.kind);
   } catch (error) {
     return giveUp(terminal, error);
