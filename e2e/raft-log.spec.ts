@@ -95,7 +95,7 @@ test('a learner finds a wrong next index from their own variables, in two clicks
     .locator('[data-line]', { hasText: wrongLine });
   await expect(step).toContainText(/Receives a refusal.*changes next/);
   await expect(fields.getByRole('button', { name: /was 2\s*, now 3/ })).toBeInViewport();
-  await expect(fields).not.toContainText('commitIndex');
+  await expect(fields).toContainText(/next.*commitIndex/);
   await expect(fields.getByRole('button', { name: /^#/ })).toHaveText([/^#env private/]);
   await expect(mistake).toBeInViewport({ ratio: 0.99 });
   await takeScreenshots(page, 'variables-diagram', expectAccessible);

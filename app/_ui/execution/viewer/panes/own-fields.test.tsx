@@ -37,7 +37,7 @@ test('the pane opens with the node’s own fields, and says what changed and wha
   const [own] = textOf(html).split('Choose a value');
   expect(own).toMatch(/^Node 0’s own fieldsnext map, changed1 was 2 → , now 3/);
   expect(own).toMatch(/#votes private: .*size not read: a getter.*deep too large/);
-  expect(own).not.toContain('commitIndex');
+  expect(own).toMatch(/commitIndex was 0 → , now 1$/);
   expect(html.match(/<button[^>]*tabindex="0"/g)).toHaveLength(1);
 });
 

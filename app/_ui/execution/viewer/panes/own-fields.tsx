@@ -16,13 +16,12 @@ interface OwnFieldsProps {
 export function OwnFields({ narration: { trace, names, history }, event, onFollow }: OwnFieldsProps) {
   const id = useId();
   const reading = useMemo(() => history.at(event), [history, event]);
-  const fields = useMemo(
-    () =>
-      reading.kind === 'read'
-        ? compareFields(reading.fields, reading.before).filter(({ path }) => !history.isTabled(path[0]))
-        : [],
-    [history, reading],
-  );
+  const fields = useMemo(() => {
+    if (reading.kind !== 'read') return [];
+    // The contract's fields come last, because the tables below show them too.
+    const rank = ({ path }: Compared): number => Number(history.isTabled(path[0]));
+    return compareFields(reading.fields, reading.before).toSorted((one, other) => rank(one) - rank(other));
+  }, [history, reading]);
   const [focused, setFocused] = useState<string | null>(null);
   /** The event at which the chosen value had no earlier change. */
   const [deadEnd, setDeadEnd] = useState<number | null>(null);
