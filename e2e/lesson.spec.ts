@@ -67,7 +67,7 @@ test('a beginner builds Raft step by step, and sees red only for a step that the
 
   await test.step('a step that breaks again joins the current one, also after a reload and on a phone', async () => {
     await submit(after(3), 'Steps 2 and 3 passed', 4);
-    await submit(after(1), 'Step 2 no longer passes', 4);
+    await submit(after(3).replace('this.votedFor = this.id;', ''), 'Step 2 no longer passes', 4);
     await page.setViewportSize({ width: 390, height: 844 });
     await page.reload();
     await workbench.untilReady();
@@ -76,5 +76,13 @@ test('a beginner builds Raft step by step, and sees red only for a step that the
     await verdict.getByRole('link', { name: 'Read the step' }).click();
     await expect(step.getByRole('heading', { name: `Step 2 no longer passes: ${titles[1]}` })).toBeVisible();
     await takeScreenshots(page, 'lesson-step');
+  });
+
+  await test.step('starting over begins the lesson again, and a reload does not undo that', async () => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await submit(after(6), 'Steps 2 to 6 passed', 7);
+    await submit(after(1), 'Step 1 passed', 2);
+    await page.reload();
+    await expect(step).toHaveAttribute('data-step', '2');
   });
 });

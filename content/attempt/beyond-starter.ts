@@ -1,4 +1,4 @@
-/** Says whether a learner has added anything to a starter. Pure. */
+/** Compares what a learner has added to a starter. Pure. */
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 
 // Strings are tokens too, so that the slashes in "https://" begin no comment. No token needs its closing mark, which
@@ -22,3 +22,16 @@ export const bareCode = (source: string, language: Language): string => withoutS
 /** As `addsNothing`, but comments do not count either. */
 export const addsNoCode = (source: string, starter: string, language: Language): boolean =>
   ['', bareCode(starter, language)].includes(bareCode(source, language));
+
+/**
+ * Whether `source` begins again, and is no edit of `earlier`: it adds fewer lines to the starter, and keeps under half
+ * of those that `earlier` added. Only the text can tell, because people also start over by hand or in their own editor.
+ */
+export function startsOver(source: string, earlier: string, starter: string, language: Language): boolean {
+  const linesOf = (text: string): string[] => withoutComments(text, language).split('\n').map(withoutSpace);
+  const given = new Set(['', ...linesOf(starter)]);
+  const addedIn = (text: string): Set<string> => new Set(linesOf(text).filter((line) => !given.has(line)));
+  const now = addedIn(source);
+  const before = addedIn(earlier);
+  return now.size < before.size && [...now].filter((line) => before.has(line)).length < before.size / 2;
+}

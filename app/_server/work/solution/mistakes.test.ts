@@ -12,7 +12,7 @@ const failed = (of: AttemptItem, part: string | null = null) => submission(of, {
 
 function tryOf(of: AttemptItem, verdict: Verdict, more: Partial<Try> = {}): Try {
   const item = failed(of);
-  return { item, verdict, code: item.id, isUntouched: false, ...more };
+  return { item, verdict, source: '', starter: '', code: item.id, isUntouched: false, ...more };
 }
 
 /** The first stage's check after the `held` ones fails by `rule`, while the stage itself breaks a later rule. */
@@ -90,6 +90,12 @@ test('in practice, a step is a mistake only once it was tried', () => {
   ]);
 });
 
+test('starting over is no mistake', () => {
+  const way = [tryOf(practice, atStep(2, 'win'), { source: 'a\nb\nc' })];
+  expect(told([...way, tryOf(practice, atStep(1, 'vote'), { source: 'a' })])).toEqual([]);
+  expect(told([...way, tryOf(practice, atStep(1, 'vote'), { source: 'a\nc' })])).toHaveLength(1);
+});
+
 test('under a clock, the mistake is the one that the whole verdict opened with', () => {
   expect(told([tryOf(timed, atStep(1, 'vote'))])).toEqual(['later: Headline of later']);
 });
@@ -104,4 +110,10 @@ test('a run is clean only if no submission on its way failed, with a picture or 
   const outcomes = ['internal-error', 'failed', 'crashed', 'exhausted', 'rejected'] as const;
   const clean = outcomes.filter((outcome) => isCleanRun(timed.id, [submission(timed, { outcome }), submission(timed)]));
   expect(clean).toEqual(['internal-error']);
+});
+
+test('a lesson is clean if each submission gains a step', () => {
+  const at = (passed: number) => ({ ...failed(practice), steps: { passed, of: 6 } });
+  const isClean = (...steps: number[]) => isCleanRun(practice.id, [...steps.map(at), submission(practice)]);
+  expect([isClean(1, 2, 4, 5), isClean(1, 1, 2), isClean(2, 1), isClean(5)]).toEqual([true, false, false, false]);
 });

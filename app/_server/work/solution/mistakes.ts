@@ -1,4 +1,5 @@
 /** Picks the mistakes that a learner beat from the verdicts on their way to a pass. Pure. */
+import { startsOver } from '#content/attempt/beyond-starter.ts';
 import { isSuccess } from '#content/standing/family-steps.ts';
 import type { SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
@@ -24,7 +25,9 @@ export interface Try {
   item: SubmissionItem;
   /** Its traces may be empty. */
   verdict: Verdict;
-  /** Without comments and white space. */
+  source: string;
+  starter: string;
+  /** The source without comments and white space. */
   code: string;
   /** Whether the code is still the starter's. */
   isUntouched: boolean;
@@ -47,8 +50,14 @@ export const failuresBefore = (attempt: string, work: readonly WorkItem[]): Subm
   wayToPass(attempt, work).filter(({ outcome }) => outcome === 'failed' || outcome === 'crashed');
 
 /** Whether nothing failed on that way. Many failures have no picture, so a lack of mistakes to recall proves nothing. */
-export const isCleanRun = (attempt: string, work: readonly WorkItem[]): boolean =>
-  wayToPass(attempt, work).every(({ outcome }) => outcome === 'passed' || outcome === 'internal-error');
+export function isCleanRun(attempt: string, work: readonly WorkItem[]): boolean {
+  const way = wayToPass(attempt, work).filter(({ outcome }) => outcome !== 'passed' && outcome !== 'internal-error');
+  // A verdict that gains a step is stored as a failure too.
+  return way.every(({ steps }, index) => {
+    const gain = { before: way[index - 1]?.steps?.passed ?? 0, passed: steps?.passed ?? 0 };
+    return gain.passed > gain.before && !writesAhead(gain);
+  });
+}
 
 /** One per broken rule, or per cause if the verdict names one, in the order of `tries`. Runtime errors count as one. */
 export function mistakesIn(tries: readonly Try[]): Mistake[] {
@@ -91,8 +100,8 @@ function mistakeNameOf(one: Try, earlier: readonly Try[]): string | null {
   return verdict.kind === 'crashed' ? crashName : (leadOf(verdict)?.invariant ?? null);
 }
 
-/** How many steps the last different code passed, in the same attempt and language. */
-function stepsBefore({ item, code }: Try, earlier: readonly Try[]): number {
+/** How many steps the last different code passed, in the same attempt and language. None if the learner started over. */
+function stepsBefore({ item, verdict, source, starter, code }: Try, earlier: readonly Try[]): number {
   const last = earlier.findLast(
     (one) =>
       one.item.attempt.id === item.attempt.id &&
@@ -100,5 +109,7 @@ function stepsBefore({ item, code }: Try, earlier: readonly Try[]): number {
       one.code !== code &&
       stagesOf(one.verdict).length > 0,
   );
-  return (last && stepsPassed(last.verdict)?.passed) ?? 0;
+  if (!last) return 0;
+  const before = stepsPassed(last.verdict)?.passed ?? 0;
+  return stepsPassed(verdict)!.passed < before && startsOver(source, last.source, starter, item.language) ? 0 : before;
 }

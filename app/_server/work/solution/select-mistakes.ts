@@ -51,7 +51,7 @@ async function readTries(items: readonly SubmissionItem[]): Promise<Try[]> {
     const starter = (texts && untouched(item.attempt.mode, texts)[item.language]) ?? '';
     const source = decodeText(row.source);
     const isUntouched = addsNoCode(source, starter, item.language);
-    return { item, verdict, code: bareCode(source, item.language), isUntouched };
+    return { item, verdict, source, starter, code: bareCode(source, item.language), isUntouched };
   });
 }
 

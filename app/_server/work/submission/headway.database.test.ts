@@ -8,6 +8,7 @@ import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { selectOptionalReplayOrder } from './replay-order.ts';
+import { withRestarts } from './restarts.ts';
 
 withServerDatabase();
 
@@ -53,6 +54,21 @@ test('practice tells a gained, a tried and a lost step apart, and ignores edits 
   });
   const order = await selectOptionalReplayOrder(actor, kata, { submission: last!.id, rule: 'step', ofStep: true });
   expect(order?.replay.invariant).toBe('step');
+});
+
+test.each([
+  ['starts over gains their first step again', 'a', { turn: 'gained', before: 0 }, true],
+  ['deletes one line loses a step', 'a c d e', { turn: 'lost', before: 4 }, undefined],
+  ['rewrites every line loses a step', 'v w x y z', { turn: 'lost', before: 4 }, undefined],
+])('a learner who %s', async (_, lines, lesson, isRestart) => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  const written = (added: string) => `${texts.starters.typescript}${added.replaceAll(' ', '\n')}`;
+  await judged(practice, written('a b c d e'), at(4));
+  const id = await judged(practice, written(lines), at(1));
+  expect((await selectOptionalSubmission(actor, id))!.state).toMatchObject({ lesson });
+  const rows = await withRestarts(await listSubmissions(actor, { kata, limit: 2 }));
+  expect(rows.map((row) => row.isRestart)).toEqual([isRestart, undefined]);
 });
 
 test('a timed attempt learns nothing of steps', async () => {

@@ -1,5 +1,5 @@
 /** What a verdict means after the one before it: what the edit changed, and in practice where the lesson stands. */
-import { addsNoCode } from '#content/attempt/beyond-starter.ts';
+import { addsNoCode, startsOver } from '#content/attempt/beyond-starter.ts';
 import { textsIn } from '#content/kata-files/material.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
@@ -45,7 +45,8 @@ export async function selectHeadway(row: Row, verdict: Verdict): Promise<Headway
     earlier = await selectEarlier(earlier.id, hasSteps);
   if (!earlier) return { isLesson: false, changes: [] };
   const { isLesson } = earlier;
-  const lesson = isLesson ? await lessonAfter(earlier, row, verdict) : undefined;
+  const { lesson, isRestart } = isLesson ? await lessonAfter(earlier, row, verdict) : {};
+  if (isRestart) return { isLesson, lesson, changes: [] };
   const changes = changesSince(baselineSchema.safeParse(earlier).data, verdict);
   // The failure that a new step ends may never have been shown as a mistake.
   const gainsStep = lesson?.turn === 'gained' || (earlier.isPractice && earlier.steps && verdict.kind === 'passed');
@@ -88,14 +89,25 @@ async function selectEarlier(id: string, hasSteps: boolean): Promise<Earlier | u
   return earlier;
 }
 
-async function lessonAfter(earlier: Earlier, row: Row, verdict: Verdict): Promise<Lesson | undefined> {
+interface LessonAfter {
+  lesson?: Lesson | undefined;
+  /** The learner started over, so the steps that no longer pass are unwritten. */
+  isRestart?: boolean;
+}
+
+/** Only for an `earlier` that `isLesson`. */
+async function lessonAfter(earlier: Earlier, row: Row, verdict: Verdict): Promise<LessonAfter> {
   const material = await readVerdictMaterial(row.kata, verdict.version);
-  if (!material) return undefined;
+  if (!material) return {};
   const language = languageSchema.parse(row.language);
   const titles = textsIn(language, material).steps.map(({ title }) => title);
   const starter = material.texts.starters[language] ?? '';
-  return lessonOf(verdict, titles, {
-    before: earlier.kind === 'passed' ? titles.length : (stepsPassed(earlier)?.passed ?? 0),
-    isUntouched: earlier.ownSource !== null && addsNoCode(decodeText(earlier.ownSource), starter, language),
-  });
+  const source = decodeText(earlier.ownSource!);
+  const passedBefore = earlier.kind === 'passed' ? titles.length : (stepsPassed(earlier)?.passed ?? 0);
+  const isRestart =
+    earlier.source !== null &&
+    stepsPassed(verdict)!.passed < passedBefore &&
+    startsOver(source, decodeText(earlier.source), starter, language);
+  const isUntouched = addsNoCode(source, starter, language);
+  return { isRestart, lesson: lessonOf(verdict, titles, { before: isRestart ? 0 : passedBefore, isUntouched }) };
 }

@@ -37,7 +37,7 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
   });
   const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution), phase === 'over');
   useRemarks(solution, jobs.submission.followed);
-  const lesson = useLesson(attempt?.id, jobs.submissions, solution, texts);
+  const lesson = useLesson({ ...props, texts }, jobs, solution);
 
   const cameLate = useCameLate(given, draft);
   const [wantsOvertime, setWantsOvertime] = useState(asked.overtime);

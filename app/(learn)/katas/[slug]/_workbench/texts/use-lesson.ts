@@ -1,11 +1,14 @@
 'use client';
 /** Which step the task pane shows. */
 import { useState } from 'react';
+import { startsOver } from '#content/attempt/beyond-starter.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { TextsByLanguage } from '../props/workbench-props.ts';
+import type { Job } from '#ui/job/job.ts';
+import type { WorkbenchProps } from '../props/workbench-props.ts';
 
-type Row = Pick<SubmissionRow, 'attempt' | 'language' | 'outcome' | 'steps'>;
+type Row = Pick<SubmissionRow, 'attempt' | 'language' | 'outcome' | 'steps' | 'summary' | 'isRestart'>;
 
 /** Indices of steps. */
 export interface LessonPlace {
@@ -16,37 +19,48 @@ export interface LessonPlace {
 }
 
 /** `submissions` are newest first. One that ran no step, such as a syntax error, moves nothing. */
-export function placeInLesson(
-  submissions: readonly Row[],
-  attempt: string | undefined,
-  language: Language,
-  count: number,
-): LessonPlace {
+export function placeInLesson(submissions: readonly Row[], language: Language, count: number): LessonPlace {
   const judged = submissions.filter((one) => one.language === language && (one.outcome === 'passed' || one.steps));
   const [last] = judged;
-  // A learner who returns after a pass wants to write it again. Otherwise practice goes on with the earlier code.
-  if (!last?.steps) return { current: last && last.attempt === attempt ? count : 0, broken: null };
-  const end = judged.findIndex((one) => !one.steps || one.attempt !== last.attempt);
+  // A pass has a summary only if it covers just a part of the kata.
+  if (!last?.steps) return { current: last && !last.summary ? count : 0, broken: null };
+  const end = judged.findIndex((one, at) => !one.steps || one.attempt !== last.attempt || judged[at - 1]?.isRestart);
   const reached = judged.slice(0, end === -1 ? undefined : end).map(({ steps }) => steps!.passed);
   // An own kata's steps may have changed since.
   const current = Math.min(Math.max(...reached), count - 1);
   return { current, broken: last.steps.passed < current ? last.steps.passed : null };
 }
 
+/** By language: the newest submission when the learner last started over. */
+type Resets = Partial<Record<Language, string>>;
+
+type Page = Pick<WorkbenchProps, 'shown' | 'work' | 'texts'>;
+
+/** The learner may have started over before this page opened, and submitted nothing since. */
+function resetsBefore({ shown, work, texts }: Page): Resets {
+  if (!shown) return {};
+  const { id, language, source } = shown.subject;
+  const starter = texts[language]?.starters[language];
+  const draft = work.sources[language];
+  return starter && draft && startsOver(draft, source, starter, language) ? { [language]: id } : {};
+}
+
 /** `isUnderWay` is false outside practice, and once all steps pass. */
 export function useLesson(
-  attempt: string | undefined,
-  submissions: readonly SubmissionRow[],
+  page: Page,
+  { submissions, submission }: { submissions: readonly SubmissionRow[]; submission: Job<SubmissionState> },
   { language, source }: { language: Language; source: string | undefined },
-  texts: TextsByLanguage,
 ): LessonPlace & { isUnderWay: boolean } {
-  /** By language: the newest submission when the editor last held the starter, as after a reset. */
-  const [resets, setResets] = useState<Partial<Record<Language, string>>>({});
-  const newest = submissions[0]?.id;
-  if (source === texts[language]?.starters[language] && resets[language] !== newest)
-    setResets({ ...resets, [language]: newest });
-  const reset = submissions.findIndex(({ id }) => id === resets[language]);
+  const { texts } = page;
+  const [resets, setResets] = useState(() => resetsBefore(page));
+  const shown = submission.followed?.subject;
+  let since = resets[language];
+  if (source === texts[language]?.starters[language]) since = submissions[0]?.id;
+  // Undo has brought the submitted code back.
+  else if (shown?.id === since && shown?.source === source) since = undefined;
+  if (since !== resets[language]) setResets({ ...resets, [language]: since });
+  const reset = submissions.findIndex(({ id }) => id === since);
   const count = Object.values(texts)[0]?.rendered?.steps.length ?? 0;
-  const place = placeInLesson(reset === -1 ? submissions : submissions.slice(0, reset), attempt, language, count);
+  const place = placeInLesson(reset === -1 ? submissions : submissions.slice(0, reset), language, count);
   return { ...place, isUnderWay: count > 0 && place.current < count };
 }

@@ -80,7 +80,7 @@ export async function loadPassed(
   ]);
   if (latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
     const wild = seen.kind === 'shown' ? seen.wild : [];
-    const isClean = isCleanRun(pass.attempt.id, progress.read.work);
+    const isClean = mistakes.length === 0 && isCleanRun(pass.attempt.id, progress.read.work);
     const beaten = { count: mistakes.length, pictured: await withPictures(mistakes), isClean };
     return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, beaten, sentence, wild, progress };
   }
