@@ -24,7 +24,7 @@ export function StepView({ steps, current, broken, hints }: StepViewProps) {
         <WithCode>{step?.title ?? 'Your code passes'}</WithCode>
       </h2>
       <div className="prose prose-close mt-3">
-        {step?.body ?? <p>Nothing is left to write. To take the steps again, choose Start over in the Editor menu.</p>}
+        {step?.body ?? <p>No step is left. To take them again, choose Start over in the Editor menu.</p>}
       </div>
       {step && current === 0 && <p className="mt-3 text-13 text-ink-2">Write only this step, then choose Submit.</p>}
       {broken !== null && <BrokenAgain number={broken + 1} {...steps[broken]!} />}

@@ -27,6 +27,7 @@ test('a new attempt goes on where its code left off', () => {
   expect(after({ ...failed(3), attempt: 'earlier' })).toEqual([3, null]);
   expect(after(failed(1), { ...failed(3), attempt: 'earlier' })).toEqual([1, null]);
   expect(after({ ...pass, attempt: 'earlier' }, failed(3))).toEqual([6, null]);
+  expect(after({ ...own, attempt: 'timed', outcome: 'failed' }, pass)).toEqual([0, null]);
   expect(after({ ...pass, attempt: 'earlier', summary: '`Process` only' })).toEqual([0, null]);
 });
 

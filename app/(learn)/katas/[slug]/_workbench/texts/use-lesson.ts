@@ -20,10 +20,14 @@ export interface LessonPlace {
 
 /** `submissions` are newest first. One that ran no step, such as a syntax error, moves nothing. */
 export function placeInLesson(submissions: readonly Row[], language: Language, count: number): LessonPlace {
-  const judged = submissions.filter((one) => one.language === language && (one.outcome === 'passed' || one.steps));
+  const ran = submissions.filter((one) => one.language === language && one.outcome && one.outcome !== 'rejected');
+  const judged = ran.filter((one) => one.outcome === 'passed' || one.steps);
   const [last] = judged;
-  // A pass has a summary only if it covers just a part of the kata.
-  if (!last?.steps) return { current: last && !last.summary ? count : 0, broken: null };
+  if (!last?.steps) {
+    // Only a pass of a part has a summary. After a later attempt, the editor holds that attempt's code.
+    const passes = last && !last.summary && last.attempt === ran[0]!.attempt;
+    return { current: passes ? count : 0, broken: null };
+  }
   const end = judged.findIndex((one, at) => !one.steps || one.attempt !== last.attempt || judged[at - 1]?.isRestart);
   const reached = judged.slice(0, end === -1 ? undefined : end).map(({ steps }) => steps!.passed);
   // An own kata's steps may have changed since.
