@@ -8,13 +8,14 @@ import type { TryInLanguage } from './rule-language.ts';
  */
 export function excusingGains<T extends TryInLanguage>(tries: readonly T[]): readonly T[] {
   if (!tries.some(({ steps }) => steps)) return tries;
-  const passedIn = new Map<string, number>();
+  const passedIn = new Map<string, { before: number; furthest: number }>();
   return tries.map((one) => {
     const { language, outcome, progress, steps } = one;
-    const before = passedIn.get(language) ?? 0;
+    const { before, furthest } = passedIn.get(language) ?? { before: 0, furthest: 0 };
+    if (steps) passedIn.set(language, { before: steps.passed, furthest: Math.max(furthest, steps.passed) });
     // A pass or a clock ends a lesson, whereas a syntax error says nothing about it.
-    if (progress || outcome === 'passed') passedIn.set(language, steps?.passed ?? 0);
-    if (!progress || !steps || steps.passed <= before || writesAhead({ before, passed: steps.passed })) return one;
+    else if (progress || outcome === 'passed') passedIn.delete(language);
+    if (!progress || !steps || steps.passed <= before || writesAhead(steps.passed, furthest)) return one;
     return { ...one, rules: [], progress: { ...progress, unfinished: true } };
   });
 }

@@ -40,5 +40,5 @@ export function lessonOf(verdict: Verdict, titles: string[], { before, isUntouch
 export const showsUnwritten = (verdict: Verdict, lesson: Lesson | undefined): boolean =>
   lesson?.turn === 'untried' || (lesson?.turn === 'gained' && failsAtStep(verdict));
 
-/** A learner who gains three steps at once writes ahead of the lesson, and has probably written the next one too. */
-export const writesAhead = ({ before, passed }: Pick<Lesson, 'before' | 'passed'>): boolean => passed - before >= 3;
+/** A learner who gets three steps past their furthest at once has probably written the next one too. */
+export const writesAhead = (passed: number, furthest: number): boolean => passed - furthest >= 3;

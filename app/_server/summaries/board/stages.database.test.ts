@@ -132,6 +132,10 @@ describe('a lesson whose first stage has six steps', () => {
     expect((await after([at(4)], 'practice')).rules).toMatchObject([{ rule: 'step', still: 1 }]);
   });
 
+  it('a learner who mends an early step has not written ahead', async () => {
+    expect((await after([2, 3, 0, 4].map(at), 'practice')).rules).toMatchObject([{ rule: 'step', still: 0 }]);
+  });
+
   it('steps count for nothing under a clock', async () => {
     const { work, rules, history } = await after([1, 2, 3, 4].map(at));
     expect(work.stuck).toMatchObject([{ mark: '4 tries, same rule' }]);

@@ -106,6 +106,11 @@ test('a learner who gains three steps at once writes ahead, so their next step i
   expect(told([tryOf(practice, failedAtStep(1, [5, 1, 1])), ahead])).toEqual([]);
 });
 
+test('a learner who mends an early step regains the others, and has not written ahead', () => {
+  const tries = [atStep(2, 'win'), atStep(0, 'stand'), failedAtStep(3, [5, 1, 1])].map((one) => tryOf(practice, one));
+  expect(told(tries)).toEqual(['current_step: Headline of stand']);
+});
+
 test('a run is clean only if no submission on its way failed, with a picture or without', () => {
   const outcomes = ['internal-error', 'failed', 'crashed', 'exhausted', 'rejected'] as const;
   const clean = outcomes.filter((outcome) => isCleanRun(timed.id, [submission(timed, { outcome }), submission(timed)]));

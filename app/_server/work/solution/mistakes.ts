@@ -54,8 +54,8 @@ export function isCleanRun(attempt: string, work: readonly WorkItem[]): boolean 
   const way = wayToPass(attempt, work).filter(({ outcome }) => outcome !== 'passed' && outcome !== 'internal-error');
   // A verdict that gains a step is stored as a failure too.
   return way.every(({ steps }, index) => {
-    const gain = { before: way[index - 1]?.steps?.passed ?? 0, passed: steps?.passed ?? 0 };
-    return gain.passed > gain.before && !writesAhead(gain);
+    const before = way[index - 1]?.steps?.passed ?? 0;
+    return steps !== undefined && steps.passed > before && !writesAhead(steps.passed, before);
   });
 }
 
@@ -93,22 +93,27 @@ function mistakeNameOf(one: Try, earlier: readonly Try[]): string | null {
   const steps = item.attempt.mode === 'practice' ? stepsPassed(verdict) : null;
   // The lesson needs only the number of its steps, and the verdict's own stays right after its kata has changed.
   const titles = Array<string>(steps?.of ?? 0).fill('');
-  const lesson = steps ? lessonOf(verdict, titles, { before: stepsBefore(one, earlier), isUntouched }) : undefined;
-  if (showsUnwritten(verdict, lesson) && !(lesson && writesAhead(lesson))) return null;
+  const edits = editsBefore(one, earlier);
+  const lesson = steps ? lessonOf(verdict, titles, { before: stepsBefore(one, edits.at(-1)), isUntouched }) : undefined;
+  const furthest = Math.max(0, ...edits.map((edit) => stepsPassed(edit.verdict)?.passed ?? 0));
+  if (showsUnwritten(verdict, lesson) && !(lesson && writesAhead(lesson.passed, furthest))) return null;
   if (isUnfinished(lesson ? asLesson(verdict) : verdict)) return null;
   if (lesson && shortfallOf(verdict)) return stepName;
   return verdict.kind === 'crashed' ? crashName : (leadOf(verdict)?.invariant ?? null);
 }
 
-/** How many steps the last different code passed, in the same attempt and language. None if the learner started over. */
-function stepsBefore({ item, verdict, source, starter, code }: Try, earlier: readonly Try[]): number {
-  const last = earlier.findLast(
+/** The tries with different code that ran the rules, in the same attempt and language. */
+const editsBefore = ({ item, code }: Try, earlier: readonly Try[]): Try[] =>
+  earlier.filter(
     (one) =>
       one.item.attempt.id === item.attempt.id &&
       one.item.language === item.language &&
       one.code !== code &&
       stagesOf(one.verdict).length > 0,
   );
+
+/** How many steps the `last` edit passed. None if the learner started over. */
+function stepsBefore({ item, verdict, source, starter }: Try, last: Try | undefined): number {
   if (!last) return 0;
   const before = stepsPassed(last.verdict)?.passed ?? 0;
   return stepsPassed(verdict)!.passed < before && startsOver(source, last.source, starter, item.language) ? 0 : before;

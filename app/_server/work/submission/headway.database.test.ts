@@ -71,6 +71,14 @@ test.each([
   expect(rows.map((row) => row.isRestart)).toEqual([isRestart, undefined]);
 });
 
+test('a list names a mistake only for a step that was tried', async () => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  for (const [index, passed] of [1, 1, 2, 5].entries()) await judged(practice, `edit${index}`, at(passed));
+  const summaries = (await listSubmissions(actor, { kata, limit: 9 })).map(({ summary }) => summary).toReversed();
+  expect(summaries).toEqual(['Step 2 is next', 'Headline of step', 'Step 3 is next', 'Headline of step']);
+});
+
 test('a timed attempt learns nothing of steps', async () => {
   const actor = await someActor();
   const deadlineAt = new Date(Date.now() + 1_200_000);

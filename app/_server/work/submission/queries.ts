@@ -20,7 +20,7 @@ import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listHidings, readSeenSubmissions } from '../visibility/hiding.ts';
 import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { shownState, withoutChanges } from './state.ts';
-import { leadColumn, stepsColumn, summaryOf, rulesForUntitled, type Gist } from './summary.ts';
+import { leadColumn, stepsColumn, summaryOf, rulesForUntitled, withNextSteps, type Gist } from './summary.ts';
 
 export type SubmissionDetail = {
   id: string;
@@ -132,10 +132,11 @@ export async function listSubmissions(
     order by "createdAt" desc, id desc`;
   const rows = await readSeenSubmissions(actor.id, read);
   const today = await rulesForUntitled(rows);
-  return rows.map(({ part, unfinished, stages, steps, lead, ...row }) => ({
+  const listed = rows.map(({ part, unfinished, stages, steps, lead, ...row }) => ({
     ...row,
     ...summaryOf({ outcome: row.outcome, part, unfinished, stages, steps, lead }, today[row.kata]),
   }));
+  return withNextSteps(listed, rows.length < limit);
 }
 
 /** Matches the owner's submissions that the actor may see. Null if the owner shows the actor no work at all. */

@@ -3,6 +3,7 @@ import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
+import { writesAhead } from '#contract/verdict/lesson.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
@@ -63,6 +64,24 @@ function summaryOfWhole(gist: Gist, rules: readonly RuleWords[]): Summary {
     summary:
       lead.headline ?? today?.headline ?? headlineFromTitle(lead.title ?? today?.title ?? titleFromId(lead.rule)),
   };
+}
+
+/**
+ * A submission that gained a step names the next one, and not what that unwritten step lacks. `rows` are newest first,
+ * and `areAll` unless older ones were left out.
+ */
+export function withNextSteps(rows: readonly SubmissionRow[], areAll: boolean): SubmissionRow[] {
+  return rows.map((row, index) => {
+    if (!row.steps) return row;
+    const { passed, of } = row.steps;
+    const earlier = rows
+      .slice(index + 1)
+      .filter(({ attempt, language }) => attempt === row.attempt && language === row.language)
+      .flatMap(({ outcome, steps }) => (outcome === 'passed' ? of : (steps?.passed ?? [])));
+    const before = earlier[0] ?? (areAll ? 0 : passed);
+    const hasGained = passed > before && !writesAhead(passed, Math.max(before, ...earlier));
+    return hasGained ? { ...row, summary: `Step ${passed + 1} is next` } : row;
+  });
 }
 
 /** Older verdicts on our katas store no headlines. Reads today's rules, by kata, only for the `gists` that need them. */
