@@ -25,12 +25,12 @@ const scriptsOf = (page: Page): Promise<string[]> =>
     return Promise.all(scripts.map(async (address) => (await fetch(address)).text()));
   });
 
-/** Every job, and the version of every row, by table. Workers write their own heartbeats. */
+/** Every job, and the version of every row, by table. Workers write their own heartbeats, and sweep old inspections. */
 const rowsIn = async (database: PrismaClient) => ({
   jobs: (await jobsIn(database)).map(({ id }) => id),
   tables: await database.$queryRaw`
     select tablename::text, query_to_xml(format('select xmin::text from %I order by 1', tablename), true, true, '')::text
-    from pg_tables where schemaname = 'public' and tablename not in ('Worker', 'AddedLanguage')
+    from pg_tables where schemaname = 'public' and tablename not in ('Worker', 'AddedLanguage', 'Inspection')
     order by 1`,
 });
 
