@@ -2,6 +2,7 @@
 import { catalogue, judgedKatas } from '#content/catalogue.ts';
 import { readOpening } from '#content/kata-files/read-kata.ts';
 import { levelSets } from '#content/level-sets.ts';
+import { sample } from '#contract/testing/depth.ts';
 import { requestFor } from '#ops/build/judge-example.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import {
@@ -18,10 +19,13 @@ import { expect, test } from './harness/test.ts';
 // A lone learner has installed the site, and so operates it.
 test.use({ operator: true });
 
+/** The first kata, a variant and a folder. */
+const oneOfEachKind = ['logical-clocks', 'election-on-etcd', 'quorum-register'];
+
 test('every code kata opens with its idea and one button, and few words lead there', async ({ signedIn: page }) => {
   await page.goto('/');
   const home = await wordsOn(page);
-  for (const { slug } of judgedKatas) {
+  for (const { slug } of sample(judgedKatas, oneOfEachKind, (kata) => kata.slug)) {
     const steps = (await readOpening(slug))?.steps ?? [];
     await page.goto(`/katas/${slug}`);
     await expect(page.locator('main .btn-primary')).toHaveText([/^Start practice/]);

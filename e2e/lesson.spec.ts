@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { readSteps } from '#content/kata-files/read-kata.ts';
 import { javaScriptStages } from '#content/katas/raft-election/testing/javascript-steps.ts';
 import { applied } from '#content/testing/mutants.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -78,6 +79,8 @@ test('a beginner builds Raft step by step, and sees red only for a step that the
     await takeScreenshots(page, 'lesson-step');
   });
 
+  // In CI, headway.database.test.ts and use-lesson.test.ts start over.
+  if (!isFull) return;
   await test.step('starting over begins the lesson again, and a reload does not undo that', async () => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await submit(after(6), 'Steps 2 to 6 passed', 7);

@@ -1,4 +1,4 @@
-// @slow
+// @full In CI, own-kata.spec.ts takes a kata in a folder through the browser.
 import { join } from 'node:path';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';

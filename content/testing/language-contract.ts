@@ -15,8 +15,8 @@ import { findTwins } from './twins.ts';
 
 /** `npm test` tries Python on this kata alone. */
 const quickKata = 'raft-election';
-/** Their counterexamples take the same path as those of their family's first variant, so CI leaves them out. */
-const secondVariants = ['election-on-zookeeper', 'payments-on-dynamodb'];
+/** Their counterexamples take the same path as those of their family's first kata, so CI leaves them out. */
+const laterInFamily = ['raft-log', 'election-on-zookeeper', 'payments-on-redis', 'payments-on-dynamodb'];
 
 export async function testLanguageOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
   const { slug } = kata;
@@ -46,7 +46,7 @@ export async function testLanguageOf(kata: Kata, language: Language, expected: E
       (solution) => expected.passes(solution, isTwin(solution) && twins?.isExact ? twins.original : undefined),
     );
 
-    test.each(isFull || !secondVariants.includes(slug) ? sampleOf(mutants) : [])(
+    test.each(isFull || !laterInFamily.includes(slug) ? sampleOf(mutants) : [])(
       '$file breaks the rule that it names, in a legible counterexample',
       timeout,
       (mutant) => expected.isKilledLegibly(mutant, true),

@@ -14,7 +14,7 @@ const etcd = 'election-on-etcd';
 const zooKeeper = 'election-on-zookeeper';
 
 for (const [kata, language, steps, tags] of [
-  [etcd, 'javascript', onEtcd, ''],
+  [etcd, 'javascript', onEtcd, ' @full'],
   [zooKeeper, 'javascript', onZooKeeper, ' @full'],
   [etcd, 'python', inPython, ' @full'],
   [etcd, 'go', inGo, ' @go @full'],

@@ -9,7 +9,7 @@ test.for([
   ['causal-broadcast', 'javascript', ' @full', broadcast.javascript],
   ['causal-broadcast', 'python', ' @full', broadcast.python],
   ['causal-broadcast', 'go', ' @go @full', broadcast.go],
-  ['quorum-register', 'javascript', '', register.javascript],
+  ['quorum-register', 'javascript', ' @full', register.javascript],
 ] as const)(
   'a learner who follows the steps of %s in %s gains one at a time%s',
   { timeout: 600_000 },

@@ -17,7 +17,7 @@ const programs = {
 };
 
 describe('a learner gains one step per submission', { timeout: 600_000 }, () => {
-  test('in JavaScript', () => expectToFollowSteps(kata, 'javascript', programs.javascript));
+  test('in JavaScript @full', () => expectToFollowSteps(kata, 'javascript', programs.javascript));
   test('in Python @full', () => expectToFollowSteps(kata, 'python', programs.python));
   test('in Go @full @go', () => expectToFollowSteps(kata, 'go', programs.go));
 });

@@ -7,6 +7,7 @@ import { catalogue } from '#content/catalogue.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
+import { isFurtherLanguage } from '#content/testing/solutions.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
@@ -35,11 +36,17 @@ const briefly: Pick<Judge, 'grade'> = { grade: (request) => judge.grade({ schedu
 describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
   const { description, solutions, mutants } = kata;
   const quick = [solutions.find(({ language }) => language === 'typescript'), mutants[0]];
+  // CI kills one mutant per rule. All folders share the code for Python and Go, so it passes only the first one's.
+  const repeats = [
+    ...mutants.filter((mutant) => mutant !== mutants.find(({ killedBy }) => killedBy === mutant.killedBy)),
+    ...solutions.filter(({ language }) => isFurtherLanguage(language) && folder !== shipped[0]),
+  ];
 
   for (const [role, program] of programsOf(kata)) {
     const { file, language, source } = program;
     const needs = language === 'go' ? ' @go' : '';
-    const mark = needs || (quick.includes(program) && folder !== template ? '' : ' @slow');
+    const pace = needs || (quick.includes(program) && folder !== template ? '' : ' @slow');
+    const mark = repeats.some((one) => one === program) ? `${needs} @full` : pace;
     const expected = { solution: 'passes', starter: 'earns no stage', mutant: 'dies' }[role];
 
     test(`the ${role} ${file} ${expected}${mark}`, async () => {
