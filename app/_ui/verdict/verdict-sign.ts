@@ -9,7 +9,8 @@ import { outcomes, type Sign, signOf } from '../signs/status.tsx';
 export function verdictSignOf({ verdict, lesson }: { verdict: Verdict; lesson?: Lesson | undefined }): Sign {
   const shown = asLesson(verdict);
   // "Runtime error" says more than that the step failed.
-  if (lesson && !(lesson.turn === 'tried' && shown.kind === 'crashed')) return lessonSignOf(lesson);
+  const hasThrown = shown.kind === 'crashed' && (lesson?.turn === 'tried' || lesson?.turn === 'lost');
+  if (lesson && !hasThrown) return lessonSignOf(lesson);
   return signOf(shownOutcome(shown), headwayOf(shown));
 }
 
