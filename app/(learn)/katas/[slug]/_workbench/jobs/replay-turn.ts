@@ -12,9 +12,10 @@ import type { JobRequest } from '#ui/job/send-job.ts';
 /** The counterexample that the submission's verdict opens with, if it has one. `source` is the code to run. */
 export function replayChoiceOf(followed: Followed<SubmissionState> | null, source: string): ReplayChoice | undefined {
   if (followed?.state.kind !== 'done') return undefined;
-  // The replay would call a step broken that the learner has yet to try.
-  const isUnedited = addsNoCode(source, followed.subject.source, followed.subject.language);
-  if (isUnedited && showsUnwritten(followed.state.verdict, followed.state.lesson)) return undefined;
+  // The replay would call a step broken that the learner has yet to try. After gaining several, they may have.
+  const { lesson } = followed.state;
+  const isUntried = lesson && lesson.passed <= lesson.before + 1 && showsUnwritten(followed.state.verdict, lesson);
+  if (isUntried && addsNoCode(source, followed.subject.source, followed.subject.language)) return undefined;
   const verdict = asLesson(followed.state.verdict);
   const choice = {
     submission: followed.subject.id,
