@@ -129,7 +129,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     own('PersonalToken', 'API tokens'),
     ...['Adjustment', 'Excuse', 'ExamWindow'].map((table) => own(table)),
     ...['Session', 'PasswordLink', 'Mail', 'ErasureRequest'].map((table) => own(table)),
-    ...['Run', 'Inspection', 'JudgingShare', 'QuotaUse'].map((table) => own(table)),
+    ...['Run', 'Inspection', 'JudgingShare', 'QuotaUse', 'ReviewHold'].map((table) => own(table)),
 
     // What other people rest on.
     detached('Review.reviewerId', 'Reviews they wrote', sql`"writingId" not in (${their('Writing')})`),

@@ -50,4 +50,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270101140000_assignments': 'Gives assignments their own ids, titles and closes, and adds assistants.',
   '20270101213003_own_katas': 'Adds the katas that instructors upload, with their versions and checks.',
   '20270102010927_lesson_steps': 'Lets dashboards see which steps a learner has passed in practice.',
+  '20270102084446_claims_and_marks': 'Lets the site check an analysis’s claims, and marks earn partial credit.',
 };
