@@ -1,7 +1,15 @@
 'use client';
 /** A fold that adds an outage of the learner's own choice, or corrects one. */
 import { useRouter } from 'next/navigation';
-import { useActionState, useEffect, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
+import {
+  useActionState,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ReactNode,
+  type SyntheticEvent,
+} from 'react';
 import { personalFieldsSchema, type PersonalFields } from '#content/course/own-incident-fields.ts';
 import { idle } from '#contract/site/form-state.ts';
 import { savePersonalIncidentByForm } from '#server/cohorts/incident/actions.ts';
@@ -53,7 +61,7 @@ export function PersonalForm({ title, edited, children }: PersonalFormProps) {
 /** It follows the form's own button, because Enter in a field presses the first one. */
 function Resemblance({ message, slug, verb }: { message: string; slug: string; verb: 'add' | 'save' }) {
   const ref = useRef<HTMLDivElement>(null);
-  useEffect(() => ref.current?.focus(), []);
+  useLayoutEffect(() => ref.current?.focus(), []);
   return (
     <div ref={ref} tabIndex={-1} className="note note-ochre flex-col wrap-anywhere outline-none">
       <p role="alert">{message}</p>
