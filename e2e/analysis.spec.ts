@@ -1,11 +1,13 @@
 // @slow
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { wrongClaims } from '#content/katas/outage-postmortem/testing/some-analysis.ts';
 import { findViolations } from './harness/browser/axe.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { passMinutes } from './harness/data/time.ts';
 import {
   answersOf,
+  choiceOf,
   expectMarkable,
   submitAnalysis,
   quotationOf,
@@ -85,7 +87,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
   await test.step('the learner marks each line by keyboard, and the work counts as self-assessed', async () => {
     const key = page.getByRole('region', { name: 'Check', exact: true });
     await expect(key).toContainText('Ready to check');
-    await expect(page.locator('#answer-1 .answer-meta')).toContainText('Concepts: Fallacies');
+    await expect(page.locator('.key-reply[data-verdict=right]')).toHaveCount(6);
     await takeScreenshots(page, 'writing-assess', expectAccessible, { thorough: true });
     await expectMarkable(page);
     for (const mark of ['1', '1', '2', '1', '1']) await page.keyboard.press(mark);
@@ -100,8 +102,35 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
     await expect(page.getByRole('region', { name: 'The idea' })).toBeHidden();
     await expect(page.getByRole('listitem').filter({ hasText: 'October 21' })).toContainText('Accepted');
     await page.goto(desk);
-    await expect(page.getByText('the standard needs two different incidents')).toBeVisible();
+    await expect(page.getByRole('link', { name: 'analyse another incident' })).toBeVisible();
   });
+});
+
+test('practice warns before it shows the key, and a wrong timed analysis leads to another incident', async ({
+  signedIn: page,
+}) => {
+  await page.goto(desk);
+  await page.getByRole('button', { name: 'Start practice' }).click();
+  await choiceOf(page, 'bandwidth').check();
+  await answersOf(page).first().fill(goodGithubAnalysis.answers[0]!);
+  await page.getByRole('button', { name: 'Check answer 1' }).click();
+  await expect(page.getByRole('dialog')).toContainText('no longer counts towards the standard');
+  await page.getByRole('button', { name: 'Show the key' }).click();
+  const reply = page.locator('.key-reply');
+  await expect(reply).toContainText(/The claim is wrong.*Model answer.*From the report/s);
+  await expect(reply.getByRole('link')).toHaveAttribute('href', '/concepts/fallacies');
+  await takeScreenshots(page, 'analysis-feedback', expectAccessible);
+  await choiceOf(page, 'latency').check();
+  await expect(reply).toContainText('The claim is right');
+
+  await start(page);
+  await writeAnalysis(page, { ...goodGithubAnalysis, claims: wrongClaims });
+  await expect(reply).toHaveCount(0);
+  await submitAnalysis(page);
+  await expect(page.locator('.key-reply[data-verdict=wrong]')).toHaveCount(6);
+  await takeScreenshots(page, 'writing-missed', expectAccessible);
+  await page.getByRole('link', { name: 'Choose another incident' }).click();
+  await expect(page.locator('#suggested')).toContainText('S3');
 });
 
 test('the page counts words as the server does, and says that too few at the deadline get no review', async ({
@@ -142,8 +171,7 @@ test('the deadline submits an unfinished analysis of 200 words, and notes what i
   await answersOf(page)
     .first()
     .fill(`The failure detectors were wrong. ${'It was down. '.repeat(65)}`);
-  await expect(page.locator('[data-check=concepts]')).toContainText('1 of 15 concepts named.');
-  await expect(page.locator('[data-concept=failure-detectors]')).toContainText('Q1');
+  for (const id of goodGithubAnalysis.claims.slice(0, 5)) await choiceOf(page, id).check();
   await expect(savedOf(page)).toBeVisible();
   await passMinutes(database, await openAttempt(page), 61);
   const over = page.locator('[data-over=expired]');
@@ -151,11 +179,11 @@ test('the deadline submits an unfinished analysis of 200 words, and notes what i
   await over.getByRole('link', { name: 'View analysis' }).click();
   await expect(page.getByText('Ready to check')).toBeVisible();
   await expect(page.locator('[data-flag=shortcomings]').getByRole('listitem')).toHaveText([
+    'It makes no claim for question 6.',
     'Answers 2, 3, 4, 5 and 6 have fewer than 20 words.',
     'It has 200 words instead of 400 to 1,200.',
     'The quotation is missing.',
   ]);
-  await expect(page.getByText('Concepts: Failure detectors')).toBeVisible();
   await takeScreenshots(page, 'writing-unfinished', expectAccessible);
 });
 

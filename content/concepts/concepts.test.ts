@@ -60,7 +60,10 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
   test('the concept lists at most four incidents, and each one’s answer key names it', () => {
     expect(shown.incidents.length).toBeLessThanOrEqual(4);
     expect(new Set(shown.incidents).size).toBe(shown.incidents.length);
-    for (const slug of shown.incidents) expect(keyOf(slug)?.concepts, slug).toContain(id);
+    for (const slug of shown.incidents) {
+      const { right, defensible } = keyOf(slug)!.questions[5];
+      expect([...right, ...Object.keys(defensible)], slug).toContain(id);
+    }
   });
 
   test('the concept retells no incident from the catalogue', () => {

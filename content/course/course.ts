@@ -5,7 +5,7 @@ import type { Language } from '#contract/language/languages.ts';
 import { catalogue, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { ownKata, type OwnKataRow } from '../kata-definition/own-kata.ts';
-import { earlierRulesOf, withImplied, type EarlierCohort, type EarlierRules } from './earlier.ts';
+import { earlierRulesOf, isBeforeMarks, withImplied, type EarlierCohort, type EarlierRules } from './earlier.ts';
 import type { StoredAssignment } from './stored-assignment.ts';
 import { termsOf } from './stored-terms.ts';
 import type { DateName, Terms } from './terms.ts';
@@ -25,6 +25,8 @@ export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
   /** The kata's. It is as secret as the id. */
   definition: Kata;
   earlier: EarlierRules | null;
+  /** The kind of text whose marks earn points, if any. An exam's points need no text. */
+  markedText?: Kata['prose'];
 }
 
 export interface Course {
@@ -76,6 +78,7 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
         ...terms,
         ...datesOf(terms),
         earlier: earlierRulesOf(row, stored),
+        markedText: terms.partial && !terms.supervised && !isBeforeMarks(row) ? definition.prose : undefined,
       };
     });
   return {

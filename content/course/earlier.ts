@@ -23,6 +23,10 @@ export interface EarlierRules {
 export const earlierRulesOf = (row: StoredAssignment, { datesOnly }: EarlierCohort): EarlierRules | null =>
   row.title === null ? { locked: row.locked ?? false, datesOnly } : null;
 
+/** Whether an argument earns its share whatever its marks. This rule outlasts edits, until partial credit is turned off. */
+export const isBeforeMarks = ({ title, beforeMarks = false }: StoredAssignment): boolean =>
+  beforeMarks || title === null;
+
 /** The terms for which a row without a title had no columns. */
 export const earlierTerms = ({ kata, examMinutes }: StoredAssignment, { languages }: EarlierCohort) => ({
   title: findKata(kata)?.title ?? kata,

@@ -1,5 +1,6 @@
 /** Which incidents earn a cohort's points. Pure. */
 import { isPersonalIncident } from '../katas/outage-postmortem/own-incident.ts';
+import type { Course } from './course.ts';
 
 /** The requirement asks for analyses of two different incidents. */
 const leastTicked = 2;
@@ -19,6 +20,10 @@ export const earnsPoints = (
   { incidents, personalIncidents = false }: { incidents: readonly string[] | null; personalIncidents?: boolean },
   slug: string,
 ): boolean => (isPersonalIncident(slug) ? personalIncidents : isTicked(incidents ?? [], slug));
+
+/** A course keeps an incident's key closed if it earns points, even before its assignment opens or after it closes. */
+export const closesKey = (course: Course, kata: string, slug: string): boolean =>
+  earnsPoints(course, slug) && course.assignments.some((one) => one.kata === kata);
 
 /** Whether a learner who starts today can still earn the points. */
 export const offersEnough = (ticked: readonly Choosable[]): boolean =>

@@ -1,17 +1,25 @@
 /** What an instructor or a learner types about an incident of their own. The form and the server check it alike. Pure. */
 import { z } from 'zod';
 import { wellFormed } from '#contract/text/sanitise.ts';
+import { choices } from '../katas/outage-postmortem/choices.ts';
+import { claimKeyFor } from '../katas/outage-postmortem/claims.ts';
 import { tooLong } from '../katas/outage-postmortem/findings.ts';
+import { questions } from '../katas/outage-postmortem/questions.ts';
+import { claimVerdicts, type ClaimKey } from '../prose/claim-key.ts';
 import { visibleText } from '../words/visible-text.ts';
 
 /** In UTF-16 code units. The text's limit holds about 16,000 words, which nobody reads within an attempt. */
 export const ownFieldLimits = { title: 120, url: 2_000, text: 100_000, key: 10_000 } as const;
+export type OwnFieldName = keyof typeof ownFieldLimits;
+
+/** Of the reason for one choice's verdict. */
+const reasonLimit = 300;
 
 /** Per cohort, and per learner. Withdrawn incidents count too, because a cohort keeps them. */
 export const ownIncidentsMax = 50;
 
 /** An empty `url` or `text` means that there is none. */
-export type OwnIncidentFields = Record<keyof typeof ownFieldLimits, string>;
+export type OwnIncidentFields = Record<OwnFieldName, string> & { claimKey: ClaimKey };
 
 const bounded = (name: string, limit: number) =>
   z
@@ -43,12 +51,33 @@ export const personalFieldsSchema = z.object({
 });
 export type PersonalFields = z.infer<typeof personalFieldsSchema>;
 
+const choiceIds = Object.values(choices).flatMap((list) => list.map(({ id }) => id));
+
+/** Equal keys come out in the same order, and without the entries that say nothing. */
+export const claimKeySchema = z
+  .partialRecord(z.enum(choiceIds), z.object({ verdict: z.enum(claimVerdicts), why: bounded('A reason', reasonLimit) }))
+  .transform((key): ClaimKey => {
+    const said = choiceIds.filter((id) => key[id] && (key[id].verdict !== 'wrong' || key[id].why !== ''));
+    return Object.fromEntries(said.map((id) => [id, key[id]!]));
+  });
+
+/** A question that has a key must have a right answer. */
+const answerableKeySchema = claimKeySchema.superRefine((key, context) => {
+  for (const [index, question] of questions.entries()) {
+    const verdicts = Object.values(claimKeyFor(question, key)).map(({ verdict }) => verdict);
+    if (verdicts.length === 0 || verdicts.filter((verdict) => verdict === 'right').length >= question.picks) continue;
+    const least = question.picks === 1 ? 'one choice' : 'two concepts';
+    context.addIssue({ code: 'custom', message: `Mark at least ${least} as right in question ${index + 1}.` });
+  }
+});
+
 export const ownIncidentFieldsSchema = z
   .object({
     title: titleSchema,
     url: linkSchema,
     text: bounded('The text', ownFieldLimits.text),
     key: bounded('The key', ownFieldLimits.key).refine(showsSomething, 'Enter a key for the reviewers.'),
+    claimKey: answerableKeySchema.default({}),
   })
   .refine(({ url, text }) => url !== '' || text !== '', {
     path: ['url'],

@@ -9,4 +9,5 @@ export interface StoredAssignment extends Partial<Omit<Terms, 'title' | 'languag
   title: string | null;
   languages?: readonly string[];
   locked?: boolean;
+  beforeMarks?: boolean;
 }

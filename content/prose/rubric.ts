@@ -2,12 +2,15 @@
  * A rubric is a list of lines that a reviewer marks one by one. It is a key, so writers see it only after submitting.
  */
 import { z } from 'zod';
+import type { QuestionKey } from './claim-key.ts';
 
 export interface RubricLine {
   /** Unique within the rubric. Reviews store it permanently, so never reuse it. */
   id: string;
   /** Markdown: the statement that the text must make. */
   text: string;
+  /** What the line is about, without giving it away. Its writer sees this with their mark while the key is closed. */
+  topic?: string;
   /** Clues that distinguish “met” from “partly”. */
   lookFor: readonly string[];
 }
@@ -20,6 +23,8 @@ export interface Rubric {
   traps: readonly string[];
   /** Plain text: the key to an instructor's own incident, whose lines are general. Only its cohort gets it. */
   instructorsKey?: string;
+  /** One per line, for an analysis whose claims the site can check. */
+  keys?: readonly QuestionKey[] | undefined;
 }
 
 /** What a kata's rubric-key.ts exports: a rubric for each kind of prose that the kata asks for. */
@@ -30,12 +35,25 @@ export interface Rubrics {
   analysis?: (incident: string) => Rubric | undefined;
 }
 
+/** The lines without the key, to hang marks on. */
+export const bareRubricOf = ({ lines }: Rubric): Rubric => ({
+  lines: lines.map(({ id, topic }, index) => ({ id, text: topic ?? `Point ${index + 1}`, lookFor: [] })),
+  model: '',
+  traps: [],
+});
+
 export const markSchema = z.enum(['met', 'partly', 'missing']);
 export type Mark = z.infer<typeof markSchema>;
 
 export const marksSchema = z.record(z.string().max(100), markSchema);
 /** By line id. */
 export type Marks = z.infer<typeof marksSchema>;
+
+const markValues: Readonly<Record<Mark, number>> = { met: 1, partly: 0.5, missing: 0 };
+
+/** How many lines the marks amount to. */
+export const sumOfMarks = (marks: Marks): number =>
+  Object.values(marks).reduce((sum, mark) => sum + markValues[mark], 0);
 
 export type Assessment =
   | { kind: 'unfinished'; unmarked: string[] }

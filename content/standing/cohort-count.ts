@@ -3,6 +3,7 @@
  * an explanation only once an instructor has accepted it. Pure.
  */
 import { isOwnIncident } from '../katas/outage-postmortem/own-incident.ts';
+import { sumOfMarks } from '../prose/rubric.ts';
 import type { Standing } from './standing.ts';
 import type { InstructorReview, ReviewState, WorkItem, WritingItem } from './work.ts';
 
@@ -18,7 +19,21 @@ export interface Stay {
 /** A learner's work as one cohort sees it. Apply the standard to this to get the cohort's count. */
 export function forCohort(all: readonly WorkItem[], stay: Stay): WorkItem[] {
   const work = all.filter(({ at }) => at.getTime() < (stay.leftMs ?? Infinity));
-  return work.map((item) => (item.kind === 'submission' ? item : { ...item, review: cohortReview(item, work, stay) }));
+  return work.map((item) =>
+    item.kind === 'submission'
+      ? item
+      : { ...item, review: cohortReview(item, work, stay), marking: markingOf(item, stay) },
+  );
+}
+
+/** Until the cohort reviews the text itself, the best acceptance counts, so that no outsider can lower its points. */
+function markingOf({ reviews }: WritingItem, { cohortId }: Stay): WritingItem['marking'] {
+  const own = ownReview(reviews, cohortId);
+  if (own) return own.marks && { marks: own.marks, byCohort: true };
+  const [best] = reviews
+    .flatMap(({ outcome, marks }) => (outcome === 'accepted' && marks ? [marks] : []))
+    .toSorted((one, other) => sumOfMarks(other) - sumOfMarks(one));
+  return best && { marks: best, byCohort: false };
 }
 
 /** Whether a cohort counts less towards any requirement than the learner's own standing does. */
@@ -84,6 +99,8 @@ function unreviewed({ kind, review, reviews }: WritingItem): ReviewState {
   if (review.kind === 'accepted' && review.by.kind === 'writer')
     return { kind: 'waiting', for: 'instructor', selfAssessed: true };
   const waits =
-    reviews.length > 0 || (kind === 'argument' && review.kind === 'returned' && review.by.kind === 'writer');
+    reviews.length > 0 ||
+    review.kind === 'missed' ||
+    (kind === 'argument' && review.kind === 'returned' && review.by.kind === 'writer');
   return waits ? { kind: 'waiting', for: 'instructor' } : review;
 }

@@ -42,7 +42,7 @@ const hasPassed = (one: AttemptOrAnalysis): boolean =>
 
 /** Pending jobs and internal errors say nothing about the learner. */
 function isJudged(one: AttemptOrAnalysis): boolean {
-  if (one.kind === 'analysis') return ['accepted', 'returned'].includes(one.writing.review.kind);
+  if (one.kind === 'analysis') return ['accepted', 'returned', 'missed'].includes(one.writing.review.kind);
   return !['queued', 'running', 'internal-error'].includes(one.submission.outcome);
 }
 

@@ -14,6 +14,7 @@ export type WhyNot =
   | 'argument-in-overtime'
   | 'argument-too-short'
   | 'incomplete'
+  | 'missed'
   | 'returned'
   | 'same-incident'
   | 'not-written';
@@ -99,6 +100,7 @@ export function countingOf(review: ReviewState): Counting {
     case 'waiting':
       return { kind: 'waits' };
     case 'incomplete':
+    case 'missed':
     case 'returned':
       return { kind: 'does-not-count', why: review.kind };
   }

@@ -4,6 +4,7 @@ import type { Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { StepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Marks } from '../prose/rubric.ts';
 
 /** One attempt of a kata. */
 export interface AttemptItem {
@@ -68,6 +69,8 @@ export type ReviewState =
   | { kind: 'incomplete' }
   /** `selfAssessed`: its writer accepted it, which is not enough for a cohort (cohort-count.ts). */
   | { kind: 'waiting'; for: Reviewer['kind']; selfAssessed?: true }
+  /** Only a reviewer could accept this analysis, and it has none. */
+  | { kind: 'missed' }
   /** `alsoReturned`: an instructor still asks for a new version. Only their cohort counts that. */
   | ({ kind: 'accepted'; alsoReturned?: true } & Assessed)
   /** `byCohort`: the cohort that is counting has returned it. */
@@ -77,6 +80,8 @@ export interface InstructorReview extends Assessed {
   outcome: 'accepted' | 'returned';
   /** The cohorts whose points it decides. One from an earlier version may have none. */
   cohortIds: readonly string[];
+  /** Only on an analysis or an argument. */
+  marks?: Marks | undefined;
 }
 
 /** Submitted prose. Each revision is an item of its own. */
@@ -99,6 +104,8 @@ export interface WritingItem {
   review: ReviewState;
   /** Oldest first. Each cohort picks its own from them. */
   reviews: readonly InstructorReview[];
+  /** Only as a cohort sees it: the marks that it counts. `byCohort`: its own instructor gave them. */
+  marking?: { marks: Marks; byCohort: boolean } | undefined;
 }
 
 export type WorkItem = SubmissionItem | WritingItem;

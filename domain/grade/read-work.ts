@@ -55,7 +55,8 @@ export async function readWork(
   );
 }
 
-const givesShares = ({ partial, supervised }: Assignment): boolean => partial && !supervised;
+const givesShares = ({ partial, supervised, definition }: Assignment): boolean =>
+  partial && !supervised && definition.languages.length > 0;
 
 /** Whether one of the learner's passes earns an assignment nothing, so that a failure may earn it more. */
 function passedOutside(id: string, passes: Rows, { course, enrolments }: Enrolled): boolean {
@@ -155,9 +156,10 @@ function writingItem(rows: readonly WritingRow[]): WorkItem {
 }
 
 /** The instructor's name is not read and stays empty. */
-const instructorReview = ({ outcome, cohortIds, reviewedMs }: ReviewRow): InstructorReview => ({
+const instructorReview = ({ outcome, cohortIds, marks, reviewedMs }: ReviewRow): InstructorReview => ({
   outcome,
   cohortIds,
+  marks: marks ?? undefined,
   at: new Date(reviewedMs),
   by: { kind: 'instructor', name: '' },
 });

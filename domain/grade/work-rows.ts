@@ -2,6 +2,7 @@
  * Reads many learners at once, in one query per kind of row. It reads no sources or traces, and only the columns that a
  * cohort's page needs. No query checks a policy. Moments are in ms since 1970.
  */
+import type { Marks } from '#content/prose/rubric.ts';
 import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { ms } from '../bulk-sql.ts';
@@ -94,6 +95,7 @@ export interface ReviewRow {
   outcome: 'accepted' | 'returned';
   selfAssessed: boolean;
   cohortIds: string[];
+  marks: Marks | null;
   reviewedMs: number;
   reviewId: string;
 }
@@ -110,12 +112,15 @@ export type WritingRow = Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' |
 export const sameAsColumn = Prisma.sql`case when w.incident like 'personal-%' then (
   select "sameAs" from "OwnIncident" own where own."accountId" = w."accountId" and 'personal-' || own.id = w.incident) end as "sameAs"`;
 
+/** Of the review `r` of the writing `w`. A sentence's marks earn no points. */
+export const earningMarks = Prisma.sql`case when w.kind <> 'explanation' then r.marks end`;
+
 /** Reads each submitted writing with its attempt, but without its text: once for each review. */
 export const readWritings = rowsByLearner<WritingRow>(
   (ids) => Prisma.sql`
     select w."accountId", w.id, w.kind::text, w.kata, w.incident, ${ms('w."createdAt"')} as "atMs", w.words, w.complete,
       r.id as "reviewId", r.outcome::text, r."selfAssessed", r."cohortIds", ${ms('r."createdAt"')} as "reviewedMs",
-      ${sameAsColumn}, ${attemptColumns}
+      ${earningMarks} as marks, ${sameAsColumn}, ${attemptColumns}
     from "Writing" w
     left join "Attempt" a on a.id = w."attemptId"
     left join "Review" r on r."writingId" = w.id

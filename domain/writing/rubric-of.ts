@@ -13,13 +13,13 @@ const rubricsByKata = new Map<string, Rubrics>(rubrics);
 
 /** Throws if the kata or the incident has left the catalogue. That is our fault, not the writer's. */
 export function rubricOf(writing: Writing): Rubric {
-  const rubric = find(writing);
+  const rubric = findRubric(writing);
   if (rubric === undefined)
     throw new Error(`There is no key for ${writing.kind} of ${writing.incident ?? writing.kata}.`);
   return rubric;
 }
 
-function find({ kind, kata, incident }: Writing): Rubric | undefined {
+export function findRubric({ kind, kata, incident }: Writing): Rubric | undefined {
   const own = rubricsByKata.get(kata);
   switch (kind) {
     case 'argument':

@@ -7,6 +7,7 @@ import { argumentLimit } from '#content/prose/argument.ts';
 import { cutToLimit } from '#content/prose/cut-to-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Prisma, Writing } from '#prisma/generated/client.ts';
+import { copiesAnother, missOf } from './miss.ts';
 import { repeatsReturned } from './repeats-returned.ts';
 import { parseText, encodeWriting, type WritingKind } from './texts.ts';
 
@@ -32,6 +33,9 @@ export type WritingResult =
   | { kind: 'incomplete'; lacks: string[] }
   | { kind: 'refused'; message: string };
 
+const copyRefusal =
+  'This is nearly the same text as your analysis of another incident. Answer from this incident’s report, then submit it again.';
+
 /**
  * Writes the row as part of `transaction`. A learner's submission must be complete. A deadline's submission is kept as
  * it is. The row's `complete` says whether it goes to review, which an analysis of enough words does whatever it lacks.
@@ -40,7 +44,11 @@ export async function submitWriting(
   transaction: Prisma.TransactionClient,
   { prose, ...given }: SentWriting,
 ): Promise<WritingResult> {
-  const parsed = parseText(given.kind, prose);
+  const attempt =
+    given.kind === 'analysis' && given.attemptId !== null
+      ? await transaction.attempt.findUnique({ where: { id: given.attemptId } })
+      : null;
+  const parsed = parseText(given.kind, prose, { inPractice: attempt?.mode === 'practice' });
   if (parsed.kind === 'refused') return parsed;
   const { text, words, lacks } = parsed;
   if (text.kind === 'analysis' && text.analysis.incident !== given.incident)
@@ -53,6 +61,12 @@ export async function submitWriting(
     };
   const complete = parsed.complete || (text.kind === 'analysis' && words >= leastWordsForReview);
   const { kind, accountId, kata, incident, attemptId, by, at } = given;
+  let miss: Writing['miss'] = null;
+  if (text.kind === 'analysis' && attempt && complete) {
+    const isCopy = await copiesAnother(transaction, accountId, text.analysis);
+    if (isCopy && by === 'learner') return { kind: 'refused', message: copyRefusal };
+    miss = isCopy ? 'copy' : await missOf(transaction, attempt, text.analysis, by);
+  }
   const data = {
     accountId,
     kind,
@@ -63,6 +77,7 @@ export async function submitWriting(
     text: encodeWriting(text),
     words,
     complete,
+    miss,
     createdAt: at,
   };
   const { id } = await (by === 'deadline' ? writeAtDeadline : addRow)(transaction, data);

@@ -30,12 +30,12 @@ export type Parsed =
  * Parses and checks input from a browser or a draft. It ignores the publisher's report: the reviewer decides whether a
  * quotation occurs in it.
  */
-export function parseText(kind: WritingKind, given: unknown): Parsed {
+export function parseText(kind: WritingKind, given: unknown, { inPractice = false } = {}): Parsed {
   switch (kind) {
     case 'analysis': {
       const parsed = analysisSchema.safeParse(given);
       if (!parsed.success) return refused(parsed.error);
-      const lacks = checkAnalysis(parsed.data)
+      const lacks = checkAnalysis(parsed.data, { inPractice })
         .filter((finding) => finding.blocks)
         .map((finding) => finding.message);
       const words = wordsPerAnswer(parsed.data).reduce((sum, count) => sum + count, 0);
@@ -85,3 +85,6 @@ export function decodeWriting(kind: WritingKind, bytes: Uint8Array): WritingText
       return { kind, sentence: explanationSchema.parse(given).sentence };
   }
 }
+
+/** The same, for a caller that knows the kind. */
+export const decodeAnalysis = (bytes: Uint8Array): Analysis => analysisSchema.parse(JSON.parse(decodeText(bytes)));

@@ -9,6 +9,7 @@ import { saved } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
 import { recordReview } from '#server/work/review/record-review.ts';
+import { writtenBy } from '#server/work/review/testing/classroom.ts';
 import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
@@ -19,11 +20,11 @@ withServerDatabase();
 const incident = 'github-2018-10-21';
 const words = (count: number): string => 'word '.repeat(count);
 
-/** A timed attempt whose draft has these answers, and no concept cited with @. */
+/** A timed attempt whose draft has these answers, and the right claims. */
 async function drafted(begun: string[], quotation = '') {
   const { actor, id } = await timed({ kata: 'outage-postmortem', incident });
   const answers = Array.from({ length: 6 }, (_, index) => begun[index] ?? '');
-  const prose = { incident, answers, quotation, concepts: [] };
+  const prose = { incident, answers, quotation, claims: own.analysisOf(incident).claims };
   await saved(actor, id, after(startedAt, 1000), { language: null, source: '', prose });
   return {
     actor,
@@ -35,10 +36,12 @@ async function drafted(begun: string[], quotation = '') {
   };
 }
 
-it('a learner submits an analysis that names its concepts only in words', async () => {
-  const last = `${words(20)} I would cite failure detectors, replication and leader election.`;
-  const { submit } = await drafted([...Array<string>(5).fill(words(80)), last], 'one line of the report');
-  expect(await submit()).toMatchObject({ kind: 'ended', writing: expect.any(String) });
+it('the deadline keeps a copy of another analysis, but its writer cannot accept it', async () => {
+  const original = own.analysisOf('roblox-2021-10-28');
+  const { actor, runOut } = await drafted(original.answers);
+  const text = new TextEncoder().encode(JSON.stringify(original));
+  await writtenBy(actor, { kind: 'analysis', kata: own.kata, incident: original.incident, text });
+  expect(await runOut()).toMatchObject({ state: { kind: 'missed', why: 'copy' }, isCopy: true });
 });
 
 it('the deadline submits an unfinished analysis of 200 words for self-assessment', async () => {

@@ -14,7 +14,21 @@ interface FinishCheckProps {
   className: string;
 }
 
-export function FinishCheck({ rubric, assessment: { work, marks, send }, primary, className }: FinishCheckProps) {
+export function FinishCheck({
+  rubric,
+  assessment: { work, mustRevise, marks, send },
+  primary,
+  className,
+}: FinishCheckProps) {
+  if (mustRevise)
+    return (
+      <div className={className}>
+        <RefusalNote message={work.refusal} className="w-full" />
+        <Button look="primary" disabled={!work.open} onClick={() => void send()}>
+          Revise
+        </Button>
+      </div>
+    );
   return (
     <div className={`flex flex-wrap items-center gap-x-3 gap-y-2 ${className}`}>
       <RefusalNote message={work.refusal} className="w-full" />

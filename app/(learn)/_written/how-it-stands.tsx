@@ -1,7 +1,9 @@
 /** A writing's status (who it waits for, who accepted it, or why it was returned) and the actions available. */
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { barSentence, claimCountWords } from '#content/katas/outage-postmortem/claims.ts';
 import { isAddedIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { sumOfMarks } from '#content/prose/rubric.ts';
 import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WritingDetail } from '#server/work/writing/queries.ts';
@@ -11,12 +13,14 @@ import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { InCohorts } from './in-cohorts.tsx';
+import { Missed } from './missed.tsx';
 
 /** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {
   return (
     <div className="stands" data-state={writing.state.kind}>
       <Standing writing={writing} bare={bare} />
+      <Scores writing={writing} />
       {writing.used?.mode === 'practice' && writing.state.kind === 'accepted' && (
         <p className="mt-2 text-13 text-ink-2">You wrote this in practice. The standard asks for timed work.</p>
       )}
@@ -26,6 +30,18 @@ export function HowItStands({ writing, bare = false }: { writing: WritingDetail;
         </p>
       )}
     </div>
+  );
+}
+
+function Scores({ writing: { kind, claims, reviews, rubric, bareRubric } }: { writing: WritingDetail }) {
+  const review = reviews.at(-1);
+  const isMarked = kind !== 'explanation' && review?.selfAssessed === false && Object.keys(review.marks).length > 0;
+  if (!claims && !isMarked) return null;
+  return (
+    <p className="mt-3 font-medium">
+      {isMarked && `${sumOfMarks(review.marks)} of ${(rubric ?? bareRubric)!.lines.length} marks. `}
+      {claims && claimCountWords(claims)}
+    </p>
   );
 }
 
@@ -50,11 +66,13 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
           )}
         </>
       );
+    case 'missed':
+      return <Missed why={state.why} />;
     case 'waiting':
       return (
         <>
           <Status tone="caution" glyph={Hourglass}>
-            {may.selfAssess ? 'Ready to check' : 'Awaiting review'}
+            {!may.selfAssess ? 'Awaiting review' : writing.claims?.tooFew ? 'Not accepted yet' : 'Ready to check'}
           </Status>
           <p className="mt-1 text-13 text-ink-2">
             {may.selfAssess ? (
@@ -80,6 +98,11 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             <By review={state.review} />
           </p>
           <Reasons text={state.review.reasons} />
+          {state.review.selfAssessed && isAddedIncident(incident) && (
+            <p className="mt-2 text-13 text-ink-2">
+              You had no key for this outage, so nobody has checked that your analysis is right. Your record says so.
+            </p>
+          )}
           {rubric !== null && !bare && Object.keys(writing.reviews.at(-1)?.marks ?? {}).length === 0 && (
             <p className="mt-2 text-13 text-ink-2">Your reviewer accepted it as a whole.</p>
           )}
@@ -120,8 +143,9 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
   }
 }
 
-function HowToCheck({ writing: { rubric, incident } }: { writing: WritingDetail }): ReactNode {
+function HowToCheck({ writing: { rubric, incident, claims } }: { writing: WritingDetail }): ReactNode {
   if (rubric === null) return 'You have an open attempt at the same task. Check this text after that attempt ends.';
+  if (claims?.tooFew) return `${barSentence} Read the key beneath each of your answers, then revise them.`;
   const general = isAddedIncident(incident) && rubric.instructorsKey === undefined;
   return (
     <>

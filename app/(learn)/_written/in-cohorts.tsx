@@ -13,8 +13,10 @@ export function InCohorts({ writing }: { writing: WritingDetail }) {
   ));
 }
 
-function meaningIn({ id, review }: CohortView, { kind, reviews }: WritingDetail): string {
+function meaningIn({ id, review }: CohortView, { kind, reviews, markedIn }: WritingDetail): string {
   if (review?.outcome === 'accepted') return 'it’s still accepted';
+  if (markedIn.includes(id) && review?.cohortIds.includes(id))
+    return 'this version earns only its marks, until a new one is marked';
   if (kind === 'argument')
     return review?.cohortIds.includes(id)
       ? 'this argument earns no points until you submit a new one, which has no time limit'

@@ -25,6 +25,9 @@ export function useAssessment({ account, writing, draft: server }: AssessmentSet
   const router = useRouter();
   const { rubric, reviews, may } = writing;
   const assessing = may.selfAssess && rubric !== null;
+  /** No marks could get this version accepted. */
+  const mustRevise = assessing && writing.claims?.tooFew === true;
+  const isMarking = assessing && !mustRevise;
   const work = useStandaloneDraft({
     account,
     text: { kind: 'assessment', writing: writing.id },
@@ -39,19 +42,20 @@ export function useAssessment({ account, writing, draft: server }: AssessmentSet
       const review = reviewOf(before);
       return proseOfReview({ ...review, marks: { ...review.marks, [line]: mark } });
     });
-  useMarkKeys(assessing && work.open ? { rubric, marks, current, onMark, onCurrent: setCurrent } : null);
+  useMarkKeys(isMarking && work.open ? { rubric, marks, current, onMark, onCurrent: setCurrent } : null);
 
   const send = async () => {
     const taken = await work.deliver(async (prose, revision) => {
       const answer = await submitSelfAssessment({ writing: writing.id, marks: reviewOf(prose).marks, revision });
       return answer.kind === 'refused' ? answer.message : null;
     });
-    if (taken) router.refresh();
+    if (taken && mustRevise) router.push(`/writings/${writing.id}/again`);
+    else if (taken) router.refresh();
   };
   const disabled = !work.open && !work.sending;
   /** The props of `RubricMarks`. */
-  const marking = assessing ? { marks, onMark, disabled, current, onCurrent: setCurrent } : { marks };
-  return { work, assessing, marks, marking, send };
+  const marking = isMarking ? { marks, onMark, disabled, current, onCurrent: setCurrent } : { marks };
+  return { work, assessing, mustRevise, marks, marking, send };
 }
 
 export type AssessmentState = ReturnType<typeof useAssessment>;

@@ -5,7 +5,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { someClass } from '#server/work/announcement/testing/class.ts';
-import { recordSelfAssessment } from '#server/work/review/record-review.ts';
+import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import ExplanationPage from '../explanations/[kata]/page.tsx';
@@ -143,4 +143,19 @@ it('an open timed analysis keeps a learner from starting another', async () => {
   expect(other.targetsOf('View details')).toEqual([`/writings/${id}`]);
   expect(other.targetsOf('Continue attempt')).toEqual(desk);
   expect((await readIncident(learner, roblox)).text).toMatch(/Timed, second attempt.*left of 60:00.*Submit/);
+});
+
+it('a learner sees the marks on a returned analysis, and that they earn points, but not the key', async () => {
+  const instructor = await someActor();
+  const cohortId = await cohortOf(instructor);
+  await database().assignment.create({
+    data: { cohortId, kata: 'outage-postmortem', title: 'Outages', partial: true },
+  });
+  const learner = await learnerIn(cohortId);
+  const writing = await received(learner, await drafted(learner, github));
+  const marks = { q1: 'met', q2: 'partly' };
+  await recordReview(instructor, { writing, outcome: 'returned', marks, remarks: [], reasons: 'More.', seen: null });
+  const { text } = await readWriting(learner, writing);
+  expect(text).toMatch(/earns only its marks.*1\.5 of 6 marks.*Was it violated\? ?Partly/);
+  expect(text).not.toMatch(/The claim is|Model answer/);
 });

@@ -1,5 +1,5 @@
 'use client';
-/** The checklist for submitting an analysis, and the fifteen concepts with the answers that name them. */
+/** The checklist for submitting an analysis, and the fifteen concepts. */
 import type { Ref } from 'react';
 import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { CheckList } from '../prose/check-list.tsx';
@@ -9,10 +9,9 @@ import { Pane } from './desk.tsx';
 interface ChecksPaneProps {
   bodyRef: Ref<HTMLDivElement>;
   findings: readonly Finding[];
-  answers: readonly string[];
 }
 
-export function ChecksPane({ bodyRef, findings, answers }: ChecksPaneProps) {
+export function ChecksPane({ bodyRef, findings }: ChecksPaneProps) {
   return (
     <Pane name="checks" label="Checks">
       <div className="pane-head">
@@ -20,7 +19,7 @@ export function ChecksPane({ bodyRef, findings, answers }: ChecksPaneProps) {
       </div>
       <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="Checklist and concepts">
         <CheckList findings={findings} />
-        <ConceptsFold answers={answers} />
+        <ConceptsFold />
       </div>
     </Pane>
   );

@@ -1,10 +1,10 @@
 /** One field of a cohort's or a learner's own incident, with its advice, its limit and its error. */
 import { useId, type ChangeEvent } from 'react';
-import { ownFieldLimits, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
+import { ownFieldLimits, type OwnFieldName } from '#content/course/own-incident-fields.ts';
 import { figure } from '#content/katas/outage-postmortem/findings.ts';
 
 interface OwnFieldProps {
-  name: keyof OwnIncidentFields;
+  name: OwnFieldName;
   label: string;
   hint?: string;
   /** Makes it a text area. */

@@ -23,7 +23,7 @@ export function CheckList({ findings }: { findings: readonly Finding[] }) {
           )}
           <span className="grow">
             {finding.message}
-            {finding.check === 'words' && <WordsMeter words={finding.words} />}
+            {finding.check === 'words' && finding.least > 0 && <WordsMeter words={finding.words} />}
           </span>
         </li>
       ))}

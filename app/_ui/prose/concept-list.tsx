@@ -2,18 +2,10 @@
 import { ChevronRight } from 'lucide-react';
 import { conceptIds, type ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
-import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
 import { Fold } from '../prompt/prompt-view.tsx';
 import { smallIcon } from '../signs/icon.ts';
 
-interface ConceptListProps {
-  ids: readonly ConceptId[];
-  /** The list shows which of them name each concept. */
-  answers?: readonly string[];
-}
-
-export function ConceptList({ ids, answers = [] }: ConceptListProps) {
-  const named = answers.map((answer) => citedIn([answer]));
+export function ConceptList({ ids }: { ids: readonly ConceptId[] }) {
   return (
     <ul className="concepts">
       {ids.map(conceptOf).map(({ id, name, definition }) => (
@@ -21,10 +13,7 @@ export function ConceptList({ ids, answers = [] }: ConceptListProps) {
           <details>
             <summary>
               <ChevronRight {...smallIcon} />
-              <span className="grow">{name}</span>{' '}
-              <span className="num text-ink-3">
-                {named.flatMap((found, index) => (found.includes(id) ? [`Q${index + 1}`] : [])).join(' ')}
-              </span>
+              {name}
             </summary>
             <p>{definition}</p>
           </details>
@@ -34,8 +23,8 @@ export function ConceptList({ ids, answers = [] }: ConceptListProps) {
   );
 }
 
-export const ConceptsFold = ({ answers }: Pick<ConceptListProps, 'answers'>) => (
+export const ConceptsFold = () => (
   <Fold title="The 15 concepts" inside="what each means">
-    <ConceptList ids={conceptIds} answers={answers} />
+    <ConceptList ids={conceptIds} />
   </Fold>
 );

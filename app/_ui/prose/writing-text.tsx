@@ -1,11 +1,12 @@
-/** Displays a submitted writing of any kind, with its citations, its quotation, and remarks beside their subjects. */
+/** Displays a submitted writing of any kind, with its claims, its quotation, and remarks beside their subjects. */
 import type { ReactNode } from 'react';
-import { concepts } from '#content/concepts/concepts.ts';
-import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
+import type { QuestionKey } from '#content/prose/claim-key.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { ClaimMade } from './analysis/claim-made.tsx';
+import { KeyReply } from './analysis/key-reply.tsx';
 import { ProseText } from './prose-text.tsx';
 import { QuotationFlag, QuotationState, ReportLink, type Quoted } from './quotation-state.tsx';
 import { RemarkNote, type Remark } from './remark-note.tsx';
@@ -20,6 +21,8 @@ export interface WritingTextProps {
   text: WrittenText;
   /** Only an analysis has one. */
   quoted?: Quoted;
+  /** What the reader may see of an analysis's key. */
+  keys?: readonly QuestionKey[] | undefined;
   /** Remarks on an analysis appear beside their answer, and all others below the text. */
   remarks?: readonly Remark[];
   /** The current rubric line: `q1` to `q6` for answers. */
@@ -43,7 +46,14 @@ export function WritingText(props: WritingTextProps) {
 /** The rubric line's id for an answer. `index` counts from 0. */
 export const lineOfAnswer = (index: number): string => `q${index + 1}`;
 
-function AnalysisText({ analysis, quoted, remarks = [], current, beside }: WritingTextProps & { analysis: Analysis }) {
+function AnalysisText({
+  analysis,
+  quoted,
+  keys,
+  remarks = [],
+  current,
+  beside,
+}: WritingTextProps & { analysis: Analysis }) {
   const words = wordsPerAnswer(analysis);
   const lines = questions.map((_question, index) => lineOfAnswer(index));
   return (
@@ -58,27 +68,30 @@ function AnalysisText({ analysis, quoted, remarks = [], current, beside }: Writi
               <span className="q-n">{index + 1}</span>
               {question}
             </h3>
-            <div className="prose prose-close">
-              {answer.trim() === '' ? <p className="text-ink-3">Not answered.</p> : <ProseText text={answer} />}
-              {index === 0 && analysis.quotation.trim() !== '' && (
-                <blockquote className="quotation" dir="auto" translate="no">
-                  {visibleText(analysis.quotation)}
-                </blockquote>
+            <div className="min-w-0">
+              <ClaimMade question={questions[index]!} claims={analysis.claims} />
+              <div className="prose prose-close">
+                {answer.trim() === '' ? <p className="text-ink-3">Not answered.</p> : <ProseText text={answer} />}
+                {index === 0 && analysis.quotation.trim() !== '' && (
+                  <blockquote className="quotation" dir="auto" translate="no">
+                    {visibleText(analysis.quotation)}
+                  </blockquote>
+                )}
+              </div>
+              {index === 0 && quoted?.state === 'not-found' && (
+                <QuotationFlag quotation={analysis.quotation} report={quoted.report} />
               )}
+              <p className="answer-meta">
+                {counted(words[index]!, 'word')}
+                {index === 0 && quoted && quoted.state !== 'not-found' && (
+                  <>
+                    <QuotationState state={quoted.state} />
+                    {quoted.report !== null && <ReportLink quotation={analysis.quotation} report={quoted.report} />}
+                  </>
+                )}
+              </p>
+              {keys && <KeyReply question={questions[index]!} claims={analysis.claims} questionKey={keys[index]!} />}
             </div>
-            {index === 0 && quoted?.state === 'not-found' && (
-              <QuotationFlag quotation={analysis.quotation} report={quoted.report} />
-            )}
-            <p className="answer-meta">
-              {counted(words[index]!, 'word')}
-              {index === 0 && quoted && quoted.state !== 'not-found' && (
-                <>
-                  <QuotationState state={quoted.state} />
-                  {quoted.report !== null && <ReportLink quotation={analysis.quotation} report={quoted.report} />}
-                </>
-              )}
-              <Cited answer={answer} />
-            </p>
             <div className="margin">
               <Remarks remarks={remarks.filter((remark) => remark.line === line)} />
               {beside?.(line)}
@@ -90,13 +103,6 @@ function AnalysisText({ analysis, quoted, remarks = [], current, beside }: Writi
       {beside?.('')}
     </div>
   );
-}
-
-function Cited({ answer }: { answer: string }) {
-  const ids = citedIn([answer]);
-  // Some names contain commas.
-  const names = concepts.flatMap(({ id, name }) => (ids.includes(id) ? [name] : [])).join('; ');
-  return names && <span>Concepts: {names}</span>;
 }
 
 function PlainText({

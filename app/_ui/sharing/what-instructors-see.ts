@@ -7,7 +7,7 @@
 /** Seen for every learner in an open cohort, whether or not they share their work. */
 export const seenOfEveryLearner = [
   'your name and email address',
-  'the analyses, arguments and sentences you submit, which they review, with the title and link of any outage that you chose yourself',
+  'the analyses, arguments and sentences you submit, which they review, whether you had seen their keys, and the title and link of any outage that you chose yourself',
   'your open attempt and its remaining time, so that they can add minutes',
   'any exam that you start for this cohort: its saved versions, submissions, verdicts and grade, which of your browsers had it open when, and whether you have practised its kata since',
 ] as const;
@@ -19,7 +19,6 @@ export const seenOfSharedWork = [
   'every submission: its code, its verdict, the rules it broke, and how much of it was pasted at once',
   'the questions you ask them about a submission, on which they can also comment',
   'when you last worked, and whether you seem stuck',
-  'your answers in the quiz, counted by concept',
   'the levels you win in Break it, and in how many moves',
 ] as const;
 

@@ -14,6 +14,7 @@ const reasons: Record<WhyNot, string> = {
   'argument-in-overtime': 'argument in overtime',
   'argument-too-short': 'argument under 50 words',
   incomplete: 'not finished in time',
+  missed: 'not accepted',
   returned: 'needs another try',
   'same-incident': 'same incident as another analysis',
   'not-written': 'Not written yet',
@@ -46,6 +47,8 @@ export function reviewWords(review: ReviewState, submittedAt: Date): ReviewWords
   switch (review.kind) {
     case 'incomplete':
       return { before: 'Not finished in time', at: submittedAt, after: '' };
+    case 'missed':
+      return { before: 'Not accepted', at: submittedAt, after: '' };
     case 'waiting':
       return review.for === 'instructor'
         ? { before: 'Awaiting review since', at: submittedAt, after: '' }

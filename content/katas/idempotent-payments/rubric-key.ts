@@ -33,31 +33,37 @@ const argument: Rubric = {
   lines: [
     {
       id: 'delivery',
+      topic: 'What may happen to a request',
       text: 'A request may arrive more than once: the client retries, and a missing answer doesn’t tell it whether it was charged.',
       lookFor: ['no claim that a request arrives exactly once', 'the ambiguity of a lost reply'],
     },
     {
       id: 'claim',
+      topic: 'Concurrent requests',
       text: 'Only one of several concurrent requests with the same key wins the claim, because the store decides, not the handler.',
       lookFor: ['the unique key and the atomic insert', 'what the losers are told'],
     },
     {
       id: 'downstream',
+      topic: 'Calling the processor',
       text: 'A timeout or crash cannot cause a second charge: the processor recognises a repeat by its downstream key, or the handler never charges again.',
       lookFor: ['a timeout may have moved the money', 'the same downstream key on every retry, or no retry'],
     },
     {
       id: 'replay',
+      topic: 'Retries',
       text: 'A final outcome never changes and is replayed on retries; a retry with a different body is refused.',
       lookFor: ['completed never goes back to in progress', 'the stored hash of the body'],
     },
     {
       id: 'crash',
+      topic: 'Crashes',
       text: 'It says what a retry finds after a crash before the charge, and after a crash that follows it.',
       lookFor: ['a claim without an answer, in both cases', 'why the retry cannot move the money again'],
     },
     {
       id: 'limits',
+      topic: 'Assumptions',
       text: 'It names its assumptions: the store’s atomicity, the processor’s memory of keys, and how long keys are kept.',
       lookFor: ['24 hours', 'what happens after that'],
     },

@@ -1,10 +1,6 @@
-/**
- * Finds the concepts that an answer names. Released versions also stored them as `[[failure-detectors]]`, and such a
- * citation still counts. Pure.
- */
+/** Released versions let an answer cite a concept as `[[failure-detectors]]`. Stored texts still show those. Pure. */
 import { conceptIds, isConceptId, type ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
-import { namedIn } from '#content/concepts/named-in.ts';
 
 /** Matches anything shaped like an id. Callers then check that it is one. */
 const citation = /\[\[([a-z-]{1,40})\]\]/g;
@@ -38,14 +34,3 @@ export const withoutCitations = (text: string): string =>
 /** Spells citations out for a plain-text field. The brackets keep a name apart from the sentence that it follows. */
 export const citationsInWords = (text: string): string =>
   text.replaceAll(citation, (found, id: string) => (isConceptId(id) ? `[${conceptOf(id).name}]` : found));
-
-/** Each concept once, in the order of the glossary. */
-export function citedIn(texts: readonly string[]): ConceptId[] {
-  const cited = new Set(
-    texts.flatMap((text) => [
-      ...piecesOf(text).flatMap((piece) => (piece.kind === 'citation' ? [piece.concept] : [])),
-      ...namedIn(withoutCitations(text)),
-    ]),
-  );
-  return conceptIds.filter((id) => cited.has(id));
-}

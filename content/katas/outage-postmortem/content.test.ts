@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { countSentences, countWords } from '#content/prose/prose.ts';
 import { testContentOf } from '#content/testing/content-contract.ts';
+import { choices } from './choices.ts';
 import { leastWordsPerAnswer } from './findings.ts';
 import { incidentSchema, type Incident } from './incident.ts';
 import { findIncident, incidents } from './incidents/incidents.ts';
@@ -89,9 +90,10 @@ describe.each(incidents)('$slug', (incident: Incident) => {
   });
 
   test('the key quotes only the publisher, at a permitted length', () => {
-    expect(key.quotes.length > 0).toBe(publishers.length > 0);
+    const quotes = key.questions.flatMap(({ quote }) => quote ?? []);
+    expect(quotes.length > 0).toBe(publishers.length > 0);
     const tags = new Set(publishers.map(({ copy }) => (copy === 'publisher' ? 'P' : 'A')));
-    for (const { text, tag } of key.quotes) {
+    for (const { text, tag } of quotes) {
       expect([...tags]).toContain(tag);
       expect(countWords(text)).toBeGreaterThanOrEqual(3);
       expect(countWords(text)).toBeLessThanOrEqual(30);
@@ -99,7 +101,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
     }
   });
 
-  test('the answer key has short rubric lines, reasoned answers and at least two concepts', () => {
+  test('the answer key has short rubric lines and reasoned answers', () => {
     const lines = key.questions.flatMap(({ lookFor }) => lookFor);
     expect(new Set(lines).size).toBeGreaterThan(6);
     for (const line of lines) {
@@ -111,28 +113,37 @@ describe.each(incidents)('$slug', (incident: Incident) => {
       // A “no” needs a reason, even in our own key.
       expect(countWords(answer)).toBeGreaterThanOrEqual(leastWordsPerAnswer);
     }
-    expect(new Set(key.concepts).size).toBe(key.concepts.length);
-    expect(key.concepts.length).toBeGreaterThanOrEqual(2);
   });
 
-  test('the key’s yes and no answers agree with its flags', () => {
-    const [, , time, detector, consensus] = key.questions;
-    expect(key.about.time === 'cause').toBe(time.answer.startsWith('Yes, it is the cause'));
-    expect(/^(Not |None )/.test(detector.answer)).toBe(key.about.detector === 'no');
-    expect(/^(Not |None )/.test(consensus.answer)).toBe(key.about.consensus === 'no');
+  test('the key gives each choice one verdict at most, and explains a tempting one per question', () => {
+    for (const [index, { id, picks }] of questions.entries()) {
+      const { right, defensible, tempting } = key.questions[index]!;
+      const judged = [...right, ...Object.keys(defensible), ...Object.keys(tempting)];
+      expect(
+        choices[id]
+          .map((choice) => choice.id)
+          .filter((one) => judged.includes(one))
+          .toSorted(),
+      ).toEqual(judged.toSorted());
+      expect(right.length, id).toBeGreaterThanOrEqual(picks);
+      expect(tempting, id).not.toEqual({});
+    }
   });
 });
 
-test('time causes at least two incidents, and consensus or an election at least three', () => {
-  expect(keys.filter(({ about }) => about.time === 'cause').length).toBeGreaterThanOrEqual(2);
-  expect(keys.filter(({ about }) => about.consensus === 'cause').length).toBeGreaterThanOrEqual(3);
+test('no two choices share an id or a name', () => {
+  const all = Object.values(choices).flat();
+  for (const field of ['id', 'name'] as const) expect(new Set(all.map((one) => one[field])).size).toBe(all.length);
 });
 
-test('time, failure detectors and consensus are each a cause, a factor and absent in some incident', () => {
-  for (const theme of ['time', 'detector', 'consensus'] as const) {
-    const shares = new Set(keys.map(({ about }) => about[theme]));
-    expect([...shares].sort()).toEqual(['cause', 'no', 'part']);
-  }
+test('every choice of the first five questions is right for some incident', () => {
+  const right = keys.flatMap((key) => key.questions.flatMap((one) => one.right));
+  expect(
+    questions
+      .slice(0, 5)
+      .flatMap(({ id }) => choices[id])
+      .filter(({ id }) => !right.includes(id)),
+  ).toEqual([]);
 });
 
 test('each of the six questions has a suggested length, and guidance that names no publisher', () => {

@@ -74,7 +74,7 @@ test.each([
 });
 
 test('the key quotes etcd word for word, without tidying its grammar', () => {
-  expect(keyOf('etcd-2022-04')?.quotes.map(({ text }) => text)).toEqual([
+  expect(keyOf('etcd-2022-04')?.questions.flatMap(({ quote }) => quote?.text ?? [])).toEqual([
     'they depend on HashKV grpc method, which might fail causing the check to pass',
     'There is no mechanism or tool for verifying that state database matches WAL.',
   ]);

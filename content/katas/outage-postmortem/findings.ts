@@ -2,11 +2,12 @@
  * The findings from checking an analysis. Each names the check and its state, and tells the author what to do in one
  * sentence.
  */
-import { isConceptId } from '#content/concepts/concept.ts';
 import { counted } from '#contract/text/counted.ts';
+import { isClaimed, type Claims } from './claims.ts';
+import { questions } from './questions.ts';
 import { standsIn } from './quotation.ts';
 
-/** For all six answers together. The quotation field doesn't count. */
+/** For all six answers together. The quotation field doesn't count, and practice has no minimum. */
 export const totalWords = { least: 400, most: 1200 } as const;
 
 /**
@@ -40,18 +41,22 @@ export type Finding = { blocks: boolean; message: string } & (
       answered: number;
       /** Question numbers, from 1. */ open: number[];
     }
-  | { check: 'words'; state: 'held' | 'too-few' | 'too-many'; words: number }
+  | { check: 'words'; state: 'held' | 'too-few' | 'too-many'; words: number; least: number }
   | { check: 'quotation'; state: 'held' | 'missing' | 'too-short' | 'too-long'; words: number }
   | { check: 'verbatim'; state: Verbatim }
-  | { check: 'concepts'; state: 'held' | 'missing' | 'unknown'; cited: number }
+  | { check: 'claims'; state: 'held' | 'missing'; open: number[] }
 );
 
 export const figure = new Intl.NumberFormat('en');
 export const listed = new Intl.ListFormat('en-GB', { type: 'conjunction' });
 
-/** The finding for a field that is too long. `unit` is plural. */
-export const tooLong = (field: string, size: number, limit: number, unit = 'characters'): string =>
-  `${field} has ${figure.format(size)} ${unit}; the limit is ${figure.format(limit)}.`;
+/** "questions 2 and 5". */
+export const numbered = (noun: string, numbers: readonly number[]): string =>
+  `${noun}${numbers.length === 1 ? '' : 's'} ${listed.format(numbers.map(String))}`;
+
+/** The finding for a field that is too long. */
+export const tooLong = (field: string, size: number, limit: number): string =>
+  `${field} has ${figure.format(size)} characters; the limit is ${figure.format(limit)}.`;
 
 export const incidentFinding = (incident: string): Finding =>
   incident === ''
@@ -71,10 +76,11 @@ export function answersFinding(words: readonly number[]): Finding {
 }
 
 /** `words` is the total for all answers. */
-export function wordsFinding(words: number): Finding {
-  const { least, most } = totalWords;
-  const soFar = `${counted(words, 'word')} (${least} to ${figure.format(most)} required)`;
-  const about = { check: 'words', words } as const;
+export function wordsFinding(words: number, least: number): Finding {
+  const { most } = totalWords;
+  const range = least === 0 ? `up to ${figure.format(most)}` : `${least} to ${figure.format(most)} required`;
+  const soFar = `${counted(words, 'word')} (${range})`;
+  const about = { check: 'words', words, least } as const;
   if (words < least)
     return { ...about, state: 'too-few', blocks: true, message: `${soFar}: ${figure.format(least - words)} to go.` };
   if (words > most)
@@ -122,17 +128,11 @@ export function compareQuotation(quotation: string, publisherText: string | unde
   return standsIn(quotation, publisherText) ? 'held' : 'not-found';
 }
 
-export function conceptsFinding(ids: readonly string[]): Finding {
-  const known = ids.filter(isConceptId);
-  const about = { check: 'concepts', cited: new Set(known).size } as const;
-  const strangers = ids.length - known.length;
-  if (strangers > 0) {
-    const message = `Not among the fifteen: ${counted(strangers, 'cited concept')}.`;
-    return { ...about, state: 'unknown', blocks: true, message };
-  }
-  // Reviewers look for two, but a formality must not block an hour's work, so one is enough to submit.
-  if (about.cited === 0)
-    return { ...about, state: 'missing', blocks: true, message: 'No concept named. Question 6 asks for two or more.' };
-  const more = about.cited === 1 ? ' You can submit, but question 6 asks for two or more.' : '';
-  return { ...about, state: 'held', blocks: false, message: `${about.cited} of 15 concepts named.${more}` };
+export function claimsFinding(claims: Claims | undefined): Finding {
+  const open = questions.flatMap((question, index) => (isClaimed(question, claims) ? [] : [index + 1]));
+  const about = { check: 'claims', open } as const;
+  if (open.length === 0) return { ...about, state: 'held', blocks: false, message: 'All six claims are made.' };
+  const which = numbered('question', open);
+  const more = open.includes(6) ? ' Question 6 takes two concepts.' : '';
+  return { ...about, state: 'missing', blocks: true, message: `Choose your claim for ${which}.${more}` };
 }

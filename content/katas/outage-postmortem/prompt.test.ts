@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { countWords } from '#content/prose/prose.ts';
 import { readExample } from '#content/testing/prompt-example.ts';
+import { barSentence } from './claims.ts';
 import { leastWordsForReview, leastWordsPerAnswer, quotationWords, totalWords } from './findings.ts';
 import { incidents } from './incidents/incidents.ts';
 import { questions } from './questions.ts';
@@ -21,6 +22,7 @@ test('the prompt states the limits that are enforced', () => {
   expect(prompt).toContain(`${totalWords.least} to ${figure(totalWords.most)} words`);
   expect(prompt).toContain(`${leastWordsPerAnswer} words, at most ${figure(fieldLimits.answer)} characters`);
   expect(prompt).toContain(`With ${leastWordsForReview} words or more`);
+  expect(prompt).toContain(barSentence);
   const { least, most } = quotationWords;
   expect(prompt).toContain(`${least} to ${most} words, at most ${figure(fieldLimits.quotation)} characters`);
 });

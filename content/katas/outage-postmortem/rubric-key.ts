@@ -1,7 +1,9 @@
+import type { ClaimKey, ClaimVerdict, QuestionKey } from '#content/prose/claim-key.ts';
 import type { Rubric, RubricLine, Rubrics } from '#content/prose/rubric.ts';
 import type { Key } from './keys/key.ts';
 import { keyOf } from './keys/keys.ts';
 import { isAddedIncident } from './own-incident.ts';
+import { questions } from './questions.ts';
 
 const explanation: Rubric = {
   lines: [
@@ -26,11 +28,31 @@ const explanation: Rubric = {
   traps: ['The root cause is a person’s mistake.', 'Find the first thing that broke.', 'Retell the timeline.'],
 };
 
+type Written = Key['questions'][number];
+
 /** One line per question, because a reviewer marks an analysis answer by answer. */
-const lineOf = ({ answer, lookFor, acceptable = [] }: Key['questions'][number], index: number): RubricLine => ({
+const lineOf = ({ answer, lookFor }: Written, index: number): RubricLine => ({
   id: `q${index + 1}`,
+  topic: questions[index]!.question,
   text: answer,
-  lookFor: [...lookFor, ...acceptable.map((other) => `Also acceptable: ${other}`)],
+  lookFor,
+});
+
+const judgedAs = (verdict: ClaimVerdict, reasons: [choice: string, why: string][]): ClaimKey =>
+  Object.fromEntries(reasons.map(([choice, why]) => [choice, { verdict, why }]));
+
+/** The model answer gives the reason for a right choice. */
+const questionKeyOf = ({ right, defensible, tempting, answer, quote }: Written): QuestionKey => ({
+  claimKey: {
+    ...judgedAs(
+      'right',
+      right.map((choice) => [choice, '']),
+    ),
+    ...judgedAs('defensible', Object.entries(defensible)),
+    ...judgedAs('wrong', Object.entries(tempting)),
+  },
+  answer,
+  quote: quote?.text,
 });
 
 /**
@@ -60,10 +82,10 @@ const general: Rubric = {
       lookFor: ['safety and progress, kept apart', 'who decided instead, if there was no such mechanism'],
     },
     {
-      text: 'It turns two or more concepts into steps of a runbook.',
+      text: 'It turns two concepts into steps of a runbook.',
       lookFor: ['who does what, and when', 'only steps that would have changed this outage'],
     },
-  ].map((line, index) => ({ id: `q${index + 1}`, ...line })),
+  ].map((line, index) => ({ id: `q${index + 1}`, topic: questions[index]!.question, ...line })),
   model: '',
   traps: [],
 };
@@ -71,7 +93,9 @@ const general: Rubric = {
 function analysis(incident: string): Rubric | undefined {
   if (isAddedIncident(incident)) return general;
   const key = keyOf(incident);
-  return key && { lines: key.questions.map(lineOf), model: '', traps: key.traps };
+  return (
+    key && { lines: key.questions.map(lineOf), model: '', traps: key.traps, keys: key.questions.map(questionKeyOf) }
+  );
 }
 
 export const rubrics: Rubrics = { explanation, analysis };

@@ -8,6 +8,7 @@ const words = (count: number) => 'word '.repeat(count);
 
 test('a complete analysis lacks nothing', () => {
   expect(shortcomingsOf(good)).toEqual([]);
+  expect(shortcomingsOf({ ...good, claims: undefined, concepts: ['quorums'] })).toEqual([]);
 });
 
 test('an unfinished analysis is marked with everything that it lacks', () => {
@@ -16,12 +17,12 @@ test('an unfinished analysis is marked with everything that it lacks', () => {
       ...good,
       answers: [words(90), words(90), words(20), words(20), words(5), ''],
       quotation: '',
-      concepts: [],
+      claims: good.claims!.slice(2),
     }),
   ).toEqual([
+    'It makes no claim for questions 1 and 2.',
     'Answers 5 and 6 have fewer than 20 words.',
     'It has 225 words instead of 400 to 1,200.',
     'The quotation is missing.',
-    'It names none of the fifteen concepts.',
   ]);
 });

@@ -4,7 +4,7 @@
  */
 import { wasCut } from '#content/prose/cut-to-limit.ts';
 import { counted } from '#contract/text/counted.ts';
-import { figure, leastWordsPerAnswer, listed, quotationWords, totalWords, type Finding } from './findings.ts';
+import { figure, leastWordsPerAnswer, listed, numbered, quotationWords, totalWords, type Finding } from './findings.ts';
 import { checkAnalysis, fieldLimits, type Analysis } from './structure.ts';
 
 /** One sentence each. Empty if the analysis passes every check. */
@@ -14,6 +14,8 @@ export function shortcomingsOf(analysis: Analysis): string[] {
   return [
     ...checkAnalysis(analysis)
       .filter(({ blocks }) => blocks)
+      // Earlier versions asked for no claims.
+      .filter(({ check }) => check !== 'claims' || analysis.claims !== undefined)
       .map(stated),
     ...analysis.answers.flatMap((text, index) => cut(`Answer ${index + 1}`, text, fieldLimits.answer)),
     ...cut('The quotation', analysis.quotation, fieldLimits.quotation),
@@ -34,8 +36,8 @@ function stated(finding: Finding): string {
       return finding.state === 'missing'
         ? 'The quotation is missing.'
         : `The quotation has ${outside(finding.words, quotationWords)}.`;
-    case 'concepts':
-      return finding.state === 'missing' ? 'It names none of the fifteen concepts.' : finding.message;
+    case 'claims':
+      return `It makes no claim for ${numbered('question', finding.open)}.`;
     case 'size':
     case 'incident':
     case 'verbatim':

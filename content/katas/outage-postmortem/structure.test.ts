@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { conceptIds } from '#content/concepts/concept.ts';
 import { leastWordsPerAnswer, totalWords } from './findings.ts';
 import { goodResolverAnalysis } from './samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from './samples/good-github-2018-10-21.ts';
@@ -27,12 +26,11 @@ describe('a complete analysis', () => {
   test('a complete analysis gets a finding for each check, in the page’s order', () => {
     expect(messages(good)).toEqual([
       'Incident chosen.',
+      'All six claims are made.',
       'All six questions are answered.',
       expect.stringMatching(/^4\d\d words \(400 to 1,200 required\)\.$/),
       'Quotation added.',
       'Not checked: the report is not stored here.',
-      // It lists six, and names three more in words.
-      '9 of 15 concepts named.',
     ]);
   });
 
@@ -75,7 +73,7 @@ describe('word counts', () => {
 
   test('twenty words are enough for an answer, but nineteen are not', () => {
     const open = (count: number) =>
-      checkAnalysis({ ...good, answers: withAnswers({ 0: words(count), 3: words(count) }) })[1];
+      checkAnalysis({ ...good, answers: withAnswers({ 0: words(count), 3: words(count) }) })[2];
     expect(open(20)).toMatchObject({ state: 'held', answered: 6, open: [] });
     expect(open(19)).toMatchObject({
       state: 'missing',
@@ -99,29 +97,14 @@ describe('word counts', () => {
   });
 });
 
-const naming = (text: string): Analysis['answers'] => [
-  words(80),
-  words(80),
-  words(80),
-  words(80),
-  words(80),
-  `${words(20)} ${text}`,
-];
-
-test('concepts that are named in words are enough to submit', () => {
-  const answers = naming('I would cite failure detectors, replication and leader election.');
-  expect(blocking({ ...good, answers, concepts: [] })).toEqual([]);
-  expect(messages({ ...good, answers, concepts: [] })).toContain('3 of 15 concepts named.');
-});
-
-test('a concept that is cited twice counts once', () => {
-  const found = checkAnalysis({ ...good, answers: naming('A quorum.'), concepts: ['quorums', 'quorums'] }).at(-1);
-  expect(found).toMatchObject({
-    state: 'held',
-    cited: 1,
-    message: '1 of 15 concepts named. You can submit, but question 6 asks for two or more.',
-  });
-  expect(checkAnalysis({ ...good, concepts: [...conceptIds] }).at(-1)).toMatchObject({ state: 'held', cited: 15 });
+test('practice has no minimum for the whole text, but keeps the maximum', () => {
+  const blockedAt = (count: number) => {
+    const answers = good.answers.map(() => words(count)) as Analysis['answers'];
+    return checkAnalysis({ ...good, answers }, { inPractice: true }).flatMap(({ blocks, check }) =>
+      blocks ? check : [],
+    );
+  };
+  expect([19, 20, 201].map(blockedAt)).toEqual([['answers'], [], ['words']]);
 });
 
 describe('hostile input', () => {
@@ -135,8 +118,6 @@ describe('hostile input', () => {
     ],
     ['the quotation', { quotation: hundredKilobytes }, 'The quotation has 100,000 characters; the limit is 1,000.'],
     ['the incident', { incident: hundredKilobytes }, 'The incident’s name has 100,000 characters; the limit is 100.'],
-    ['a concept', { concepts: [hundredKilobytes] }, 'The name of a concept has 100,000 characters; the limit is 100.'],
-    ['a list of concepts', { concepts: Array<string>(51).fill('quorums') }, 'You can only cite the fifteen concepts.'],
   ])('oversized input in %s is refused with a clear message', (_where, overlay, message) => {
     const parsed = analysisSchema.safeParse({ ...good, ...overlay });
     expect(parsed.error?.issues.map((issue) => issue.message)).toEqual([message]);
@@ -189,15 +170,15 @@ describe('hostile input', () => {
     ['seven answers', { answers: [...good.answers, ''] }],
     ['a number for an answer', { answers: [1, '', '', '', '', ''] }],
     ['another field', { key: 'please' }],
-    ['no list of concepts', { concepts: 'quorums' }],
+    ['no list of claims', { claims: 'quorums' }],
+    ['51 choices', { claims: Array(51).fill('quorums') }],
+    ['a huge choice', { claims: [hundredKilobytes] }],
   ])('the schema refuses an analysis with %s', (_what, overlay) => {
     expect(analysisSchema.safeParse({ ...good, ...overlay }).success).toBe(false);
   });
 
-  test('a name that every object inherits is not a concept', () => {
-    for (const id of ['__proto__', 'constructor', 'toString', '0'])
-      expect(blocking({ ...good, concepts: [id] })).toEqual([
-        expect.objectContaining({ check: 'concepts', state: 'unknown' }),
-      ]);
+  test('the schema drops unknown and surplus choices, and keeps the text', () => {
+    const claims = ['__proto__', 'constructor', 'latency', 'reliable', 'quorums', 'quorums'];
+    expect(analysisSchema.parse({ ...good, claims })).toEqual({ ...good, claims: ['reliable', 'quorums'] });
   });
 });

@@ -1,28 +1,32 @@
 /**
  * An analysis's shape, and the checks it must pass before a person reads it. Pure, so the page (at each pause in
- * typing) and the server (on submission) always agree. It checks only form: a review decides whether an answer is
- * right.
+ * typing) and the server (on submission) always agree. It checks only form: the key and a review decide whether an
+ * answer is right.
  */
 import { z } from 'zod';
 import { countWords } from '#content/prose/prose.ts';
-import { citedIn, withoutCitations } from './citations.ts';
+import { withoutCitations } from './citations.ts';
+import { isClaimed, knownClaims, type Claims } from './claims.ts';
 import {
   answersFinding,
+  claimsFinding,
   compareQuotation,
-  conceptsFinding,
   incidentFinding,
   quotationFinding,
   tooLong,
+  totalWords,
+  leastWordsPerAnswer,
   verbatimFinding,
   wordsFinding,
   type Finding,
 } from './findings.ts';
+import type { Question } from './questions.ts';
 
 /**
  * Each field's limit, in UTF-16 code units. Twelve hundred English words take about 8,000, so real writing never
  * reaches these.
  */
-export const fieldLimits = { incident: 100, answer: 10_000, quotation: 1_000, concept: 100, concepts: 50 } as const;
+export const fieldLimits = { incident: 100, answer: 10_000, quotation: 1_000, choice: 100, choices: 50 } as const;
 
 /**
  * PostgreSQL rejects U+0000, and neither it nor JSON can carry a lone surrogate. Both become U+FFFD, so the writer sees
@@ -39,6 +43,10 @@ const bounded = (field: string, limit: number) =>
 
 const answer = bounded('This answer', fieldLimits.answer);
 
+const idsSchema = z
+  .array(bounded('The name of a choice', fieldLimits.choice))
+  .max(fieldLimits.choices, { error: 'This analysis has too many choices.' });
+
 /** Checks only shape and size, because drafts are incomplete. `checkAnalysis` decides whether it may be submitted. */
 export const analysisSchema = z.strictObject({
   /** A slug, or '' until the learner chooses an incident. */
@@ -47,10 +55,10 @@ export const analysisSchema = z.strictObject({
   answers: z.tuple([answer, answer, answer, answer, answer, answer]),
   /** One line of the publisher’s text, word for word. */
   quotation: bounded('The quotation', fieldLimits.quotation),
-  /** Concept ids from the glossary. */
-  concepts: z
-    .array(bounded('The name of a concept', fieldLimits.concept))
-    .max(fieldLimits.concepts, { error: 'You can only cite the fifteen concepts.' }),
+  /** Absent from the texts and drafts of versions without claims. */
+  claims: idsSchema.transform(knownClaims).optional(),
+  /** Those versions listed the concepts that the answers named. Nothing reads it. */
+  concepts: idsSchema.optional(),
 });
 export type Analysis = z.infer<typeof analysisSchema>;
 
@@ -58,34 +66,40 @@ export type Analysis = z.infer<typeof analysisSchema>;
 export const wordsPerAnswer = ({ answers }: Pick<Analysis, 'answers'>): number[] =>
   answers.map((text) => countWords(withoutCitations(text)));
 
-/**
- * Returns the findings in the page's order. If a field is too long, it reports only that and skips the counting.
- * `publisherText` is the report, if the operator has imported it.
- */
-export function checkAnalysis(analysis: Analysis, { publisherText }: { publisherText?: string } = {}): Finding[] {
+/** Whether one answer has its claim and enough words for feedback. */
+export const isAnswered = (question: Question, claims: Claims | undefined, text: string): boolean =>
+  isClaimed(question, claims) && countWords(withoutCitations(text)) >= leastWordsPerAnswer;
+
+interface CheckOptions {
+  /** The report, if the operator has imported it. */
+  publisherText?: string;
+  inPractice?: boolean;
+}
+
+/** Returns the findings in the page's order. If a field is too long, it reports only that and skips the counting. */
+export function checkAnalysis(analysis: Analysis, { publisherText, inPractice }: CheckOptions = {}): Finding[] {
   const oversized = sizeFindings(analysis);
   if (oversized.length > 0) return oversized;
   const words = wordsPerAnswer(analysis);
+  const total = words.reduce((sum, count) => sum + count, 0);
   const quotation = quotationFinding(countWords(analysis.quotation));
   return [
     incidentFinding(analysis.incident),
+    claimsFinding(analysis.claims),
     answersFinding(words),
-    wordsFinding(words.reduce((sum, count) => sum + count, 0)),
+    wordsFinding(total, inPractice ? 0 : totalWords.least),
     quotation,
     ...(quotation.blocks ? [] : [verbatimFinding(compareQuotation(analysis.quotation, publisherText))]),
-    // A draft from an older page lists only the concepts that were cited with @.
-    conceptsFinding([...analysis.concepts, ...citedIn(analysis.answers)]),
   ];
 }
 
-function sizeFindings({ incident, answers, quotation, concepts }: Analysis): Finding[] {
+function sizeFindings({ incident, answers, quotation }: Analysis): Finding[] {
   const fields: [field: string, size: number, limit: number][] = [
     ['The incident’s name', incident.length, fieldLimits.incident],
     ...answers.map((text, index): [string, number, number] => [`Answer ${index + 1}`, text.length, fieldLimits.answer]),
     ['The quotation', quotation.length, fieldLimits.quotation],
-    ...concepts.map((id): [string, number, number] => ['The name of a concept', id.length, fieldLimits.concept]),
   ];
-  const findings = fields
+  return fields
     .filter(([, size, limit]) => size > limit)
     .map(([field, size, limit]): Finding => {
       return {
@@ -98,10 +112,4 @@ function sizeFindings({ incident, answers, quotation, concepts }: Analysis): Fin
         message: tooLong(field, size, limit),
       };
     });
-  const field = 'The list of concepts';
-  const size = concepts.length;
-  const limit = fieldLimits.concepts;
-  if (size <= limit) return findings;
-  const message = tooLong(field, size, limit, 'entries');
-  return [...findings, { check: 'size', state: 'too-long', field, size, limit, blocks: true, message }];
 }

@@ -4,6 +4,7 @@
  * “Root Cause”, of which we read only excerpts and the retelling at https://byu-se.github.io/idb/incidents/28.html.
  */
 import type { ConceptId } from '#content/concepts/concept.ts';
+import type { Claims } from './claims.ts';
 import type { Question } from './questions.ts';
 
 /** Markdown paragraphs. They teach every line of the rubric for the kata's sentence. */
@@ -19,6 +20,7 @@ then asked for a full copy at once, which overloaded the primary. After a restar
 refused changes. No payment raised a balance, so automatic top-ups kept charging. The incident affected 1.4% of customers.`;
 
 interface WorkedAnswer {
+  claims: Claims;
   answer: string;
   /** The publisher's words. */
   quotation?: string;
@@ -27,6 +29,7 @@ interface WorkedAnswer {
 
 export const workedAnswers: Readonly<Record<Question['id'], WorkedAnswer>> = {
   fallacy: {
+    claims: ['reliable'],
     answer:
       'The first, “the network is reliable”. The design took for granted that the replicas would never all lose their connection together. At 08:35 they did:',
     quotation:
@@ -34,26 +37,31 @@ export const workedAnswers: Readonly<Record<Question['id'], WorkedAnswer>> = {
     concepts: ['fallacies'],
   },
   'failure-model': {
+    claims: ['good-data'],
     answer:
       'Keeping copies suggests that the design expected a server to stop, one at a time. That was violated twice. The replicas failed together. And after its restart at 09:42, the primary was alive but wrong: it answered that every balance was zero, and the billing system believed it.',
     concepts: ['failure-models', 'replication'],
   },
   time: {
+    claims: ['order'],
     answer:
       'Clocks, no: the report is full of times, but the failure didn’t depend on what any clock showed. The order of events did matter. The billing system charged a card first and updated the balance afterwards, so the money had already moved when the update failed.',
     concepts: ['physical-clocks'],
   },
   detector: {
+    claims: ['aggressive'],
     answer:
       'Yes, two. The engineers on call took an overloaded server for one that needed a restart, three minutes after services began to fail: too aggressive. Monitoring noticed the billing errors at 10:28, 46 minutes after that restart: too slow.',
     concepts: ['failure-detectors'],
   },
   consensus: {
+    claims: ['no-consensus'],
     answer:
       'No. There was a leader, the primary, but a configuration file gave it that role, not a vote. The restart read the wrong file, so the server came back as a replica, and no server accepted changes.',
     concepts: ['consensus', 'leader-election'],
   },
   prevention: {
+    claims: ['idempotency', 'overload'],
     answer:
       'Overload: if the primary is busy copying, the engineer on call reconnects the replicas one by one instead of restarting it. Idempotency, or being safe to repeat: the billing team records each top-up before charging for it, and tests before each release that a repeat charges nothing.',
     concepts: ['overload', 'idempotency'],

@@ -4,7 +4,7 @@ import { hourMs, hourSeconds } from '#contract/time-units.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 
-const citing = goodGithubAnalysis.answers.map((text, index) => `${text} [[${goodGithubAnalysis.concepts[index]!}]]`);
+const citing = goodGithubAnalysis.answers.map((text) => `${text} [[fallacies]]`);
 
 /** Stores a submitted and returned analysis for this learner, and returns its id. */
 export async function returnedAnalysis(database: PrismaClient, { id: accountId }: TestAccount): Promise<string> {

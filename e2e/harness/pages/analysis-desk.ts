@@ -1,13 +1,11 @@
 /** Drives the analysis page as a learner would. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { conceptId } from '#content/concepts/concept.ts';
-import { conceptOf } from '#content/concepts/concepts.ts';
 
 export interface SampleAnalysis {
   incident: string;
   answers: readonly string[];
   quotation: string;
-  concepts: readonly string[];
+  claims: readonly string[];
 }
 
 /** The fields of the sheet, in the order of the questions. */
@@ -26,12 +24,11 @@ export async function startAnalysis(page: Page, incident: string): Promise<void>
   await expect(answersOf(page).first()).toBeEditable();
 }
 
-/** Fills the sheet, with a concept named in each answer. */
-export async function writeAnalysis(page: Page, { answers, concepts, quotation }: SampleAnalysis): Promise<void> {
-  for (const [index, text] of answers.entries())
-    await answersOf(page)
-      .nth(index)
-      .fill(concepts[index] ? `${text} (${conceptOf(conceptId.parse(concepts[index])).name})` : text);
+export const choiceOf = (page: Page, id: string): Locator => page.locator(`.claim-field input[value=${id}]`);
+
+export async function writeAnalysis(page: Page, { answers, claims, quotation }: SampleAnalysis): Promise<void> {
+  for (const id of claims) await choiceOf(page, id).check();
+  for (const [index, text] of answers.entries()) await answersOf(page).nth(index).fill(text);
   await quotationOf(page).fill(quotation);
 }
 

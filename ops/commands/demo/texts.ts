@@ -82,7 +82,11 @@ regularly, so that everyone knows what to do when one of them fires at night.`;
 
 const analysis = (good: GoodAnalysis, reason: string): Texts => ({
   good: [good],
-  weak: { ...good, answers: good.answers.map((answer, index) => (index === 3 ? vagueAnswer : answer)) },
+  weak: {
+    ...good,
+    claims: good.claims.with(3, 'blameless'),
+    answers: good.answers.map((answer, index) => (index === 3 ? vagueAnswer : answer)),
+  },
   reason,
 });
 

@@ -1,5 +1,5 @@
 /** The cells of a history row: outcome, name, mode and figures. */
-import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
+import { Check, Hourglass, RotateCcw, Scissors, X } from 'lucide-react';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { languageTraits } from '#contract/language/languages.ts';
@@ -116,6 +116,7 @@ const writingStates: Record<Writing['state']['kind'], Pick<StatusProps, 'tone' |
   accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
   returned: { tone: 'caution', glyph: RotateCcw, word: 'Needs another try' },
   waiting: { tone: 'caution', glyph: Hourglass, word: 'Awaiting review' },
+  missed: { tone: 'none', glyph: X, word: 'Not accepted' },
   incomplete: { tone: 'none', glyph: Scissors, word: 'Unfinished' },
 };
 

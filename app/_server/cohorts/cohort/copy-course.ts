@@ -1,5 +1,6 @@
 /** Copies a cohort's course for another term. Nothing about its people goes along. */
 import { isFirstOfKata, rowsOf, type StoredCourse } from '#content/course/course.ts';
+import { claimKeySchema } from '#content/course/own-incident-fields.ts';
 import { columnsOf, termsOf } from '#content/course/stored-terms.ts';
 import { defaultTerms, fieldOf, termNames, termsFrom, type Terms } from '#content/course/terms.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
@@ -110,8 +111,9 @@ async function copyIncidents(
 ): Promise<void> {
   const slugs = new Map<string, string>();
   // One at a time, because pages list them in the order of their ids.
-  for (const { id, title, url, text, key } of from.ownIncidents) {
-    const copy = await transaction.ownIncident.create({ data: { cohortId, title, url, text, key, createdAt: now() } });
+  for (const { id, title, url, text, key, claimKey } of from.ownIncidents) {
+    const data = { cohortId, title, url, text, key, claimKey: claimKeySchema.parse(claimKey), createdAt: now() };
+    const copy = await transaction.ownIncident.create({ data });
     slugs.set(ownSlug(id), ownSlug(copy.id));
   }
   const incidents = from.incidents.flatMap((slug) => (ownIdOf(slug) === null ? slug : (slugs.get(slug) ?? [])));

@@ -1,4 +1,5 @@
 /** Adds or edits an instructor's own incident, and logs it. Nothing here or elsewhere fetches its link. */
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import {
   ownIncidentFieldsSchema,
@@ -44,7 +45,8 @@ const columnsOf = (fields: OwnIncidentFields) => ({ ...fields, url: fields.url |
 async function add({ transaction, cohort, log }: Changing, fields: OwnIncidentFields): Promise<OwnSaved> {
   const columns = { cohortId: cohort, ...columnsOf(fields), withdrawnAt: null };
   // Another try after a lost answer. A second copy could never be deleted.
-  const same = await transaction.ownIncident.findFirst({ where: columns, select: { id: true } });
+  const where = { ...columns, claimKey: { equals: fields.claimKey } };
+  const same = await transaction.ownIncident.findFirst({ where, select: { id: true } });
   if (same !== null) return { kind: 'done', id: same.id };
   if ((await transaction.ownIncident.count({ where: { cohortId: cohort } })) >= ownIncidentsMax)
     return refused(`A cohort holds up to ${ownIncidentsMax} incidents of its own, including withdrawn ones.`);
@@ -67,7 +69,10 @@ async function edit(
   const row = await transaction.ownIncident.findFirst({ where: { id, cohortId: cohort } });
   if (row === null) return refused(missing.incident);
   const before = fieldsOf(row);
-  const changed = (['title', 'url', 'text', 'key'] as const).filter((field) => before[field] !== fields[field]);
+  const claimsDiffer = !isDeepStrictEqual(before.claimKey, fields.claimKey);
+  const changed = (['title', 'url', 'text', 'key'] as const).filter(
+    (field) => before[field] !== fields[field] || (field === 'key' && claimsDiffer),
+  );
   if (changed.length === 0) return { kind: 'done', id };
   if (versionOf(before) !== version) return { kind: 'changed-elsewhere', version: versionOf(before) };
   await transaction.ownIncident.update({ where: { id }, data: columnsOf(fields) });

@@ -1,7 +1,10 @@
 /** Reads instructors' own incidents. To an outsider, every answer is the same as if the incident did not exist. */
 import { hash } from 'node:crypto';
-import type { OwnIncidentFields } from '#content/course/own-incident-fields.ts';
+import { claimKeySchema, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
+import { claimKeyFor } from '#content/katas/outage-postmortem/claims.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { questions } from '#content/katas/outage-postmortem/questions.ts';
+import type { Rubric } from '#content/prose/rubric.ts';
 import type { OwnIncident } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -28,12 +31,15 @@ export async function selectOptionalOwnKey(
   actor: Actor,
   slug: string | null,
   { earned }: { earned: boolean },
-): Promise<string | null> {
+): Promise<Pick<Rubric, 'instructorsKey' | 'keys'> | null> {
   const id = ownIdOf(slug);
   if (id === null) return null;
   const where = { id, ...(earned ? knownTo(actor) : managedBy(actor)) };
-  const row = await database().ownIncident.findFirst({ where, select: { key: true } });
-  return row?.key ?? null;
+  const row = await database().ownIncident.findFirst({ where, select: { key: true, claimKey: true } });
+  if (row === null) return null;
+  const key = claimKeySchema.parse(row.claimKey);
+  const keys = questions.map((question) => ({ claimKey: claimKeyFor(question, key) }));
+  return { instructorsKey: row.key, ...(Object.keys(key).length > 0 && { keys }) };
 }
 
 /** Whether `slug` names an own incident of a cohort that the actor manages. */
@@ -59,13 +65,14 @@ export async function selectOptionalEdited(actor: Actor, id: string): Promise<Ed
   return { id, cohortId: row.cohortId!, fields, version: versionOf(fields), withdrawn: row.withdrawnAt !== null };
 }
 
-export const fieldsOf = ({ title, url, text, key }: OwnIncident): OwnIncidentFields => ({
+export const fieldsOf = ({ title, url, text, key, claimKey }: OwnIncident): OwnIncidentFields => ({
   title,
   url: url ?? '',
   text: text ?? '',
   key,
+  claimKey: claimKeySchema.parse(claimKey),
 });
 
 /** A form sends this back, so that a save notices a colleague's changes. */
-export const versionOf = ({ title, url, text, key }: OwnIncidentFields): string =>
-  hash('sha256', JSON.stringify([title, url, text, key]), 'base64url');
+export const versionOf = ({ title, url, text, key, claimKey }: OwnIncidentFields): string =>
+  hash('sha256', JSON.stringify([title, url, text, key, claimKey]), 'base64url');

@@ -2,10 +2,13 @@
  * An account's data, list by list, as its owner downloads it. Fields are named one by one, so that a new column is
  * never exported by accident.
  */
+import { isConceptId } from '#content/concepts/concept.ts';
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { decodeAnalysis } from '#domain/writing/texts.ts';
 import type { Draft } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { adjustments, cohorts, examWindows, excusedLateness, homeworkDates } from './courses.ts';
@@ -115,6 +118,7 @@ async function attempts(accountId: string): Promise<object[]> {
       deadlineAt: true,
       endedAt: true,
       end: true,
+      keyShownAt: true,
       grants: { select: { minutes: true, grantedAt: true } },
       hintUses: { select: { hint: true, openedAt: true } },
     },
@@ -233,7 +237,13 @@ async function writings(accountId: string): Promise<object[]> {
   });
   return rows.map((row) => ({
     ...row,
-    text: jsonOf(row.text),
+    text: row.kind === 'analysis' ? withConcepts(decodeAnalysis(row.text)) : jsonOf(row.text),
     reviews: row.reviews.map((one) => ({ ...one, reviewer: { name: nameOrErased(one.reviewer) } })),
   }));
 }
+
+/** The released format lists an analysis's concepts. */
+const withConcepts = (analysis: Analysis): Analysis => ({
+  ...analysis,
+  concepts: analysis.concepts ?? analysis.claims?.filter(isConceptId) ?? [],
+});

@@ -12,7 +12,7 @@ import { listLaterVersions } from '../writing/next-version.ts';
 import type { Relationship } from '../writing/policy.ts';
 import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import { relationshipOf } from '../writing/relationship.ts';
-import { detailsOf, writingState, withReviews, type remarksSchema } from '../writing/state.ts';
+import { detailsOf, writingState, withMiss, withReviews, type remarksSchema } from '../writing/state.ts';
 import { idsOf, reviewingIn } from '../writing/text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -30,7 +30,7 @@ interface Procedure {
   may: (writing: JudgedWriting, relationship: Relationship) => Decision;
   /** Names the standalone draft that holds the actor's unsent marks. */
   draft: (transaction: Transaction) => Promise<Parameters<typeof standaloneRevision>[2]>;
-  conclude: (rubric: Rubric) => Conclusion;
+  conclude: (writing: JudgedWriting) => Conclusion;
   announce?: (transaction: Transaction, writing: JudgedWriting) => Promise<void>;
 }
 
@@ -48,7 +48,7 @@ export const recordJudgement = (
     if (decision.kind === 'denied') return refused(decision.message);
     const text = await draft(transaction);
     if ((await standaloneRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
-    const conclusion = conclude(writing.rubric);
+    const conclusion = conclude(writing);
     if (conclusion.kind === 'refused') return conclusion;
 
     const { outcome, remarks, reasons } = conclusion;
@@ -69,7 +69,6 @@ async function lockWriting(transaction: Transaction, actor: Actor, id: string): 
 async function readWriting(transaction: Transaction, actor: Actor, id: string) {
   const row = await transaction.writing.findUniqueOrThrow({
     where: { id },
-    omit: { text: true },
     include: withReviews,
   });
   const reviews = detailsOf(row);
@@ -79,7 +78,7 @@ async function readWriting(transaction: Transaction, actor: Actor, id: string) {
     ...row,
     reviews,
     rubric: rubricOf(row),
-    state: writingState(row.complete, reviews),
+    state: withMiss(writingState(row.complete, reviews), row.miss, relationship.writerInCohort),
     relationship,
     cohortIds,
   };

@@ -4,6 +4,7 @@ import { assess, marksSchema, type Rubric } from '#content/prose/rubric.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
 import { refused, missing } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -12,6 +13,7 @@ import { nextReview } from '../writing/judgement.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
 import { revisionField } from '../writing/standalone-drafts.ts';
 import { remarksSchema, changeSince } from '../writing/state.ts';
+import { claimCountOf } from '../writing/written-claims.ts';
 import { announceReviews } from './announce.ts';
 import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
 
@@ -39,7 +41,7 @@ const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
       return decision.kind === 'denied' ? decision : stillAsSeen(writing, given.seen);
     },
     draft: (transaction) => nextReview(transaction, actor.id, given.writing),
-    conclude: (rubric) => concludeReview(rubric, given),
+    conclude: ({ rubric }) => concludeReview(rubric, given),
     announce: (transaction, writing) => announceReviews(transaction, actor, given.outcome, [writing]),
   });
 
@@ -75,7 +77,7 @@ const selfAssessmentSchema = z.object({
 type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
 
 /**
- * Records the marks of a writer who has no instructor. The marks determine the outcome: the writer cannot choose it.
+ * Records the marks of a writer who has no instructor. The marks and the claims determine the outcome.
  */
 export const recordSelfAssessment = (actor: Caller, given: unknown): Promise<Reviewed> =>
   answerJson({ schema: selfAssessmentSchema, act: selfAssess }, actor, given);
@@ -85,10 +87,12 @@ const selfAssess = (actor: Actor, given: SelfAssessmentGiven): Promise<Reviewed>
     selfAssessed: true,
     may: (writing, relationship) => maySelfAssess(actor, writing, relationship),
     draft: async () => ({ kind: 'assessment', writing: given.writing }),
-    conclude: (rubric) => concludeSelfAssessment(rubric, given),
+    conclude: (writing) => concludeSelfAssessment(writing, given),
   });
 
-function concludeSelfAssessment(rubric: Rubric, { marks }: SelfAssessmentGiven): Conclusion {
+function concludeSelfAssessment({ kind, text, rubric }: JudgedWriting, { marks }: SelfAssessmentGiven): Conclusion {
+  if (claimCountOf(decodeWriting(kind, text), rubric)?.tooFew)
+    return { kind: 'concluded', outcome: 'returned', remarks: [], reasons: 'Too few of your claims hold.' };
   const assessment = assess(rubric, marks);
   if (assessment.kind === 'unfinished')
     return refused(`Check every line: ${counted(assessment.unmarked.length, 'line')} left.`);

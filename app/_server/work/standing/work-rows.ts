@@ -1,7 +1,8 @@
 /** The rows behind one learner's standing. They come from one statement, so no work ever lacks its attempt. */
+import type { Marks } from '#content/prose/rubric.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
-import { sameAsColumn } from '#domain/grade/work-rows.ts';
+import { earningMarks, sameAsColumn } from '#domain/grade/work-rows.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { attemptColumns } from '../attempt/rows.ts';
@@ -18,7 +19,7 @@ export type WritingRow = Omit<Writing, 'by' | 'text'> & {
   /** The cohort whose own incident it analyses, and which alone reviews it. */
   setBy: string | null;
   sameAs: string | null;
-  reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
+  reviews: (Omit<ReviewSummary, 'at'> & { at: string; marks: Marks | null })[];
 };
 
 /** Each list has its oldest row first. */
@@ -42,7 +43,7 @@ export async function readWorkRows(
       ${asJson(writingsOf(accountId, kata))} as writings
       ${withWins ? Prisma.sql`, ${asJson(winsOf(accountId))} as wins` : Prisma.empty}`;
   return {
-    attempts: withDates(attempts, ['startedAt', 'deadlineAt', 'endedAt', 'standardDeadlineAt']),
+    attempts: withDates(attempts, ['startedAt', 'deadlineAt', 'endedAt', 'standardDeadlineAt', 'keyShownAt']),
     submissions: withDates(submissions, ['at']),
     writings: withDates(writings, ['createdAt']),
     wins,
@@ -80,11 +81,12 @@ const submissionsOf = (accountId: string, kata: string | null): Prisma.Sql => Pr
   order by s."createdAt", s.id`;
 
 const writingsOf = (accountId: string, kata: string | null): Prisma.Sql => Prisma.sql`
-  select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt", ${sameAsColumn},
+  select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, miss, "createdAt", ${sameAsColumn},
     case when kind = 'explanation' then encode(text, 'base64') end as text,
     case when incident like 'own-%' then (select "cohortId" from "OwnIncident" own where 'own-' || own.id = w.incident) end as "setBy",
     (select coalesce(json_agg(json_build_object('id', r.id, 'outcome', outcome, 'selfAssessed', "selfAssessed",
-        'cohortIds', "cohortIds", 'reasons', reasons, 'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
+        'cohortIds', "cohortIds", 'marks', ${earningMarks}, 'reasons', reasons,
+        'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
       from "Review" r left join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
   from "Writing" w
   where "accountId" = ${accountId}::uuid and kata = coalesce(${kata}, kata)

@@ -14,7 +14,7 @@ import { database } from '#server/database.ts';
 import { attemptFields } from '../attempt/detail.ts';
 import { summaryOf, rulesForUntitled } from '../submission/summary.ts';
 import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
-import { selfAcceptance, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
+import { selfAcceptance, withMiss, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
 import { readWorkRows, type SubmissionRow, type WorkRows, type WritingRow } from './work-rows.ts';
 
 export interface LearnerWork {
@@ -113,7 +113,12 @@ function writingItem(
   const used = attempt && usedMs(attempt, at);
   const reviews = row.reviews
     .filter(({ selfAssessed }) => !selfAssessed)
-    .map((one) => ({ ...assessed({ ...one, at: new Date(one.at) }), outcome: one.outcome, cohortIds: one.cohortIds }));
+    .map((one) => ({
+      ...assessed({ ...one, at: new Date(one.at) }),
+      outcome: one.outcome,
+      cohortIds: one.cohortIds,
+      marks: one.marks ?? undefined,
+    }));
   return {
     kind,
     id,
@@ -132,10 +137,11 @@ function writingItem(
 
 function reviewOf(row: WritingRow, cohortIds: readonly string[]): WritingItem['review'] {
   const reviews = row.reviews.map((review) => ({ ...review, at: new Date(review.at) }));
-  const state = writingState(row.complete, reviews);
+  const state = withMiss(writingState(row.complete, reviews), row.miss, cohortIds.length > 0);
   switch (state.kind) {
     case 'incomplete':
-      return state;
+    case 'missed':
+      return { kind: state.kind };
     case 'waiting':
       return { kind: 'waiting', for: cohortIds.length > 0 ? 'instructor' : 'writer' };
     case 'accepted': {

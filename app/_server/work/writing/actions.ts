@@ -1,7 +1,8 @@
 'use server';
-/** The server actions for texts outside an attempt. Refusals are values, so that a redirect never loses a text. */
+/** The server actions for written work. Refusals are values, so that a redirect never loses a text. */
 import type { WritingResult } from '#domain/writing/submit.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
+import { giveFeedback, type FeedbackGiven } from './feedback.ts';
 import { receiveExplanation, receiveRevision } from './submit.ts';
 
 /** Submits a one-sentence explanation of a kata. */
@@ -12,4 +13,9 @@ export async function submitExplanation(given: unknown): Promise<WritingResult> 
 /** Submits a new version of returned work. */
 export async function submitRevision(given: unknown): Promise<WritingResult> {
   return receiveRevision(await currentCaller(), given);
+}
+
+/** Returns the key to one answered question of an analysis in practice. */
+export async function checkAnswer(given: unknown): Promise<FeedbackGiven> {
+  return giveFeedback(await currentCaller(), given);
 }

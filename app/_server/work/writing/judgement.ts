@@ -5,7 +5,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { listLaterVersions, type StandaloneState, type ProseText } from './next-version.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { relationshipOf } from './relationship.ts';
-import { detailsOf, withReviews, writingState } from './state.ts';
+import { detailsOf, withMiss, withReviews, writingState } from './state.ts';
 import { reviewingIn } from './text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -49,8 +49,9 @@ export async function selectJudgementState(
   });
   if (row === null) return { kind: 'unknown' };
   const { id, accountId, kata } = row;
-  const judged = { accountId, state: writingState(row.complete, detailsOf(row)) };
   const relationship = await relationshipOf(actor, row, transaction);
+  const state = withMiss(writingState(row.complete, detailsOf(row)), row.miss, relationship.writerInCohort);
+  const judged = { accountId, state };
   if (text.kind === 'assessment') {
     if (accountId !== actor.id) return { kind: 'unknown' };
     return maySelfAssess(actor, judged, relationship).kind === 'allowed' ? { kind: 'open', kata } : { kind: 'ended' };

@@ -7,7 +7,7 @@ import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts'
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { detailsOf, withReviews, writersState, type WritingState } from './state.ts';
+import { detailsOf, withMiss, withReviews, writersState, type WritingState } from './state.ts';
 import { cohortsOf, idsOf, readWritersCohorts } from './text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -49,7 +49,8 @@ export async function selectLatest(transaction: Transaction, about: About): Prom
   });
   if (row === null) return null;
   const cohorts = cohortsOf(row, await readWritersCohorts(transaction, row.accountId, [row.accountId]));
-  return { id: row.id, state: writersState(row.complete, detailsOf(row), idsOf(cohorts)) };
+  const state = writersState(row.complete, detailsOf(row), idsOf(cohorts));
+  return { id: row.id, state: withMiss(state, row.miss, cohorts.length > 0) };
 }
 
 /** The versions that replace this one, newest first. Checks no policy. */

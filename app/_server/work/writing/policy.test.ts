@@ -44,9 +44,13 @@ it('only a writer without a cohort assesses their text, and only once', () => {
 });
 
 it('a writer sees the key after acceptance or to assess themselves, but never during an attempt', () => {
-  expect(allowedIn((text) => maySeeKey(writer, text, taught))).toEqual(['accepted']);
-  expect(allowedIn((text) => maySeeKey(writer, text, alone))).toEqual(['waiting', 'returned', 'accepted']);
-  expect(allowedIn((text) => maySeeKey(writer, text, { ...alone, attemptOpen: true }))).toEqual([]);
+  expect(allowedIn((text) => maySeeKey(writer, text, { ...taught, closed: true }))).toEqual(['accepted']);
+  expect(allowedIn((text) => maySeeKey(writer, text, { ...alone, closed: false }))).toEqual([
+    'waiting',
+    'returned',
+    'accepted',
+  ]);
+  expect(allowedIn((text) => maySeeKey(writer, text, { ...alone, closed: false, attemptOpen: true }))).toEqual([]);
 });
 
 it('a writer cannot replace a waiting or accepted text', () => {

@@ -41,6 +41,8 @@ export function mayReview(
     : allowed;
 }
 
+const missedRefusal = 'This analysis can’t be accepted. Analyse another incident.';
+
 /**
  * Allowed only if no instructor will review the text, and only once: a returned text must be rewritten, not marked
  * again.
@@ -55,6 +57,8 @@ export function maySelfAssess(
   switch (writing.state.kind) {
     case 'incomplete':
       return denied('This work wasn’t finished in time, so it can’t be checked.');
+    case 'missed':
+      return denied(missedRefusal);
     case 'waiting':
       return allowed;
     case 'accepted':
@@ -65,17 +69,17 @@ export function maySelfAssess(
 
 /**
  * Readers of other people's work always see the key. The writer sees it after acceptance, when it can no longer help
- * them resubmit, or if they need it to assess themselves. They never see it during a timed attempt on the same subject.
+ * them resubmit, or earlier if no cohort keeps it `closed`. They never see it during a timed attempt on the same subject.
  */
 export function maySeeKey(
   actor: Actor,
   writing: { accountId: string; state: WritingState },
-  { writerInCohort, attemptOpen, ...reading }: Relationship & { shared: boolean },
+  { closed, attemptOpen, ...reading }: Omit<Relationship, 'writerInCohort'> & { shared: boolean; closed: boolean },
 ): Decision {
   if (writing.accountId !== actor.id) return maySeeWriting(actor, writing, reading);
   if (attemptOpen) return denied('The model answer is hidden while your attempt is open.');
   if (writing.state.kind === 'accepted') return allowed;
-  if (writing.state.kind !== 'incomplete' && !writerInCohort) return allowed;
+  if (writing.state.kind !== 'incomplete' && !closed) return allowed;
   return denied('You’ll see the model answer once your work is accepted.');
 }
 
@@ -86,6 +90,8 @@ export function mayResubmit(state: WritingState | null): Decision {
       return denied('Your previous version has yet to be checked.');
     case 'accepted':
       return denied('This work has already been accepted.');
+    case 'missed':
+      return denied(missedRefusal);
     case undefined:
     case 'incomplete':
     case 'returned':

@@ -1,11 +1,11 @@
 /** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
-import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { Rubric } from '#content/prose/rubric.ts';
+import { bareRubricOf, type Rubric } from '#content/prose/rubric.ts';
+import { now } from '#domain/clock.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
+import { noteKeyShown } from '#domain/writing/seen-keys.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
 import type { Attempt, Writing } from '#prisma/generated/client.ts';
 import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
-import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
@@ -16,16 +16,27 @@ import { listLaterVersions } from './next-version.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { seesWriting } from './sees-writing.ts';
 import { relationshipOf } from './relationship.ts';
-import { selfAcceptance, writersState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
+import { hasSeenKey, isKeyClosed, selectRubric } from './select-key.ts';
+import {
+  selfAcceptance,
+  writersState,
+  withMiss,
+  withReviews,
+  detailsOf,
+  type WritingState,
+  type ReviewDetail,
+} from './state.ts';
 import {
   cohortsOf,
   cohortViewOf,
   idsOf,
+  listMarking,
   newestIn,
   readWritersCohorts,
   reviewingIn,
   type CohortView,
 } from './text-cohorts.ts';
+import { claimCountOf, type WrittenClaims } from './written-claims.ts';
 
 export type WritingRow = {
   id: string;
@@ -48,13 +59,20 @@ export type WritingDetail = WritingRow & {
   reviews: ReviewDetail[];
   /** Null while the actor may not see it. */
   rubric: Rubric | null;
+  /** Stands in for it if the text has marks. */
+  bareRubric: Rubric | null;
+  /** Null without claims, and while the actor may not see their key. */
+  claims: WrittenClaims | null;
+  /** It is nearly its writer's analysis of another incident. */
+  isCopy: boolean;
   may: { review: boolean; selfAssess: boolean };
   /** Its writer accepted it, but it belongs to a cohort, which counts it only if an instructor accepts it too. */
   acceptedByWriterOnly: boolean;
-  /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an added incident. */
   writerSawKey: boolean;
   /** The cohorts in which it is the newest version: all for its writer, and otherwise those that the actor instructs. */
   cohorts: CohortView[];
+  /** The ids of those in which marks are points. */
+  markedIn: string[];
   /** The newest of the later versions that the actor may see. */
   followedBy: string | null;
 };
@@ -73,13 +91,21 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
   const hidings = (await listHidings(actor)).filter(({ kind }) => kind !== 'from-memory' || row.accountId === actor.id);
   if (isHidden(row, hidings)) return null;
   const reviews = detailsOf(row);
-  const state = writersState(row.complete, reviews, idsOf(relationship.cohorts));
+  const cohortIds = idsOf(relationship.cohorts);
+  const state = withMiss(writersState(row.complete, reviews, cohortIds), row.miss, relationship.writerInCohort);
   const judged = { accountId: row.accountId, state };
   const allowedTo = (decision: { kind: string }): boolean => decision.kind === 'allowed';
-  const { attempt, accountId, kind, incident } = row;
+  const { attempt, accountId, kind } = row;
   const own = accountId === actor.id;
   const later = await listLaterVersions(database(), row);
   const cohorts = (own ? newestIn : reviewingIn)(relationship.cohorts, later);
+  const text = decodeWriting(kind, row.text);
+  const closed = !own || (await isKeyClosed(row, cohortIds));
+  const earned = state.kind === 'accepted' && !state.review.selfAssessed;
+  const seesKey = allowedTo(maySeeKey(actor, judged, { ...relationship, closed }));
+  const rubric = seesKey ? await selectRubric(actor, row, { earned, closed }) : null;
+  const hasMarks = Object.keys(reviews.at(-1)?.marks ?? {}).length > 0;
+  if (own && rubric?.keys && attempt?.keyShownAt === null) await noteKeyShown(database(), attempt.id, now());
   return {
     id,
     kind: row.kind,
@@ -92,14 +118,17 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     own,
     writer: row.account.name,
     writerId: accountId,
-    text: decodeWriting(row.kind, row.text),
+    text,
     used: attempt && {
       ms: row.createdAt.getTime() - attempt.startedAt.getTime(),
       limitMs: limitMsOf(attempt),
       mode: attempt.mode,
     },
     reviews,
-    rubric: allowedTo(maySeeKey(actor, judged, relationship)) ? await selectRubric(actor, row, state) : null,
+    rubric,
+    bareRubric: rubric === null && hasMarks ? bareRubricOf(rubricOf(row)) : null,
+    claims: claimCountOf(text, rubric),
+    isCopy: row.miss === 'copy' && row.by === 'deadline',
     may: {
       review: allowedTo(mayReview(actor, judged, relationship)) && cohorts.length > 0,
       selfAssess: allowedTo(maySelfAssess(actor, judged, relationship)),
@@ -110,8 +139,9 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       attempt?.mode !== 'practice' &&
       selfAcceptance(reviews) !== undefined &&
       !(state.kind === 'accepted' && !state.review.selfAssessed),
-    writerSawKey: !isAddedIncident(incident) && (await hasSelfAssessed(actor, row)),
+    writerSawKey: await hasSeenKey(actor, row),
     cohorts: cohorts.map((cohort) => cohortViewOf(cohort, kind, reviews)),
+    markedIn: attempt && attempt.mode !== 'practice' ? await listMarking(database(), row, idsOf(cohorts)) : [],
     followedBy: await newestVisible(actor, later),
   };
 }
@@ -131,33 +161,6 @@ async function newestVisible(actor: Actor, later: readonly Omit<Writing, 'text'>
     newest = version.id;
   }
   return newest;
-}
-
-/** On this text's subject. It gives away no later text that the actor may not see. */
-async function hasSelfAssessed(
-  actor: Actor,
-  { accountId, kind, kata, incident, createdAt }: Writing,
-): Promise<boolean> {
-  const first = await database().writing.findFirst({
-    where: { accountId, kind, kata, incident, reviews: { some: { selfAssessed: true } } },
-    orderBy: { createdAt: 'asc' },
-    omit: { text: true },
-  });
-  return first !== null && (first.createdAt <= createdAt || seesWriting(actor, first));
-}
-
-/**
- * Adds the key to an own incident, unless the actor is outside its cohort. Only an instructor's acceptance gives it to
- * a learner, who could otherwise leave, accept their own text and rejoin.
- */
-async function selectRubric(
-  actor: Actor,
-  writing: Pick<WritingRow, 'kind' | 'kata' | 'incident'>,
-  state: WritingState,
-): Promise<Rubric> {
-  const earned = state.kind === 'accepted' && !state.review.selfAssessed;
-  const instructorsKey = await selectOptionalOwnKey(actor, writing.incident, { earned });
-  return { ...rubricOf(writing), ...(instructorsKey !== null && { instructorsKey }) };
 }
 
 /**
@@ -185,18 +188,14 @@ export async function listWritings(
   // A row holds its reviewer's reasons, which may retell an own incident.
   const readable = await Promise.all(rows.map(async (row) => owner === actor.id || knowsIncident(actor, row)));
   const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
-  // Only a second review can hide a return.
-  const cohorts = seen.some(({ reviews }) => reviews.length > 1)
+  // The cohorts matter only for a miss, and for a return that a second review may hide.
+  const cohorts = seen.some(({ miss, reviews }) => miss !== null || reviews.length > 1)
     ? await readWritersCohorts(database(), actor.id, [owner])
     : [];
-  return seen.map(({ id, kind, kata, incident, attemptId, words, createdAt, complete, ...row }) => ({
-    id,
-    kind,
-    kata,
-    incident,
-    attemptId,
-    words,
-    createdAt,
-    state: writersState(complete, detailsOf(row), idsOf(cohortsOf({ accountId: owner, incident, createdAt }, cohorts))),
-  }));
+  return seen.map((row) => {
+    const { id, kind, kata, incident, attemptId, words, createdAt } = row;
+    const cohortIds = idsOf(cohortsOf(row, cohorts));
+    const state = withMiss(writersState(row.complete, detailsOf(row), cohortIds), row.miss, cohortIds.length > 0);
+    return { id, kind, kata, incident, attemptId, words, createdAt, state };
+  });
 }

@@ -5,7 +5,7 @@ import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
+import type { Miss, Prisma } from '#prisma/generated/client.ts';
 
 export type ReviewSummary = {
   id: string;
@@ -23,6 +23,8 @@ export type WritingState =
   /** The deadline submitted it before its structure was valid. It is kept, but not reviewed. */
   | { kind: 'incomplete' }
   | { kind: 'waiting' }
+  /** Only a reviewer could accept this analysis, and it has none. No revision can change that. */
+  | { kind: 'missed'; why: Miss }
   | { kind: 'accepted'; review: ReviewSummary }
   | { kind: 'returned'; review: ReviewSummary };
 
@@ -48,6 +50,10 @@ export function writersState(
   const review = reviews.findLast((each) => isStandingReturn(each, reviews, cohortIds));
   return review ? { kind: 'returned', review } : writingState(complete, reviews);
 }
+
+/** A miss ends the wait unless a cohort reviews the text, because a reviewer has the last word. */
+export const withMiss = (state: WritingState, miss: Miss | null, hasReviewer: boolean): WritingState =>
+  state.kind === 'waiting' && miss !== null && !hasReviewer ? { kind: 'missed', why: miss } : state;
 
 /** The writer's own acceptance, which an instructor's return cannot take from their standing. */
 export const selfAcceptance = (reviews: readonly ReviewSummary[]): ReviewSummary | undefined =>

@@ -65,12 +65,7 @@ async function submitStandalone(
     // The lock serialises two tabs that submit at once, so the second finds the first one's text awaiting review.
     await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
     const latest = await selectLatest(transaction, about);
-    if (
-      when === 'after-return' &&
-      latest?.state.kind !== 'returned' &&
-      latest?.state.kind !== 'waiting' &&
-      latest?.state.kind !== 'accepted'
-    )
+    if (when === 'after-return' && (latest === null || latest.state.kind === 'incomplete'))
       return refused('You can only resubmit work that needs another try.');
     const decision = mayResubmit(latest?.state ?? null);
     if (decision.kind === 'denied') return refused(decision.message);

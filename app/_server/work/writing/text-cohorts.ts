@@ -1,7 +1,9 @@
 /** The open cohorts that a text belongs to, and the review that each of them counts. */
+import { earnsPoints } from '#content/course/incident-choice.ts';
 import { ownIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
 import { decidingReview } from '#content/standing/cohort-count.ts';
 import { uuids, type Reading } from '#domain/bulk-sql.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import { isOfCohort } from '#server/cohorts/cohort/sharing.ts';
 import type { ReviewSummary } from './state.ts';
@@ -76,4 +78,17 @@ export function cohortViewOf(
   const reviews = all.filter(({ selfAssessed }) => !selfAssessed);
   const review = decidingReview({ kind, reviews }, { cohortId: id, joinedMs: joinedAt.getTime() }) ?? null;
   return { id, name, left: leftAt !== null, review };
+}
+
+/** The ids of those cohorts whose homework gives points for the marks on such a text. */
+export async function listMarking(
+  from: Reading,
+  { kind, kata, incident }: { kind: WritingKind; kata: string; incident: string | null },
+  cohortIds: readonly string[],
+): Promise<string[]> {
+  const courses = await Promise.all(cohortIds.map((id) => readCourse(from, id)));
+  return courses.flatMap((course, index) => {
+    const isMarked = course.assignments.some((one) => one.kata === kata && one.markedText === kind);
+    return isMarked && (incident === null || earnsPoints(course, incident)) ? cohortIds[index]! : [];
+  });
 }

@@ -23,8 +23,8 @@ export function differenceOf(text: Text, last: Text | null): string {
   return `${counted(edited, 'line')} ${edited === 1 ? 'differs' : 'differ'} from the server’s copy`;
 }
 
-/** The learner did not write these fields: one names the subject, and the other is computed from the answers. */
-const unwritten = new Set(['incident', 'concepts']);
+/** The learner did not write these fields: they name the subject, and what was chosen or cited. */
+const unwritten = new Set(['incident', 'claims', 'concepts']);
 
 const writtenIn = (prose: Prose | null): string[] =>
   Object.entries(prose ?? {})

@@ -1,5 +1,5 @@
 'use client';
-/** The six questions, a field for each, and the quotation. */
+/** The six questions, a claim and a field for each, and the quotation. */
 import { useId, useImperativeHandle, useRef, type ReactNode, type Ref } from 'react';
 import { citationsInWords } from '#content/katas/outage-postmortem/citations.ts';
 import { leastWordsPerAnswer } from '#content/katas/outage-postmortem/findings.ts';
@@ -10,7 +10,7 @@ import { RemarkNote, type Remark } from '../remark-note.tsx';
 import { lineOfAnswer } from '../writing-text.tsx';
 import { withAnswer } from './analysis-draft.ts';
 import { AnswerField } from './answer-field.tsx';
-import { QuestionTerms } from './question-terms.tsx';
+import { ClaimField } from './claim-field.tsx';
 
 export interface AnalysisSheetHandle {
   /** Goes to the last answer edited. */
@@ -24,10 +24,20 @@ interface AnalysisSheetProps {
   /** The result of the quotation check. */
   quotationState: ReactNode;
   remarks?: readonly Remark[];
+  /** What follows an answer, such as the key's reply. `index` counts from 0. */
+  below?(index: number): ReactNode;
   ref?: Ref<AnalysisSheetHandle>;
 }
 
-export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, remarks = [], ref }: AnalysisSheetProps) {
+export function AnalysisSheet({
+  analysis,
+  onChange,
+  readOnly,
+  quotationState,
+  remarks = [],
+  below,
+  ref,
+}: AnalysisSheetProps) {
   const id = useId();
   const fields = useRef<(HTMLTextAreaElement | null)[]>([]);
   const last = useRef(0);
@@ -36,15 +46,21 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
   return (
     <div className={`sheet ${remarks.length > 0 ? 'sheet-margin' : ''}`}>
       <h2 className="sr-only">Answers</h2>
-      {questions.map(({ id: question, question: asked, guidance, words: advised }, index) => (
+      {questions.map(({ id: question, question: asked, terms, guidance, words: advised }, index) => (
         <section key={question} className="answer" id={`answer-${index + 1}`}>
           <h3>
             <span className="q-n">{index + 1}</span>
             {asked}
           </h3>
           <div className="min-w-0">
-            <QuestionTerms question={questions[index]!} />
-            <p className="mt-1.5 mb-2 text-13 text-ink-2">{guidance}</p>
+            <p className="text-13 text-ink-2">{terms}</p>
+            <ClaimField
+              question={questions[index]!}
+              claims={analysis.claims ?? []}
+              readOnly={readOnly}
+              onChange={(claims) => onChange((before) => ({ ...before, claims }))}
+            />
+            <p className="mb-2 text-13 text-ink-2">{guidance}</p>
             <AnswerField
               ref={(field) => {
                 fields.current[index] = field;
@@ -56,7 +72,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
               onChange={({ target }) => onChange((before) => withAnswer(before, index, target.value))}
               onFocus={() => (last.current = index)}
               readOnly={readOnly}
-              placeholder={`At least ${leastWordsPerAnswer} words`}
+              placeholder={`Argue for your claim, in at least ${leastWordsPerAnswer} words`}
             />
             {index === 0 && (
               <label className="quotation-field">
@@ -69,14 +85,15 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
                 />
               </label>
             )}
+            <p className="answer-meta" id={`${id}-${question}-words`}>
+              <span>{counted(words[index]!, 'word')}</span>
+              <span>
+                {advised.from}–{advised.to} is usually enough
+              </span>
+              {index === 0 && quotationState}
+            </p>
+            {below?.(index)}
           </div>
-          <p className="answer-meta" id={`${id}-${question}-words`}>
-            <span>{counted(words[index]!, 'word')}</span>
-            <span>
-              {advised.from}–{advised.to} is usually enough
-            </span>
-            {index === 0 && quotationState}
-          </p>
           {remarks.length > 0 && (
             <div className="margin">
               {remarks

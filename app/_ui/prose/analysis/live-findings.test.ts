@@ -23,6 +23,6 @@ it('the checks flag a quotation that is not found, and say what helps', () => {
 
 it('an empty analysis lists what it lacks, with no check of the quotation’s wording', () => {
   const findings = liveFindings(emptyAnalysis('github-2018-10-21'), 'not-checked');
-  expect(findings.map(({ check }) => check)).toEqual(['answers', 'words', 'quotation', 'concepts']);
+  expect(findings.map(({ check }) => check)).toEqual(['claims', 'answers', 'words', 'quotation']);
   expect(holds(findings)).toBe(false);
 });

@@ -7,8 +7,8 @@ import { checkAnalysis, type Analysis } from '#content/katas/outage-postmortem/s
 import type { QuotationKnown } from './use-quotation-check.ts';
 
 /** Omits the incident check, because the page sets the incident. The quotation's status never blocks submitting. */
-export function liveFindings(analysis: Analysis, quotation: QuotationKnown): Finding[] {
-  return checkAnalysis(analysis)
+export function liveFindings(analysis: Analysis, quotation: QuotationKnown, inPractice = false): Finding[] {
+  return checkAnalysis(analysis, { inPractice })
     .filter(({ check }) => check !== 'incident')
     .map((finding) => (finding.check === 'verbatim' ? verbatim(quotation) : finding));
 }

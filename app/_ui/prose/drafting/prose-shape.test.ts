@@ -5,14 +5,17 @@ import { analysisShape, textShape } from './prose-shape.ts';
 
 const incident = 'github-2018-10-21';
 
-it('an analysis is edited as seven fields, and takes its concepts from their citations', () => {
+it('two tabs merge an analysis’s answers, quotation and claims', () => {
   const shape = analysisShape(incident);
-  const prose = proseOf({ ...withAnswer(emptyAnalysis(incident), 1, 'Two. [[quorums]]'), quotation: 'a line' });
+  const prose = proseOf({
+    ...withAnswer(emptyAnalysis(incident), 1, 'Two. [[quorums]]'),
+    quotation: 'a line',
+    claims: ['reliable', 'quorums', 'overload'],
+  });
   const texts = shape.read(prose);
-  expect(texts).toEqual(['', 'Two. [[quorums]]', '', '', '', '', 'a line']);
+  expect(texts.slice(0, 9)).toEqual(['', 'Two. [[quorums]]', '', '', '', '', 'a line', 'The network is reliable', '']);
   expect(texts).toHaveLength(shape.names.length);
   expect(shape.write(texts)).toEqual(prose);
-  expect(shape.write(['[[consensus]]'].concat(texts.slice(1)))['concepts']).toEqual(['consensus', 'quorums']);
 });
 
 it('malformed prose and an analysis of another incident read as empty', () => {
@@ -23,7 +26,7 @@ it('malformed prose and an analysis of another incident read as empty', () => {
     { incident: 'another', answers: ['x'] },
     { incident, answers: 'x', quotation: ['y'] },
   ];
-  for (const prose of others) expect(shape.read(prose)).toEqual(['', '', '', '', '', '', '']);
+  for (const prose of others) expect(shape.read(prose)).toEqual(Array(13).fill(''));
 });
 
 it('a one-field draft reads only its own field, and treats malformed prose as empty', () => {

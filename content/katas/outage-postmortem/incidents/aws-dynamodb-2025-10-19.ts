@@ -10,16 +10,15 @@ export const incident: Incident = {
   began: '2025-10-19',
   summary: `DynamoDB is an AWS database service. From 11:48 PM PDT on 19 October 2025 applications in Northern Virginia had trouble with
 it, and later with other services. The publisher’s summary describes three distinct periods of impact on customers’ applications.
-DynamoDB itself was back by 2:40 AM, after 2 hours and 52 minutes. Reportedly the last of the three periods ended at 2:09 PM on 20
+DynamoDB itself was back by 2:40 AM, after 2 hours and 52 minutes. The last of the three periods ended at 2:09 PM on 20
 October. AWS puts the end of the event at 2:20 PM that day, 14 hours and 32 minutes after it started, but some Redshift clusters were
-reportedly not back until 4:05 AM on 21 October.`,
+not back until 4:05 AM on 21 October.`,
   sources: [
     {
-      what: 'The opening lines of the publisher’s summary, in a reprint',
+      what: 'The publisher’s summary',
       url: 'https://aws.amazon.com/message/101925/',
-      read: 'opening',
+      read: 'whole',
       copy: 'archive',
     },
-    { what: 'Long passages of the rest, as reprinted by several others', read: 'excerpts', copy: 'retelling' },
   ],
 };

@@ -15,12 +15,11 @@ were normal again at 10:32, 3 hours and 32 minutes after the trouble started. Th
 introduction gives 11:00 as the end.`,
   sources: [
     {
-      what: 'The publisher’s report, all but its last section',
+      what: 'The publisher’s report',
       url: 'https://blog.cloudflare.com/1-1-1-1-lookup-failures-on-october-4th-2023/',
-      read: 'nearly whole',
+      read: 'whole',
       copy: 'archive',
     },
-    { what: 'Second-hand accounts of the last section', read: 'in part', copy: 'retelling' },
   ],
   labels: ['Not the Cloudflare incident of 30 October 2023, which concerned Workers KV.'],
 };

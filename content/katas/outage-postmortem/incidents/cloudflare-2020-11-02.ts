@@ -11,16 +11,14 @@ export const incident: Incident = {
   summary: `On 2 November 2020, for six hours and 33 minutes, Cloudflare’s API and dashboard, which customers use to configure its
 services, were degraded. At times only 75% of the requests to the API succeeded, and the dashboard was up to 80 times slower than usual.
 The edge, the machines all over the world that carry customer traffic, kept working. The post is dated 27 November, more than three
-weeks later; we could only read its first part. Its title is the publisher’s.`,
+weeks later. Its title is the publisher’s.`,
   sources: [
     {
-      what: 'The opening of the publisher’s post',
+      what: 'The publisher’s post, with its postscript',
       url: 'https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/',
-      read: 'opening',
-      copy: 'publisher',
+      read: 'whole',
+      copy: 'archive',
     },
-    { what: 'The start of its timeline', read: 'in part', copy: 'archive' },
-    { what: 'Second-hand accounts of the rest', read: 'in part', copy: 'retelling' },
   ],
   labels: ['Not the Cloudflare outage of 2 November 2023, three years later to the day.'],
 };

@@ -16,8 +16,8 @@ minutes after the trouble started. The report appeared the same day.`,
     {
       what: 'The publisher’s report',
       url: 'https://blog.cloudflare.com/post-mortem-on-cloudflare-control-plane-and-analytics-outage/',
-      read: 'in part',
-      copy: 'publisher',
+      read: 'whole',
+      copy: 'archive',
     },
   ],
   labels: [

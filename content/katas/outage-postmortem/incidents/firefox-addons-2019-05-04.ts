@@ -22,7 +22,7 @@ or certain rebuilt or very old versions. Some people lost their add-ons’ data.
     {
       what: 'The publisher’s follow-up of 12 July 2019',
       url: 'https://hacks.mozilla.org/2019/07/add-ons-outage-post-mortem-result/',
-      read: 'in part',
+      read: 'whole',
       copy: 'archive',
     },
   ],

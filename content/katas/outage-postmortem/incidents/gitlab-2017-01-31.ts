@@ -19,9 +19,9 @@ problems from 19:00 onwards, and at about 23:30 data was lost. The service was t
 and 700 new users. Git repositories were not lost.`,
   sources: [
     {
-      what: 'The publisher’s postmortem',
+      what: 'The publisher’s postmortem, in an early revision',
       url: 'https://about.gitlab.com/blog/2017/02/10/postmortem-of-database-outage-of-january-31/',
-      read: 'in part',
+      read: 'whole',
       copy: 'archive',
     },
   ],

@@ -6,19 +6,18 @@ export const incident: Incident = {
   publisher: 'Google Cloud',
   url: 'https://status.cloud.google.com/incidents/ow5i3PPK96RduMcb1SsW',
   published: '13 June 2025',
-  duration: '7 hours and 27 minutes on the status page; reportedly 3 hours for the main outage',
+  duration: '7 hours and 27 minutes on the status page; 3 hours for the main outage',
   began: '2025-06-12',
   summary: `From 10:51 PDT on 12 June 2025 requests to many Google Cloud services returned errors. Some regions recovered sooner than
 others; in us-central1, one of the larger ones, it took up to about two hours and 40 minutes. The status page puts the end at 18:18,
-seven hours and 27 minutes after the start; further down, it reportedly counts three hours, from 10:49 to 13:49. The report appeared the
-next day. We could read most of it directly, and some sentences only in second-hand accounts.`,
+seven hours and 27 minutes after the start; further down, it counts three hours, from 10:49 to 13:49. The report appeared the
+next day.`,
   sources: [
     {
-      what: 'Most of the publisher’s report',
+      what: 'The publisher’s report and status updates',
       url: 'https://status.cloud.google.com/incidents/ow5i3PPK96RduMcb1SsW',
-      read: 'most',
+      read: 'whole',
       copy: 'archive',
     },
-    { what: 'Second-hand accounts of the sentences missing from our copy', read: 'in part', copy: 'retelling' },
   ],
 };

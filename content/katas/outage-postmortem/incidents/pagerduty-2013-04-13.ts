@@ -15,9 +15,9 @@ notifications and some API errors. For 18 minutes, from 8:35 to 8:53, no notific
 accepted events. Then PagerDuty began to work through the queued notifications.`,
   sources: [
     {
-      what: 'The publisher’s post, except for its long-term plans',
+      what: 'The publisher’s post',
       url: 'https://www.pagerduty.com/blog/outage-post-mortem-april-13-2013/',
-      read: 'nearly whole',
+      read: 'whole',
       copy: 'archive',
     },
   ],

@@ -18,9 +18,9 @@ October, did not last. At 15:51 on 30 October things began to improve. On 31 Oct
 At 16:45 everyone could play, after 73 hours. No user data was lost. The report was published the following January.`,
   sources: [
     {
-      what: 'The publisher’s report, except for a few lines',
+      what: 'The publisher’s report',
       url: 'https://about.roblox.com/newsroom/2022/01/roblox-return-to-service-10-28-10-31-2021/',
-      read: 'nearly whole',
+      read: 'whole',
       copy: 'archive',
     },
   ],

@@ -14,6 +14,7 @@ to 22:47. That adds up to two hours in one day. The analysis appeared two days l
 part of it.`,
   sources: [
     { what: 'The publisher’s analysis', url: 'https://stripe.com/rcas/2019-07-10', read: 'in part', copy: 'publisher' },
+    { what: 'Second-hand accounts of the rest', read: 'in part', copy: 'retelling' },
   ],
   labels: ['People file it under “Raft” or “etcd”. The part of the analysis we read mentions neither.'],
 };

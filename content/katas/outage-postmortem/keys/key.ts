@@ -1,25 +1,29 @@
-/**
- * The shape of a reference key. A reviewer sees the key beside an analysis, and the author sees it after submitting.
- */
+/** The shape of a listed incident's key. app/_server/work/writing/policy.ts decides who sees it, and when. */
 import { z } from 'zod';
-import { conceptIds } from '#content/concepts/concept.ts';
+
+/** By choice (choices.ts): one or two plain sentences for the learner who made it. */
+const reasonsSchema = z.record(z.string(), z.string().min(1));
 
 const keyQuestionSchema = z.strictObject({
+  /** The choices that the model answer argues for. */
+  right: z.array(z.string()).min(1),
+  /** Other readings that the report supports. */
+  defensible: reasonsSchema,
+  /** Every other choice is wrong, and these are the likeliest mistakes. */
+  tempting: reasonsSchema,
   /** Markdown, in our words. */
   answer: z.string().min(1),
-  /** Rubric lines, each to be marked met, partly or missed. */
+  /** What tells “met” from “partly”. */
   lookFor: z.array(z.string().min(1)).min(1).max(4),
-  /** Other answers that are acceptable if argued. */
-  acceptable: z.array(z.string().min(1)).optional(),
+  /**
+   * The report's line, word for word. P: read on the publisher’s own page or in its repository. A: read in an archived
+   * copy. Lines that we know only second-hand are left out.
+   */
+  quote: z.strictObject({ text: z.string(), tag: z.enum(['P', 'A']) }).optional(),
 });
-
-/** `cause`: without it, this incident would not have happened. `part`: it belongs to the story. */
-const shareSchema = z.enum(['cause', 'part', 'no']);
 
 export const keySchema = z.strictObject({
   incident: z.string().min(1),
-  /** What the incident is good for practising. */
-  about: z.strictObject({ time: shareSchema, detector: shareSchema, consensus: shareSchema }),
   /** One for each of `questions`, in that order. */
   questions: z.tuple([
     keyQuestionSchema,
@@ -29,14 +33,7 @@ export const keySchema = z.strictObject({
     keyQuestionSchema,
     keyQuestionSchema,
   ]),
-  /** Tempting but wrong claims, with the reason if it is short. */
+  /** Facts that analyses often get wrong, with the reason if it is short. */
   traps: z.array(z.string().min(1)).min(1),
-  /**
-   * Useful lines, word for word. P: read on the publisher’s own page or in its repository. A: read in an archived copy.
-   * Lines that we know only second-hand are left out.
-   */
-  quotes: z.array(z.strictObject({ text: z.string(), tag: z.enum(['P', 'A']), illustrates: z.string().min(1) })),
-  /** What a good answer to the last question cites. */
-  concepts: z.array(z.enum(conceptIds)).min(1),
 });
 export type Key = z.infer<typeof keySchema>;

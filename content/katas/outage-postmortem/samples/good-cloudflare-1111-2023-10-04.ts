@@ -25,5 +25,13 @@ a replica, and show its age beside every answer that operators look at. Failure 
 release, and count a useless answer as a failure of the source. Each of these would have been quiet until September and loud for thirteen days.`,
   ],
   quotation: 'does not make an attempt at doing so, and instead returns a parser error',
-  concepts: ['fallacies', 'physical-clocks', 'failure-detectors', 'replication', 'failure-models'],
+  claims: [
+    'administrator',
+    'separate-copies',
+    'expiry',
+    'unnoticed',
+    'no-consensus',
+    'physical-clocks',
+    'failure-detectors',
+  ],
 };

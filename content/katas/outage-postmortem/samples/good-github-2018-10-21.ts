@@ -29,5 +29,5 @@ minority, as a queue of five million webhooks is easier to drain than two histor
 order that was agreed on before the night on which it is wanted.`,
   ],
   quotation: 'unable to cope with the additional latency introduced by a cross-country round trip',
-  concepts: ['fallacies', 'failure-models', 'vector-clocks', 'failure-detectors', 'leader-election', 'replication'],
+  claims: ['latency', 'silent-is-dead', 'order', 'unhelpful', 'agreed', 'failure-detectors', 'leader-election'],
 };

@@ -1,5 +1,3 @@
-const namingNothing = 'The site was down for a day. '.repeat(10);
-
 /** Structural faults in an analysis, one at a time. Tests apply each to a valid analysis. */
 export const structuralFailings = [
   { failing: 'no incident', finding: { check: 'incident', state: 'missing' }, overlay: { incident: '' } },
@@ -35,16 +33,10 @@ no more than that.`,
     finding: { check: 'quotation', state: 'too-long' },
     overlay: { quotation: 'unable to cope with the additional latency '.repeat(10) },
   },
-  {
-    failing: 'no concept',
-    finding: { check: 'concepts', state: 'missing', cited: 0 },
-    overlay: { concepts: [] },
-    everyAnswer: namingNothing,
-  },
+  { failing: 'no claims', finding: { check: 'claims', open: [1, 2, 3, 4, 5, 6] }, overlay: { claims: undefined } },
   {
     failing: 'a concept that the glossary does not have',
-    finding: { check: 'concepts', state: 'unknown', cited: 1 },
-    overlay: { concepts: ['quorums', 'blockchain'] },
-    everyAnswer: namingNothing,
+    finding: { check: 'claims', open: [6] },
+    overlay: { claims: ['latency', 'clean-stop', 'order', 'late', 'agreed', 'quorums', 'blockchain'] },
   },
 ];

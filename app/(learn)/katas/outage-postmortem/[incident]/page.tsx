@@ -1,6 +1,7 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { listSeenKeys } from '#domain/writing/seen-keys.ts';
 import { database } from '#server/database.ts';
 import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import type { Metadata } from 'next';
@@ -21,7 +22,9 @@ import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { startClock } from '#server/work/attempt/start-clock.ts';
 import { isStored } from '#server/work/publication/queries.ts';
 import { selectNextStep } from '#server/work/standing/progress.ts';
+import { selectFeedback } from '#server/work/writing/feedback.ts';
 import { listWritings } from '#server/work/writing/queries.ts';
+import { analysisOf } from '#ui/prose/analysis/analysis-draft.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { asksAbout, readAsked } from '../../[slug]/_workbench/props/asked.ts';
@@ -74,7 +77,12 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const attemptsHere = attempts.filter(({ state, incident: of }) => of === incident && state.kind === 'ended');
   const [last] = attemptsHere;
   const step = last && attempt?.state.kind !== 'open' ? await selectNextStep(actor) : null;
-  const cohorts = await listOwnCohorts(actor.id);
+  const open = here && { id: here.id, analysis: analysisOf(here.work.prose, incident) };
+  const [cohorts, feedback, seen] = await Promise.all([
+    listOwnCohorts(actor.id),
+    selectFeedback(actor, { kata: slug, incident }, open),
+    listSeenKeys(database(), actor.id),
+  ]);
   const pageAttempt = here && pageAttemptOf(kata, await startClock(here));
   const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
   const starting = mayAnalyse(shown);
@@ -96,6 +104,9 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       about={about}
       asked={readAsked(query, kata.languages).mode}
       inCohort={cohorts.length > 0}
+      feedback={feedback}
+      sawKey={seen.includes(incident)}
+      isBeginner={seen.length === 0}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}
       elsewhere={elsewhere && { incident: elsewhere.incident, mode: elsewhere.mode }}
       attempts={attemptsHere}

@@ -5,8 +5,10 @@ export type HowFar =
   | { kind: 'none' }
   /** The incident has an open attempt. */
   | { kind: 'open' }
+  /** Practice has shown its key, but nothing was submitted. */
+  | { kind: 'seen' }
   /** `id` is the writing in that state. If it is `early`, it came before its assignments opened. */
-  | { kind: 'accepted' | 'waiting' | 'returned' | 'incomplete'; id: string; early?: true };
+  | { kind: WritingRow['state']['kind']; id: string; early?: true };
 
 type Written = Pick<WritingRow, 'id' | 'incident' | 'state' | 'createdAt'>;
 

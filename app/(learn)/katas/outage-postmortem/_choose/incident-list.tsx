@@ -1,5 +1,5 @@
 /** The incidents to choose from, with publisher, date and the learner's progress. */
-import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
+import { Check, Circle, CircleDashed, Eye, Hourglass, RotateCcw } from 'lucide-react';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import type { HowFar } from './how-far.ts';
@@ -35,6 +35,8 @@ const looks = {
   waiting: { tone: 'caution', glyph: Hourglass, word: 'Not checked yet' },
   accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
   returned: { tone: 'caution', glyph: RotateCcw, word: 'Needs another try' },
+  missed: { tone: 'none', glyph: Circle, word: 'Not accepted' },
+  seen: { tone: 'none', glyph: Eye, word: 'Key seen' },
   incomplete: { tone: 'none', glyph: Circle, word: 'Not finished' },
 } as const;
 

@@ -39,6 +39,9 @@ export function Incidents({
       ) : (
         suggested && <Suggested row={suggested} isFirst={isFirst} />
       )}
+      <p className="mt-3 text-13 text-ink-2">
+        New to the terms? <Link href="/spotting">Warm up with the quiz</Link>: name the concept behind a short story.
+      </p>
       {groups.map(({ title, note, rows }, index) => (
         <section key={index} aria-label={title} className="mt-6">
           <h3 className="mb-1 wrap-anywhere">{title}</h3>
@@ -54,9 +57,10 @@ export function Incidents({
         )}
         <PersonalForm title="An outage of your own choice">
           <p className="mt-1 mb-3 max-w-[68ch] text-13 text-ink-2">
-            Any report that says what failed and why will do. You answer the same six questions, but there is no model
-            answer. {inCohort ? 'Only you and your instructors see' : 'While you learn on your own, only you see'} the
-            title, the link and your analysis.
+            Any report that says what failed and why will do. You answer the same six questions, but there is no key, so
+            the site can’t check your claims.{' '}
+            {inCohort ? 'Only you and your instructors see' : 'While you learn on your own, only you see'} the title,
+            the link and your analysis.
           </p>
           {withoutPoints.length > 0 && (
             <p className="note note-ochre mb-3 wrap-anywhere">

@@ -3,17 +3,19 @@ import { windowOf } from '#content/course/window.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { listSeenKeys } from '#domain/writing/seen-keys.ts';
 import { assignmentsOn, ownCoursesOf, type OwnCourse } from '#server/cohorts/assignment/own-course.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
 import { listPersonal } from '#server/cohorts/incident/select-personal.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { selectReportLengths } from '#server/work/publication/queries.ts';
 import { listWritings } from '#server/work/writing/queries.ts';
 import { dayOf, incidentName } from '#ui/prose/incident-name.ts';
-import { howFar } from './how-far.ts';
+import { howFar, type HowFar } from './how-far.ts';
 import { incidentGroups } from './incident-groups.ts';
 import { incidentRow, ownRow, personalRow } from './incident-rows.ts';
 import type { IncidentsProps } from './incidents.tsx';
@@ -21,7 +23,7 @@ import type { IncidentsProps } from './incidents.tsx';
 const kata = 'outage-postmortem';
 
 export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { isSolved: boolean }> {
-  const [attempt, writings, lengths, offers, added, titles, cohorts] = await Promise.all([
+  const [attempt, writings, lengths, offers, added, titles, cohorts, seen] = await Promise.all([
     selectOpenAttempt(actor, kata),
     listWritings(actor, { kind: 'analysis' }),
     selectReportLengths(),
@@ -29,6 +31,7 @@ export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { 
     listPersonal(actor),
     selectIncidentTitles(actor),
     listOwnCohorts(actor.id),
+    listSeenKeys(database(), actor.id),
   ]);
   const open = attempt?.state.kind === 'open' && attempt.incident !== null ? attempt : null;
   const courses = ownCoursesOf(cohorts);
@@ -36,7 +39,10 @@ export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { 
     (one) => windowOf(one.assignment, one.course.enrolment).opensMs ?? 0,
   );
   const opensMs = openings.length > 0 ? Math.min(...openings) : 0;
-  const farOf = (incident: string) => howFar(incident, writings, open?.incident ?? null, opensMs);
+  const farOf = (incident: string): HowFar => {
+    const far = howFar(incident, writings, open?.incident ?? null, opensMs);
+    return far.kind === 'none' && seen.includes(incident) ? { kind: 'seen' } : far;
+  };
   const published = incidents.map((incident) =>
     incidentRow(incident, dayOf(incident), farOf(incident.slug), lengths.get(incident.slug) ?? null),
   );

@@ -4,8 +4,9 @@ import { questions, type Question } from '#content/katas/outage-postmortem/quest
 import { workedAnswers, workedStory } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
-import { QuestionTerms } from '#ui/prose/analysis/question-terms.tsx';
+import { ClaimMade } from '#ui/prose/analysis/claim-made.tsx';
 import { ConceptList } from '#ui/prose/concept-list.tsx';
+import { QuestionTerms } from './question-terms.tsx';
 import './worked.css';
 
 export function WorkedSteps() {
@@ -52,14 +53,15 @@ const Story = () => (
 );
 
 function Answer({ question }: { question: Question }) {
-  const { answer, quotation, concepts } = workedAnswers[question.id];
+  const { claims, answer, quotation, concepts } = workedAnswers[question.id];
   return (
     <>
       <h3 className="worked-question">
         {questions.indexOf(question) + 1}. {question.question}
       </h3>
       <QuestionTerms question={question} />
-      <div className="prose prose-close mt-3 mb-2 max-w-none">
+      <ClaimMade question={question} claims={claims} />
+      <div className="prose prose-close mb-2 max-w-none">
         <p>
           <b>Our answer.</b> {answer}
         </p>

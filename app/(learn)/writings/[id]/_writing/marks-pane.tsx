@@ -3,11 +3,11 @@
 import type { ReactNode } from 'react';
 import { FinishCheck } from '#app/(learn)/_written/finish-check.tsx';
 import { HowItStands } from '#app/(learn)/_written/how-it-stands.tsx';
+import { OwnMarks } from '#app/(learn)/_written/own-marks.tsx';
 import type { AssessmentState } from '#app/(learn)/_written/use-assessment.ts';
 import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
-import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 
 interface MarksPaneProps {
   writing: WritingDetail;
@@ -21,8 +21,10 @@ export const paneTitle = ({ cohorts, reviews }: WritingDetail): string =>
 
 export function MarksPane({ writing, assessment, after }: MarksPaneProps) {
   const { rubric } = writing;
+  const lostMarks =
+    writing.reviews.at(-1)?.selfAssessed === false && Object.values(assessment.marks).some((mark) => mark !== 'met');
   const title = paneTitle(writing);
-  const lines = rubric && <RubricMarks rubric={rubric} {...assessment.marking} />;
+  const lines = (rubric ?? writing.bareRubric) && <OwnMarks writing={writing} {...assessment.marking} />;
   return (
     <Pane name="key" label={title}>
       <div className="pane-head">
@@ -30,7 +32,17 @@ export function MarksPane({ writing, assessment, after }: MarksPaneProps) {
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Status">
         <HowItStands writing={writing} />
-        {lines && <div className="mt-4">{after ? <Fold title="Line by line">{lines}</Fold> : lines}</div>}
+        {lines && (
+          <div className="mt-4">
+            {after ? (
+              <Fold title="Line by line" open={lostMarks}>
+                {lines}
+              </Fold>
+            ) : (
+              lines
+            )}
+          </div>
+        )}
         {after}
       </div>
       {rubric && assessment.assessing && (

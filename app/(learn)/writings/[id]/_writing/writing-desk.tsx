@@ -27,7 +27,9 @@ export function WritingDesk(props: WritingDeskProps) {
   const { rubric, reviews, may } = writing;
   useFreshPage();
   // A phone opens on the key if there is something to do or an outcome to read.
-  const front = useFront<'text' | 'key'>(may.selfAssess || reviews.length > 0 || after ? 'key' : 'text');
+  const front = useFront<'text' | 'key'>(
+    may.selfAssess || reviews.length > 0 || writing.state.kind === 'missed' || after ? 'key' : 'text',
+  );
   const assessment = useAssessment(props);
   const { work } = assessment;
   return (
@@ -62,7 +64,13 @@ function TextPane({ page: { writing, name, quoted }, current }: { page: WritingD
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Submitted text">
         <ShortcomingsNote writing={writing} />
-        <WritingText text={writing.text} quoted={quoted} remarks={remarks} current={current} />
+        <WritingText
+          text={writing.text}
+          quoted={quoted}
+          keys={writing.rubric?.keys}
+          remarks={remarks}
+          current={current}
+        />
       </div>
     </Pane>
   );

@@ -5,6 +5,7 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '#server/summaries/record/queries.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
+import { isUnchecked } from './plain-words.ts';
 
 /** An attempt's mode, worded for use inside a sentence. */
 const modeWords = { practice: 'practice', timed: 'timed', 'from-memory': 'from memory' } as const;
@@ -16,7 +17,10 @@ const { titleOf } = publicKatas;
 export function EntryLine({ entry, check }: { entry: RecordEntry; check: EntryCheck }) {
   return (
     <li data-check={check}>
-      <p>{factsOf(entry)}</p>
+      <p>
+        {factsOf(entry)}
+        {isUnchecked(entry) && ' without a key: nobody checked it'}
+      </p>
       {check !== 'holds' && (
         <p className="text-ochre">
           {check === 'differs'

@@ -25,3 +25,12 @@ test('the record names the reviewers of the written work, or says that there wer
     'A and B, instructors on this site, accepted 2 of the 3 texts. The holder assessed the rest against an answer key.',
   );
 });
+
+test('the record says that nobody checked an outage of the holder’s own choice, unless an instructor did', () => {
+  const attempt = { id: '', number: 1, mode: 'timed' } as const;
+  const wordsOn = (incident: string, by: string | null) =>
+    whoAssessed([{ ...accepted(by), kind: 'analysis', incident, attempt, usedMs: 0 }]);
+  const personal = 'personal-01a2bfc7-e825-711b-bba0-a211b9969128';
+  expect(wordsOn(personal, null)).toContain('one analysis had no key, so nobody checked it');
+  expect(wordsOn(personal, 'A') + wordsOn('github-2018-10-21', null)).not.toContain('nobody');
+});

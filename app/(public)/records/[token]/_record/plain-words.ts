@@ -1,5 +1,6 @@
 /** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
 import type { Requirement } from '#content/kata-definition/requirement.ts';
+import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { standard } from '#content/standing/standard.ts';
 import type { RecordEntry } from '#server/summaries/record/queries.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
@@ -17,11 +18,25 @@ export function whoIssued(publicUrl: string): string {
   return host ? `the Quorum Dojo site at ${host}` : 'this Quorum Dojo site';
 }
 
+/** Whether its writer accepted it, without a key. */
+export const isUnchecked = (entry: RecordEntry): boolean =>
+  entry.kind === 'analysis' && isAddedIncident(entry.incident) && entry.writing.accepted?.by === null;
+
+export function whoAssessed(entries: readonly RecordEntry[]): string {
+  const unchecked = entries.filter(isUnchecked).length;
+  if (unchecked === 0) return whoAccepted(entries);
+  const which =
+    unchecked === 1
+      ? 'one analysis had no key, so nobody checked it'
+      : `${unchecked} analyses had no key, so nobody checked them`;
+  return `${whoAccepted(entries)} However, ${which}.`;
+}
+
 /**
  * Names the reviewers who accepted the written work. Self-assessment is never passed off as a review. An instructor may
  * have read and returned a self-assessed text, so the words say only who accepted what.
  */
-export function whoAssessed(entries: readonly RecordEntry[]): string {
+function whoAccepted(entries: readonly RecordEntry[]): string {
   const readers = entries.flatMap((entry) => {
     const accepted = (entry.kind === 'attempt' ? entry.argument : entry.writing)?.accepted;
     return accepted ? [accepted.by] : [];

@@ -1,6 +1,6 @@
 /** Test steps for a cohort with an incident of its own, whose every text holds a marker. */
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { someAnalysis } from '#content/katas/outage-postmortem/testing/some-analysis.ts';
 import { now } from '#domain/clock.ts';
 import { makeCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { joinCohort } from '#server/cohorts/cohort/members.ts';
@@ -49,7 +49,7 @@ export async function chosen(learner: Actor, url = fields.url): Promise<string> 
   return answer.slug;
 }
 
-export const analysisOf = (incident: string) => ({ ...goodGithubAnalysis, incident, quotation });
+export const analysisOf = (incident: string) => ({ ...someAnalysis(incident), quotation });
 
 /** Starts a timed attempt, saves a complete analysis, and returns the attempt's id. */
 export async function drafted(learner: Actor, incident: string): Promise<string> {

@@ -8,6 +8,7 @@ import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { Lock } from '#server/cohorts/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import type { Feedback } from '#server/work/writing/feedback.ts';
 import type { WritingRow } from '#server/work/writing/queries.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
@@ -33,6 +34,11 @@ export interface AnalysisDeskProps {
   asked: Mode | null;
   /** An instructor reviews this learner's work. */
   inCohort: boolean;
+  feedback: Feedback;
+  /** The learner has seen this incident's key, or submitted an analysis of it. */
+  sawKey: boolean;
+  /** They have done neither for any incident. */
+  isBeginner: boolean;
   work: Work;
   /** An open attempt on another incident. */
   elsewhere: { incident: string | null; mode: Mode } | null;

@@ -19,6 +19,7 @@ import { ActionBar, SubmitOrEnd } from './analysis-buttons.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { EndAnalysis } from './end-analysis.tsx';
 import { IncidentPane } from './incident-pane.tsx';
+import { barWords, keyWarning } from './key-words.ts';
 import { StartPage } from './start-page.tsx';
 import { useAnalysisAttempt, type AnalysisState } from './use-analysis-attempt.ts';
 import { useAnalysisCommands, type AnalysisCommands, type PaneName } from './use-analysis-commands.ts';
@@ -76,11 +77,15 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
       </Desk>
       <TabTitle attempt={active.attempt} clock={active.clock} />
       <ProseDiverged draft={work.draft} what="analysis" shape={analysisShape(page.incident.slug)} hasHistory />
+      {state.feedback.dialog}
       {asking && isOpen && work.draft.sync.kind !== 'diverged' && (
         <EndAnalysis
           as={asking}
           timed={timed}
           findings={findings}
+          caution={
+            timed ? barWords(page) : state.feedback.keyIsNew && `Submitting opens the key. ${keyWarning(page.inCohort)}`
+          }
           busy={controls.ending !== null}
           refusal={controls.refusal}
           onConfirm={() => void state.end(asking, () => setAsking(null))}
@@ -129,9 +134,10 @@ function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
         work={work}
         writing={isWriting}
         quotation={state.quotation}
+        below={controls.phase === 'open' ? state.feedback.below : undefined}
         over={controls.phase === 'open' ? null : { expired: controls.phase === 'overtime', submitted, drafts }}
       />
-      <ChecksPane bodyRef={commands.bodies.checks} findings={state.findings} answers={work.analysis.answers} />
+      <ChecksPane bodyRef={commands.bodies.checks} findings={state.findings} />
     </>
   );
 }

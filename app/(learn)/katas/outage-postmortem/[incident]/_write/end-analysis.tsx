@@ -1,5 +1,6 @@
 'use client';
 /** Asks before an analysis is submitted, or before a timed attempt ends without one. */
+import type { ReactNode } from 'react';
 import { leastWordsForReview, type Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { EndDialog, endings, type EndAs } from '#ui/attempt/end-dialog.tsx';
 import { flagged } from '#ui/prose/analysis/live-findings.ts';
@@ -9,13 +10,15 @@ interface EndAnalysisProps {
   as: EndAs;
   timed: boolean;
   findings: readonly Finding[];
+  /** What submitting costs, or what it needs. */
+  caution: ReactNode;
   busy: boolean;
   refusal: string | null;
   onConfirm(): void;
   onClose(): void;
 }
 
-export function EndAnalysis({ as, timed, findings, ...dialog }: EndAnalysisProps) {
+export function EndAnalysis({ as, timed, findings, caution, ...dialog }: EndAnalysisProps) {
   if (as === 'abandoned')
     return (
       <EndDialog
@@ -44,6 +47,7 @@ export function EndAnalysis({ as, timed, findings, ...dialog }: EndAnalysisProps
         Submitting {timed && 'stops the clock and '}ends the attempt. You can’t edit the analysis afterwards, unless it
         needs another try.
       </p>
+      {caution && <p>{caution}</p>}
       {flags.length > 0 && <CheckList findings={flags} />}
     </EndDialog>
   );

@@ -26,6 +26,8 @@ function submittedSentence({ state, words }: Pick<WritingRow, 'state' | 'words'>
       return `Time ran out. ${notReviewedSentence(words)}`;
     case 'waiting':
       return 'Submitted, but not checked yet.';
+    case 'missed':
+      return 'Not accepted.';
     case 'accepted':
       return 'Accepted.';
     case 'returned':

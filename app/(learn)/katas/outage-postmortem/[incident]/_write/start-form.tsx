@@ -10,19 +10,22 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
+import { barWords, isSpent, practiceWords } from './key-words.ts';
 import type { AnalysisStart } from './use-analysis-start.ts';
 
 export const mayStart = ({ elsewhere, lock, closed }: AnalysisDeskProps): boolean =>
   lock === null && closed === null && (elsewhere === null || elsewhere.mode === 'practice');
 
-const offersFor = (points: OpenPoints): Offer[] => [
+const offersFor = (page: AnalysisDeskProps, points: OpenPoints): Offer[] => [
   {
     mode: 'practice',
-    line: `Leave and come back at any time. A good analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
+    line: `${practiceWords(page)} A good analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
   },
   {
     mode: 'timed',
-    line: 'Starts with empty answers. A good analysis also earns “in time”, which the standard needs.',
+    line: isSpent(page)
+      ? 'Starts with empty answers. It can’t be accepted, because you’ve seen the key.'
+      : 'Starts with empty answers. A good analysis also earns “in time”, which the standard needs.',
   },
 ];
 
@@ -40,13 +43,14 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
   if (page.lock) return <LockedStart lock={page.lock} />;
   if (!mayStart(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
   const points = openPointsOf(grades);
-  const offers = offersFor(points);
+  const offers = offersFor(page, points);
   const last = page.attempts[0]?.state;
   const wasLeft = last?.kind === 'ended' && last.end === 'abandoned';
   // An hour of practice must be repeated for points or the standard, so only a first analysis without points begins there.
-  const firstTime = last === undefined && points === 'none';
+  const firstTime = last === undefined && page.isBeginner && points === 'none';
   const first =
-    offers.find(({ mode }) => mode === page.asked)?.mode ?? (firstTime || about || wasLeft ? 'practice' : 'timed');
+    offers.find(({ mode }) => mode === page.asked)?.mode ??
+    (firstTime || about || wasLeft || isSpent(page) ? 'practice' : 'timed');
   const limitMinutes = kata.limitMinutes + extraMinutes;
   return (
     <StartChoice
@@ -74,7 +78,7 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
       <p className="mt-3 text-13 text-ink-3">
         <span data-if="timed">
           {about && 'The clock ends your practice, and your text stays in your history. '}
-          {clockTerms} It needs at least {leastWordsForReview} words by then.{' '}
+          {clockTerms} It needs at least {leastWordsForReview} words by then. {barWords(page)}{' '}
         </span>
         {extraMinutes > 0 && `The time limit is ${kata.limitMinutes} minutes${extraText(extraMinutes)}. `}
         {page.inCohort ? 'An instructor reviews your analysis.' : 'After submitting, you check your own answers.'}

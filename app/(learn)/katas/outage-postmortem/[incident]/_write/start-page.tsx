@@ -15,6 +15,7 @@ import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
+import { isSpent } from './key-words.ts';
 import { mayStart, StartForm } from './start-form.tsx';
 import type { AnalysisState } from './use-analysis-attempt.ts';
 import { useAnalysisStart } from './use-analysis-start.ts';
@@ -91,7 +92,13 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
           </span>
         </p>
       )}
-      {countsAlready && page.closed === null && (
+      {isSpent(page) && (
+        <p className="note mt-4 block">
+          You’ve seen this incident’s key, so a new analysis of it is only for practice. For the standard,{' '}
+          <Link href={`/katas/${kata.slug}#incidents`}>analyse another incident</Link>.
+        </p>
+      )}
+      {countsAlready && !isSpent(page) && page.closed === null && (
         <p className="note mt-4">
           You’ve already analysed this incident. You can do it again, but the standard needs two different incidents.
         </p>

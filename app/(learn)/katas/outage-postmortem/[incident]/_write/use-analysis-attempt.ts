@@ -13,6 +13,7 @@ import { useQuotationCheck } from '#ui/prose/analysis/use-quotation-check.ts';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { useAnalysis } from './use-analysis.ts';
+import { useFeedback } from './use-feedback.tsx';
 
 export function useAnalysisAttempt(props: AnalysisDeskProps) {
   const { account, kata, stored, attempt: given } = props;
@@ -28,6 +29,7 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
   const { attempt, phase, clock } = controls;
   const hintNotes = useHintNotes(account, attempt, openHint);
   const quotation = useQuotationCheck({ incident, quotation: analysis.quotation, stored }, checkQuotation);
+  const feedback = useFeedback(props, analysis);
 
   const end = async (as: EndAs, onEnded: () => void) => {
     // Abandoned work stays in the history if it can be saved.
@@ -46,7 +48,8 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
     isWriting: active !== null && phase === 'open' && work.ready,
     hintNotes: phase === 'open' ? hintNotes : null,
     quotation,
-    findings: liveFindings(analysis, quotation),
+    feedback,
+    findings: liveFindings(analysis, quotation, attempt?.mode === 'practice'),
     end,
   };
 }

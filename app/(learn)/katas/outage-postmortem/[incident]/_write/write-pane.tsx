@@ -1,6 +1,6 @@
 'use client';
 /** The answers, with any notices above them. */
-import type { Ref } from 'react';
+import type { ReactNode, Ref } from 'react';
 import type { WritingRow } from '#server/work/writing/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -17,6 +17,7 @@ interface WritePaneProps {
   work: AnalysisInHand;
   writing: boolean;
   quotation: QuotationKnown;
+  below: ((index: number) => ReactNode) | undefined;
   /**
    * Set if the attempt ended while the page was open. Once the page knows the outcome, `submitted` is the submitted
    * analysis, or `drafts` is the path of the drafts if nothing could be submitted.
@@ -28,7 +29,7 @@ interface WritePaneProps {
   } | null;
 }
 
-export function WritePane({ bodyRef, sheetRef, work, writing, quotation, over }: WritePaneProps) {
+export function WritePane({ bodyRef, sheetRef, work, writing, quotation, below, over }: WritePaneProps) {
   const { analysis, write, draft } = work;
   const known = quotation === 'asking' || quotation === 'later' ? null : quotation;
   return (
@@ -45,6 +46,7 @@ export function WritePane({ bodyRef, sheetRef, work, writing, quotation, over }:
           analysis={analysis}
           onChange={write}
           readOnly={!writing}
+          below={below}
           quotationState={analysis.quotation.trim() !== '' && known && <QuotationState state={known} />}
         />
       </div>

@@ -1,6 +1,7 @@
 'use client';
 /** The desk for a returned text: the feedback, the new version and, for an analysis, the checks. */
 import { HowItStands } from '#app/(learn)/_written/how-it-stands.tsx';
+import { OwnMarks } from '#app/(learn)/_written/own-marks.tsx';
 import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';
@@ -9,7 +10,6 @@ import { Desk, Pane } from '#ui/desk/desk.tsx';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape, textShape } from '#ui/prose/drafting/prose-shape.ts';
-import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 import { useRevision, type PaneName } from './use-revision.ts';
 import { ResubmitButton, VersionPane } from './version-pane.tsx';
@@ -40,9 +40,7 @@ export function ReviseDesk(props: ReviseDeskProps) {
       >
         <FeedbackPane writing={writing} />
         <VersionPane name={name} writing={writing} revision={revision} />
-        {isAnalysis && (
-          <ChecksPane bodyRef={revision.checks} findings={revision.findings} answers={revision.analysis.answers} />
-        )}
+        {isAnalysis && <ChecksPane bodyRef={revision.checks} findings={revision.findings} />}
       </Desk>
       <ProseDiverged draft={work.draft} what={writing.kind} shape={shape} />
     </>
@@ -64,11 +62,9 @@ function FeedbackPane({ writing }: { writing: WritingDetail }) {
             </a>
           </p>
         )}
-        {writing.rubric && (
-          <div className="mt-5">
-            <RubricMarks rubric={writing.rubric} marks={writing.reviews.at(-1)?.marks ?? {}} />
-          </div>
-        )}
+        <div className="mt-5">
+          <OwnMarks writing={writing} marks={writing.reviews.at(-1)?.marks ?? {}} />
+        </div>
       </div>
     </Pane>
   );

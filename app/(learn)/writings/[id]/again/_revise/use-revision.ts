@@ -31,7 +31,7 @@ export function useRevision({ account, writing, draft: server, stored }: ReviseD
     { incident, quotation: analysis.quotation, stored: stored && isAnalysis },
     checkQuotation,
   );
-  const findings = isAnalysis ? liveFindings(analysis, quotation) : [];
+  const findings = isAnalysis ? liveFindings(analysis, quotation, writing.used?.mode === 'practice') : [];
   const ready = work.ready && holds(findings);
 
   const front = useFront<PaneName>('write');

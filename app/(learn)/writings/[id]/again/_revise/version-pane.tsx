@@ -1,6 +1,7 @@
 'use client';
 /** The fields of the new version, with the reviewer's remarks beside them. */
 import { useEffect, useRef } from 'react';
+import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
@@ -8,6 +9,7 @@ import { Pane } from '#ui/desk/desk.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
 import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';
 import { AnalysisSheet } from '#ui/prose/analysis/analysis-sheet.tsx';
+import { KeyReply } from '#ui/prose/analysis/key-reply.tsx';
 import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
 import { QuotationState } from '#ui/prose/quotation-state.tsx';
 import { ArgumentField } from './argument-field.tsx';
@@ -49,6 +51,7 @@ export function VersionPane({ name, writing, revision }: FieldsProps & { name: s
 
 function Fields({ writing, revision }: FieldsProps) {
   const { work, analysis, incident, quotation } = revision;
+  const keys = writing.rubric?.keys;
   const latest = writing.reviews.at(-1);
   const remarks = latest?.remarks.map((remark) => ({ ...remark, by: latest.by })) ?? [];
   const known = quotation === 'asking' || quotation === 'later' ? null : quotation;
@@ -60,6 +63,9 @@ function Fields({ writing, revision }: FieldsProps) {
       readOnly={!work.open}
       quotationState={analysis.quotation.trim() !== '' && known && <QuotationState state={known} />}
       remarks={remarks}
+      below={(index) =>
+        keys && <KeyReply question={questions[index]!} claims={analysis.claims} questionKey={keys[index]!} />
+      }
     />
   ) : (
     <ArgumentField

@@ -14,8 +14,9 @@ import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OwnField } from '#ui/incident/own-field.tsx';
+import { ClaimKeyField } from './claim-key-field.tsx';
 
-const empty: OwnIncidentFields = { title: '', url: '', text: '', key: '' };
+const empty: OwnIncidentFields = { title: '', url: '', text: '', key: '', claimKey: {} };
 
 const changedElsewhere =
   'Someone else has changed this incident since you opened it. Your changes weren’t saved. Save again to overwrite theirs.';
@@ -50,6 +51,7 @@ export function OwnForm({ cohort, incident }: OwnFormProps) {
         rows={8}
         hint="What a good analysis finds: the fallacy, the failure model, time, failure detection, consensus and prevention. Reviewers mark against it, and a learner sees it once their analysis is accepted."
       />
+      <ClaimKeyField {...field('claimKey')} />
       <RefusalNote message={refusal} className="" />
       <p className="flex flex-wrap gap-2">
         <Button type="submit" look="primary" size="big" aria-disabled={pending}>
@@ -86,11 +88,11 @@ function useOwnForm({ cohort, incident }: OwnFormProps, list: string) {
   useFreshPage();
   const issuesOf = () => ownIncidentFieldsSchema.safeParse(fields).error?.issues ?? [];
   const issues = checked ? issuesOf() : [];
-  const field = (name: keyof OwnIncidentFields) => ({
+  const field = <Name extends keyof OwnIncidentFields>(name: Name) => ({
     name,
     value: fields[name],
     error: issues.find(({ path }) => path[0] === name)?.message ?? null,
-    onChange: (value: string) => setTyped({ edited, fields: { ...fields, [name]: value } }),
+    onChange: (value: OwnIncidentFields[Name]) => setTyped({ edited, fields: { ...fields, [name]: value } }),
   });
   const finish = (answer: Exclude<OwnSaved, Refused>) => {
     if (answer.kind === 'done') {

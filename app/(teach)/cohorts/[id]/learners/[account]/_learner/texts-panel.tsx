@@ -29,6 +29,8 @@ function reviewWords(review: WritingItem['review']): string {
   switch (review.kind) {
     case 'incomplete':
       return 'Not finished in time';
+    case 'missed':
+      return 'Not accepted';
     case 'waiting':
       if (review.selfAssessed) return 'Self-assessed, awaiting review';
       return review.for === 'instructor' ? 'Awaiting review' : 'Awaiting self-assessment';

@@ -1,5 +1,5 @@
 /** An attempt's outcome in a word or two. */
-import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
+import { Check, Hourglass, RotateCcw, Scissors, X } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
 import { stepsPassedText } from '#contract/verdict/steps.ts';
 import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
@@ -15,6 +15,7 @@ export const reviewSigns: Record<Review, Sign> = {
   accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
   returned: { tone: 'caution', glyph: RotateCcw, word: 'Returned' },
   waiting: { tone: 'caution', glyph: Hourglass, word: 'Waiting' },
+  missed: { tone: 'none', glyph: X, word: 'Not accepted' },
   incomplete: { tone: 'none', glyph: Scissors, word: 'Unfinished' },
 };
 

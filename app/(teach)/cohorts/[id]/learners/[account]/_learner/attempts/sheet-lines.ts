@@ -130,6 +130,7 @@ const reviewed: Record<WritingItem['review']['kind'], string> = {
   accepted: 'accepted',
   returned: 'returned',
   waiting: 'awaiting review',
+  missed: 'not accepted',
   incomplete: 'not finished in time',
 };
 

@@ -4,8 +4,10 @@ import type { Question } from '#content/katas/outage-postmortem/questions.ts';
 
 export function QuestionTerms({ question: { id, terms } }: { question: Question }) {
   return (
-    <div className="text-13 text-ink-2">
-      <p>{terms}</p>
+    <div className="mb-3 text-13 text-ink-2">
+      <p>
+        {terms} {id === 'fallacy' && 'There are eight:'}
+      </p>
       {id === 'fallacy' && (
         <ol className="mt-1 list-inside list-decimal columns-[16rem_2] text-ink" aria-label="The eight fallacies">
           {eightFallacies.map((fallacy) => (

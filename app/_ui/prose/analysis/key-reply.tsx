@@ -1,0 +1,81 @@
+/** What the key says to one answer: whether its claim holds, the model answer and the report's line. */
+import { Check, Circle, Scale, X } from 'lucide-react';
+import { conceptOf } from '#content/concepts/concepts.ts';
+import { judgeClaim, type ClaimResult, type Claims } from '#content/katas/outage-postmortem/claims.ts';
+import type { Question } from '#content/katas/outage-postmortem/questions.ts';
+import type { QuestionKey } from '#content/prose/claim-key.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { Status, type Sign } from '#ui/signs/status.tsx';
+import { ProseText } from '../prose-text.tsx';
+import './claims.css';
+
+const signs: Record<ClaimResult['verdict'], Sign> = {
+  right: { tone: 'held', glyph: Check, word: 'The claim is right' },
+  defensible: { tone: 'held', glyph: Scale, word: 'The claim is defensible' },
+  wrong: { tone: 'broken', glyph: X, word: 'The claim is wrong' },
+  missing: { tone: 'none', glyph: Circle, word: 'The claim is missing' },
+};
+
+interface KeyReplyProps {
+  question: Question;
+  /** Undefined for a text from a version without claims. */
+  claims: Claims | undefined;
+  questionKey: QuestionKey;
+}
+
+export function KeyReply({ question, claims, questionKey: { claimKey, answer, quote } }: KeyReplyProps) {
+  const result = claims && judgeClaim(question, claims, claimKey);
+  if (!claims && !answer) return null;
+  return (
+    <div className="key-reply" data-verdict={result?.verdict}>
+      {result && <Result {...result} />}
+      {result === null && <p className="text-ink-2">The key leaves this claim to the reviewer.</p>}
+      {answer && (
+        <div>
+          <h4 className="text-12 font-normal text-ink-3">Model answer</h4>
+          <div className="rubric-line mb-0">
+            <ProseText text={answer} />
+          </div>
+        </div>
+      )}
+      {quote && (
+        <div>
+          <h4 className="text-12 font-normal text-ink-3">From the report</h4>
+          <blockquote className="rubric-line mb-0 italic" translate="no">
+            “{quote}”
+          </blockquote>
+        </div>
+      )}
+    </div>
+  );
+}
+
+const withOr = new Intl.ListFormat('en-GB', { type: 'disjunction' });
+
+function Result({ verdict, chosen, right }: ClaimResult) {
+  const { tone, glyph, word } = signs[verdict];
+  return (
+    <div aria-live="polite" className="grid gap-0.5">
+      <Status tone={tone} glyph={glyph} small>
+        {word}
+      </Status>
+      {chosen.map(
+        ({ choice, verdict: own, why }) =>
+          (why !== '' || own === 'wrong') && (
+            <p key={choice.id}>
+              {chosen.length > 1 && `“${choice.name}” is ${own}. `}
+              <bdi>{visibleText(why)}</bdi>{' '}
+              {own === 'wrong' && (
+                <a href={`/concepts/${choice.concept}`} target="_blank">
+                  Read about “{conceptOf(choice.concept).name}”
+                </a>
+              )}
+            </p>
+          ),
+      )}
+      {verdict !== 'right' && (
+        <p className="text-ink-2">The key has {withOr.format(right.map(({ name }) => `“${name}”`))}.</p>
+      )}
+    </div>
+  );
+}
