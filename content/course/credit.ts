@@ -1,6 +1,7 @@
 /** What a learner's work earns in homework: the part of a grade that needs neither an instructor nor a clock. Pure. */
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import type { Assignment, Course } from './course.ts';
+import { markedFraction, markedOf, timelyTexts, type Marked } from './marked.ts';
 import type { Missing } from './missing-words.ts';
 import { missingOf } from './missing.ts';
 import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
@@ -19,13 +20,15 @@ export interface Credit {
   state: 'met' | 'in-review' | 'returned' | 'no-sentence' | 'open';
   /** Empty once it is met, and for an exam. */
   missing: readonly Missing[];
-  /** Null without partial credit. */
+  /** Null without partial credit, and for a kata without stages. */
   shares: Shares | null;
+  /** Set if a reviewer's marks earn points. They then replace the share for the rest. */
+  marked?: Marked | undefined;
   /** When all of the work had been submitted, in ms since 1970. Null until all of it is accepted. */
   metMs: number | null;
   /** When all that the due time covers was submitted, accepted or not. Null while some is missing. */
   submittedMs: number | null;
-  /** The same for just the work that earns stages' shares, and its sentence. Null if no stage earns one. */
+  /** The same for just the work that earns shares, and its sentence. Null if none does. */
   sharedMs: number | null;
   /** Set while the points may be too low through no fault of the learner. */
   pending?: Pending | undefined;
@@ -43,7 +46,7 @@ export function homeworkCreditOf(
   const own = ofAssignment(all, assignment, course);
   const counted = inScope(own, scope);
   const credit = creditOf(counted, assignment);
-  if (credit.state === 'met') return credit;
+  if (credit.state === 'met' && credit.earned === assignment.points) return credit;
 
   const gainsFrom = (more: readonly WorkItem[]): boolean => {
     if (more.length === 0) return false;
@@ -69,29 +72,41 @@ function asPass(submission: SubmissionItem, { definition }: Assignment): Submiss
   return { ...submission, outcome: 'passed', part: asked?.part ?? null };
 }
 
-function creditOf(counted: readonly WorkItem[], { definition: kata, points, partial, earlier }: Assignment): Credit {
+function creditOf(counted: readonly WorkItem[], assignment: Assignment): Credit {
+  const { definition: kata, points, partial, earlier, markedText } = assignment;
   const { slug } = kata;
-  const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
+  const texts = markedText ? timelyTexts(counted, markedText) : [];
+  const marked = markedText && markedOf(texts, markedText);
+  const submitted = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
+  // An argument needs no acceptance, unless its points depend on one.
+  const lacksMarks = marked?.awaitsReview && !texts.some((text) => text.marked?.review.kind === 'accepted');
+  const work = submitted.kind === 'met' && lacksMarks ? { ...submitted, kind: 'in-review' as const } : submitted;
   const parts = { work, sentence: earlier && kata.explanation ? sentenceOf(counted, slug) : null };
   const state = stateOf(parts);
-  const shares = partial ? sharesOf(counted, kata, parts) : null;
+  const staged = partial ? sharesOf(counted, kata, parts) : null;
+  const shares = staged && marked ? { ...staged, rest: null } : staged;
   const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
   const coveredMs = earlier?.datesOnly ? submittedMsOf(work) : lastMs;
-  const best = shares && counted.find(({ id }) => id === shares.submission);
+  const best = shares
+    ? counted.find(({ id }) => id === shares.submission)
+    : texts.findLast((text) => text.marked && marked?.texts.includes(text.marked.id))?.first;
   const sentenceMs = earlier?.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
   return {
-    earned: roundPoints(points * fractionEarned({ state, shares })),
+    earned: roundPoints(points * fractionEarned({ state, shares, marked })),
     state,
     missing: missingOf(counted, kata, parts),
     shares,
+    marked,
     metMs: state === 'met' ? lastMs : null,
     submittedMs: coveredMs < Infinity ? coveredMs : null,
     sharedMs: best ? Math.max(best.at.getTime(), sentenceMs) : null,
   };
 }
 
-export const fractionEarned = ({ state, shares }: Pick<Credit, 'state' | 'shares'>): number =>
-  state === 'met' ? 1 : shares ? fractionOf(shares) : 0;
+export function fractionEarned({ state, shares, marked }: Pick<Credit, 'state' | 'shares' | 'marked'>): number {
+  if (marked) return markedFraction(marked, shares);
+  return state === 'met' ? 1 : shares ? fractionOf(shares) : 0;
+}
 
 function stateOf({ work, sentence }: Parts): Credit['state'] {
   if (work.kind === 'open') return 'open';

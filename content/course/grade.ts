@@ -65,6 +65,7 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
       state: credit.state,
       missing: credit.missing,
       shares: credit.shares,
+      marked: credit.marked,
       metMs: credit.metMs,
       submittedMs: credit.submittedMs,
       outside: set ? undefined : credit.outside,

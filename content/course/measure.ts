@@ -77,7 +77,9 @@ const leavesWork = ({ missing, adjusted, points, outOf }: Grade): boolean =>
 
 /** Whether the points say nothing yet: an exam is not over, or the work waits for the judge or an instructor. */
 export const isUndecided = (grade: Grade): boolean =>
-  grade.exam ? lacksFigure(grade) : grade.adjusted === 'no' && (grade.state === 'in-review' || Boolean(grade.pending));
+  grade.exam
+    ? lacksFigure(grade)
+    : grade.adjusted === 'no' && (grade.state === 'in-review' || Boolean(grade.pending ?? grade.marked?.awaitsReview));
 
 /** Says of each kata whether its code needs no more work. One that is not `required` may also be set aside. */
 export const withDone = (

@@ -8,7 +8,7 @@ import { wallSchema } from '#contract/teaching/wall-schema.ts';
 import { plainTextOrEmpty } from '#contract/text/plain-text.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 
-export type TermsKata = Pick<Kata, 'languages' | 'stages' | 'own'>;
+export type TermsKata = Pick<Kata, 'languages' | 'stages' | 'prose' | 'own'>;
 
 /** The ticks that other terms depend on. */
 interface Ticks {
@@ -58,8 +58,8 @@ export const termsSchema = z.object({
   partial: term(z.boolean().default(false), {
     label: 'Partial credit',
     input: 'tick',
-    hint: 'Each stage earns a share, up to the first that doesn’t pass.',
-    applies: (_, kata) => Boolean(kata.stages?.length),
+    hint: 'Code earns a share per stage, up to the first that doesn’t pass. Written work earns its marks.',
+    applies: (_, kata) => Boolean(kata.stages?.length) || kata.prose !== undefined,
   }),
   /** Empty for all, which also admits languages that are added later. */
   languages: term(z.array(languageSchema).max(languages.length).readonly().default([]), {

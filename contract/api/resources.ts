@@ -60,6 +60,12 @@ const sharesSchema = z.object({
   awaitsReview: z.boolean().optional().describe('True if an acceptance would earn one more share.'),
 });
 
+const markedSchema = z.object({
+  met: z.number().describe('How many of the rubric’s `lines` are met. One that is partly met counts half.'),
+  lines: z.int(),
+  awaitsReview: z.boolean().optional().describe('True if a text that awaits review could earn more.'),
+});
+
 const adjustmentSchema = z.object({
   points: z.number().nullable(),
   dueAt: time.nullable(),
@@ -101,7 +107,8 @@ const gradeSchema = z.object({
   lateness: z.enum(['not-late', 'overdue', 'late', 'excused']).describe('`overdue`: the work is still missing.'),
   earned: z.number().optional().describe('What the work earns without adjustments.'),
   missing: z.array(z.string()).optional().describe('What the work lacks, such as `pass`, `sentence` or `review`.'),
-  shares: sharesSchema.nullable().optional().describe('Null without partial credit.'),
+  shares: sharesSchema.nullable().optional().describe('Null without partial credit, and for a kata without stages.'),
+  marked: markedSchema.optional().describe('Present if a reviewer’s marks earn points. A line is worth half a stage.'),
   adjusted: z
     .enum(['no', 'yes', 'overtaken'])
     .optional()

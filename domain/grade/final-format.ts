@@ -14,6 +14,13 @@ const sharesSchema = z.object({
   awaitsReview: z.literal(true).optional(),
 });
 
+const markedSchema = z.object({
+  met: z.number(),
+  lines: z.int(),
+  texts: z.array(z.string()),
+  awaitsReview: z.literal(true).optional(),
+});
+
 const missingSchema = z.enum([
   'pass',
   'from-memory',
@@ -47,6 +54,7 @@ const storedGradeSchema = z.object({
   state: z.enum(['met', 'in-review', 'returned', 'no-sentence', 'open']),
   missing: z.array(missingSchema).readonly(),
   shares: sharesSchema.nullable(),
+  marked: markedSchema.optional(),
   metMs: z.number().nullable(),
   submittedMs: z.number().nullable(),
   outside: z.enum(['early', 'after-close']).optional(),

@@ -51,6 +51,13 @@ const outsideWords = {
 /** Why work that would have earned more did not. Empty if there is none. */
 export const whyNotCounted = ({ outside }: OwnGrade): string => (outside ? outsideWords[outside] : '');
 
+/** What a reviewer's marks have earned. Empty if they earn no points. */
+export function markedWords({ marked, adjustedPoints }: OwnGrade): string {
+  if (!marked || adjustedPoints !== null) return '';
+  if (marked.texts.length === 0) return 'Your written work earns points by its marks.';
+  return `Your written work has ${marked.met} of ${marked.lines} marks.`;
+}
+
 /** What the remaining points depend on. Empty if nothing can change them. */
 export function outlookWords(grade: OwnGrade): string {
   const { outOf, state, missing, shares, languages, adjustedPoints } = grade;
@@ -61,7 +68,7 @@ export function outlookWords(grade: OwnGrade): string {
   const condition = languages !== null && state === 'open' ? ` The code must be in ${languages}.` : '';
   const them = outOf === 1 ? 'it' : 'them';
   if (only === 'pass' && shares === null) return `Only a timed pass earns ${them}.${condition}`;
-  const lead = isUnscored(grade) && shares === null ? `To earn ${them}, you need` : 'Still missing:';
+  const lead = isUnscored(grade) && shares === null && !grade.marked ? `To earn ${them}, you need` : 'Still missing:';
   return `${sharesWords(shares)} ${lead} ${missingWords(missing)}.${condition}`.trim();
 }
 

@@ -5,7 +5,16 @@ import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { ExamLine } from './exam-line.tsx';
 import { GradeChanges } from './grade-changes.tsx';
-import { dueVerb, forAssignment, keyOf, outlookWords, pointsWords, scoreWords, whyNotCounted } from './grade-words.ts';
+import {
+  dueVerb,
+  forAssignment,
+  keyOf,
+  markedWords,
+  outlookWords,
+  pointsWords,
+  scoreWords,
+  whyNotCounted,
+} from './grade-words.ts';
 import { TurnPage } from './turn-page.tsx';
 import { useDateWords } from './use-date-words.ts';
 
@@ -50,7 +59,7 @@ export function GradeLine({ grade, afterPass }: { grade: OwnGrade; afterPass: bo
       {due && verb && <When verb={verb} date={due} />}
       {closes && owed && (closes.atMs === due?.atMs ? ', when it closes' : <When verb="closes" date={closes} />)}
       {phase === 'closed' && points < outOf && <When verb="closed" date={closes!} />}. {whyNotCounted(grade)}{' '}
-      {outlookWords(grade)}
+      {markedWords(grade)} {outlookWords(grade)}
     </span>
   );
 }

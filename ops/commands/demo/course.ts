@@ -23,7 +23,7 @@ const homework: readonly { kata: string; title: string; days: Days; points: numb
   { kata: 'logical-clocks', title: 'Clocks', days: [63, 35, -28], points: 20 },
   { kata: 'raft-election', title: 'Raft', days: [56, 7, -28], points: 30, partial: true },
   { kata: 'idempotent-payments', title: 'Payments', days: [42, -7, -28], points: 30 },
-  { kata: 'outage-postmortem', title: 'Postmortems', days: [28, -21, -28], points: 20 },
+  { kata: 'outage-postmortem', title: 'Postmortems', days: [28, -21, -28], points: 20, partial: true },
 ];
 
 export const homeworkOf = (cohortId: string, now: Date): Rows['assignments'] =>

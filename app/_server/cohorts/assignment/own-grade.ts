@@ -20,7 +20,7 @@ export interface InForce {
 
 export interface OwnGrade extends Pick<
   Grade,
-  'title' | 'points' | 'outOf' | 'state' | 'missing' | 'lateness' | 'movedMinutes' | 'outside'
+  'title' | 'points' | 'outOf' | 'state' | 'missing' | 'lateness' | 'movedMinutes' | 'outside' | 'marked'
 > {
   /** Null while it is secret: an exam's until the start, and a cohort's own until its homework opens. */
   kata: string | null;
@@ -103,6 +103,7 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
     cohortId: course.enrolment.cohortId,
     cohort: reader.inSeveral ? course.cohort : null,
     shares: kata !== null && shares ? { held: shares.held, stages: shares.stages } : null,
+    marked: grade.marked,
     languages: kata && earningWords(assignment, assignment.definition),
     opens: dated(grade.opensMs),
     due: dated(grade.dueMs),

@@ -25,6 +25,7 @@ export interface Entry {
   isSet: boolean;
   terms: Terms;
   earlier: EarlierRules | null;
+  beforeMarks?: boolean | undefined;
 }
 
 export interface EditableCourse {
@@ -52,6 +53,7 @@ export async function readEditable(reading: Prisma.TransactionClient, id: string
     isSet: row.isSet,
     terms: applying(termsOf(row, stored), definitionOf(row, stored)),
     earlier: earlierRulesOf(row, stored),
+    beforeMarks: row.beforeMarks,
   }));
   const { timeZone, closedUntilPass, incidents } = stored;
   return { entries, zone: storedZone(timeZone), closedUntilPass, incidents: incidents.length || null };

@@ -127,3 +127,13 @@ it('an assistant reads the course, but changes nothing', async () => {
   expect((await Promise.all(tries)).map(({ kind }) => kind)).toEqual(Array(4).fill('refused'));
   expect(await loggedIn(cohortId)).toEqual([]);
 });
+
+it('an argument’s share from before marks outlasts edits, until partial credit is turned off', async () => {
+  const { cohort: cohortId, change, entry } = await someEditor();
+  const kata = 'idempotent-payments';
+  await database().assignment.create({ data: { cohortId, kata, partial: true, beforeMarks: true } });
+  await change(kata, { due: friday });
+  expect((await entry(kata)).beforeMarks).toBe(true);
+  for (const partial of [false, true]) await change(kata, { partial });
+  expect((await entry(kata)).beforeMarks).toBe(false);
+});

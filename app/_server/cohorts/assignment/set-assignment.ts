@@ -122,7 +122,11 @@ async function dropWindows(
 /** The row gets a title, and with it today's rules. `before` is null for a new assignment. */
 async function store(editing: Editing, { id, kata, number }: Place, before: Terms | null, after: Terms): Promise<void> {
   const { transaction, cohort: cohortId, log } = editing;
-  const columns = { ...columnsOf(after), isSet: true };
+  const columns = {
+    ...columnsOf(after),
+    isSet: true,
+    ...(!(before?.partial && after.partial) && { beforeMarks: false }),
+  };
   await transaction.assignment.upsert({
     where: { cohortId_id: { cohortId, id } },
     create: { cohortId, kata, number, ...columns },

@@ -6,8 +6,8 @@ import { totalOf } from '#content/course/points.ts';
 import { isPast } from '#content/course/window.ts';
 
 /** Whether an acceptance alone would raise the points. It never changes adjusted ones. */
-export const awaitsReview = ({ adjusted, state, shares }: Grade): boolean =>
-  adjusted === 'no' && (state === 'in-review' || shares?.awaitsReview === true);
+export const awaitsReview = ({ adjusted, state, shares, marked }: Grade): boolean =>
+  adjusted === 'no' && (state === 'in-review' || (marked ?? shares)?.awaitsReview === true);
 
 /** Whether the learner has done the rest, and only a sentence or a revision keeps them from all of the points. */
 export const lacksOnlyWriting = ({ adjusted, state }: Grade): boolean =>
@@ -38,7 +38,7 @@ export const isStillExamined = ({ pending }: Grade): boolean => pending === 'att
  * verdict and the review. Homework's other figures never wait: an empty cell could erase those of an earlier import.
  */
 export function scoreOf(grade: Grade, atMs: number): number | null {
-  const isUndecided = grade.state === 'in-review' || grade.pending !== undefined;
+  const isUndecided = grade.state === 'in-review' || grade.marked?.awaitsReview || grade.pending !== undefined;
   const waits = stillHasTime(grade, atMs) || (hasNothing(grade) && isUndecided);
   return waits ? null : pointsOf(grade);
 }

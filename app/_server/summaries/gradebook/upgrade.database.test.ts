@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import Papa from 'papaparse';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { decodeAnalysis } from '#domain/writing/texts.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { releasedDatabase } from '#prisma/testing/released-database.ts';
 import { query } from '#prisma/testing/tables.ts';
@@ -122,4 +123,14 @@ test('a missing sentence makes nobody late in a course that had no points', asyn
     `delete from "Writing" where id in (${sentences})`,
   );
   expect(row).toMatchObject({ idempotent_payments_points: '0', idempotent_payments_late: 'no' });
+});
+
+test('analyses and arguments from before claims and marks keep their rules, and every text opens', async () => {
+  const kata = 'idempotent-payments';
+  await upgrade('92a27e30', [`update "Assignment" set partial = true where kata = '${kata}'`]);
+  const assignments = await database().assignment.findMany({ where: { kata, examMinutes: null } });
+  expect(new Set(assignments.map(({ beforeMarks }) => beforeMarks))).toEqual(new Set([true]));
+  const analyses = await database().writing.findMany({ where: { kind: 'analysis' }, include: { attempt: true } });
+  expect(new Set(analyses.map(({ attempt }) => attempt!.beforeClaims))).toEqual(new Set([true]));
+  for (const { text } of analyses) expect(decodeAnalysis(text).claims).toBeUndefined();
 });

@@ -2,6 +2,7 @@
  * What homework should earn, by a second reading of the window rule. It takes the dates from the rows and all of the
  * learner's work from their own reader, and lets the grading see only an assignment without dates. The zone must be UTC.
  */
+import { findKata } from '#content/catalogue.ts';
 import { gradesOf } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { courseWith, member, someAssignment } from '#content/testing/grade-in.ts';
@@ -37,7 +38,8 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
       (+item.attempt.startedAt >= (opensMs ?? 0) && firstMs(item) < (closesMs ?? Infinity) + 60_000);
 
     const earlier = title === null ? { locked: false, datesOnly: false } : null;
-    const course = courseWith(someAssignment(kata, { points, partial, earlier }));
+    const markedText = partial && !earlier ? findKata(kata)!.prose : undefined;
+    const course = courseWith(someAssignment(kata, { points, partial, earlier, markedText }));
     const creditFor = (items: readonly WorkItem[]) => {
       const { earned, state, submittedMs } = gradesOf(items, course, learner, 0)[0]!;
       return { earned, state, submittedMs };

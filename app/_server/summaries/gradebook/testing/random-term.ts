@@ -186,7 +186,7 @@ function proseOf({ kind, incident }: Pick<Writing, 'kind' | 'incident'>): object
   if (kind === 'explanation') return { sentence };
   if (kind === 'argument') return { argument: `${sentence} `.repeat(6) };
   const analysis = analysisOf(incident!);
-  return { ...analysis, answers: analysis.answers.map((answer) => `${answer} ${sentence}`) };
+  return { ...analysis, answers: analysis.answers.map((answer) => `${answer} ${now().getTime()}`) };
 }
 
 /** Writes the sentence, and answers every return. */
@@ -208,7 +208,8 @@ async function marked({ random, learner }: Turn) {
   if (texts.length === 0) return null;
   const waiting = texts.filter(({ reviews }) => reviews.length === 0);
   const text = random.pick(waiting.length > 0 && random.chance(0.6) ? waiting : texts);
-  const marks = Object.fromEntries(rubricOf(text).lines.map(({ id }) => [id, 'met']));
+  const first = text.reviews.length % 2 === 0 ? 'met' : 'partly';
+  const marks = Object.fromEntries(rubricOf(text).lines.map(({ id }, index) => [id, index === 0 ? first : 'met']));
   return { writing: text.id, marks, seen: text.reviews.at(-1)?.id ?? null };
 }
 

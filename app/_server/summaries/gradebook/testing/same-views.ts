@@ -46,8 +46,10 @@ export async function expectFilesToAgree(entry: Entry): Promise<void> {
   expect(await cellsIn('gradebook.csv', [...names, 'total'], entry)).toEqual([...figures, totalOf(grades)]);
   expect(await cellsIn('gradebook.xlsx', titles, entry)).toEqual(figures);
 
-  const scores = grades.map(({ points, adjusted, state, dueMs }) =>
-    points === 0 && adjusted === 'no' && (state === 'in-review' || atMs < dueMs! + 60_000) ? null : points,
+  const scores = grades.map(({ points, adjusted, state, marked, dueMs }) =>
+    points === 0 && adjusted === 'no' && (state === 'in-review' || marked?.awaitsReview || atMs < dueMs! + 60_000)
+      ? null
+      : points,
   );
   for (const platform of ['canvas', 'moodle', 'brightspace'] as const)
     expect(await cellsIn(`gradebook-${platform}.csv`, titles, entry)).toEqual(scores);

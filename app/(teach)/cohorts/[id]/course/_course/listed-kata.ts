@@ -8,6 +8,7 @@ export const listedKata = ({
   status,
   languages,
   stages,
+  prose,
   fromMemory,
   explanation,
   own,
@@ -20,6 +21,7 @@ export const listedKata = ({
   canBeSet: status === 'open' && !own?.withdrawn,
   languages,
   stages,
+  prose,
   fromMemory,
   asksSentence: explanation !== undefined,
 });

@@ -41,6 +41,10 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
       `${isTurned ? 'Changing “Supervised” deletes' : 'This doesn’t move'} its other dates, which ${counted(others, 'learner or section has', 'learners or sections have')}.`,
     terms.partial &&
       !terms.supervised &&
+      entry?.beforeMarks &&
+      'Here the argument earns its share whatever its marks, as in earlier versions. To change that, save without partial credit, then tick it again.',
+    terms.partial &&
+      !terms.supervised &&
       unstaged &&
       `${counted(unstaged, 'learner has', 'learners have')} timed failures whose verdicts lack today’s stages. Ask an operator to run \`regrade\`, which supplies them.`,
   ].filter(isSaid);

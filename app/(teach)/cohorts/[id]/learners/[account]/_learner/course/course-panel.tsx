@@ -74,7 +74,7 @@ interface GradeLineProps extends Pick<CoursePanelProps, 'place' | 'submissions' 
 }
 
 function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) {
-  const { state, points, outOf, missing, shares, outside, submittedMs, lateness, exam, pending } = grade;
+  const { state, points, outOf, missing, shares, marked, outside, submittedMs, lateness, exam, pending } = grade;
   const { glyph, word } = states[state];
   const title = visibleText(grade.title);
   return (
@@ -102,6 +102,11 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
           </p>
         )}
         {shares && grade.earned > 0 && state !== 'met' && <SharesLine shares={shares} submissions={submissions} />}
+        {marked && marked.texts.length > 0 && (
+          <p className="text-ink-2">
+            Written work: {marked.met} of {marked.lines} marks
+          </p>
+        )}
         {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(missing)}</p>}
         {outside && <p className="text-ochre">{outsideWords[outside]}</p>}
         <DateLines grade={grade} when={when} />

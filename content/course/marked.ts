@@ -1,0 +1,78 @@
+/** Partial credit for written work: the marks that a reviewer gives are the points. Pure. */
+import { sumOfMarks, type Marks } from '../prose/rubric.ts';
+import { countsInTime, isGivenUp } from '../standing/evidence.ts';
+import { countedIncident, type WorkItem, type WritingItem } from '../standing/work.ts';
+import type { Shares } from './shares.ts';
+
+export interface Marked {
+  /** `met` of the `lines` that the kata's texts have between them. A line that is partly met counts half. */
+  met: number;
+  lines: number;
+  /** The ids of the versions that have those marks. */
+  texts: string[];
+  /** Present if a text that awaits review could earn more. */
+  awaitsReview?: true | undefined;
+}
+
+/** In the rubric of an analysis, and in that of an argument. Rubrics are secret, so a test compares them with this. */
+export const linesPerText = 6;
+
+/** A line is worth half a stage, so that an argument earns three tenths of the points beside seven stages. */
+export const markedFraction = ({ met, lines }: Marked, shares: Shares | null): number =>
+  (2 * (shares?.held ?? 0) + met) / (2 * (shares?.stages ?? 0) + lines);
+
+/** The text of one timed attempt. */
+export interface TimelyText {
+  /** The version that was in time. */
+  first: WritingItem;
+  /** The version whose marks count. */
+  marked: WritingItem | undefined;
+  waits: boolean;
+}
+
+/** `work` must be as the cohort counts it. */
+export function timelyTexts(work: readonly WorkItem[], kind: 'analysis' | 'argument'): TimelyText[] {
+  const texts = work
+    .filter((item): item is WritingItem => item.kind === kind && item.review.kind !== 'incomplete')
+    .toSorted((one, other) => one.at.getTime() - other.at.getTime());
+  return [...Map.groupBy(texts, ({ attempt }) => attempt?.id).values()].flatMap((versions) => {
+    const first = versions[0]!;
+    const { attempt, at } = first;
+    if (attempt === null || attempt.mode === 'practice' || !countsInTime(attempt, at)) return [];
+    // As with stages, giving an attempt up takes no argument's share back.
+    if (kind === 'analysis' && isGivenUp(attempt)) return [];
+    return { first, marked: markedAmong(versions), waits: versions.at(-1)!.review.kind === 'waiting' };
+  });
+}
+
+/** The last that the cohort has marked, unless another cohort has accepted a later one with marks as good. */
+function markedAmong(versions: readonly WritingItem[]): WritingItem | undefined {
+  const own = versions.findLastIndex(({ marking }) => marking?.byCohort);
+  return versions
+    .filter(({ marking }, index) => marking && index >= own)
+    .toSorted((one, other) => sumOfMarks(marksOn(one)) - sumOfMarks(marksOn(other)))
+    .at(-1);
+}
+
+export const marksOn = (text: WritingItem | undefined): Marks => text?.marking?.marks ?? {};
+
+const metIn = ({ marked }: TimelyText): number => sumOfMarks(marksOn(marked));
+
+/** The best argument counts, or the best analyses of two different incidents. */
+export function markedOf(texts: readonly TimelyText[], kind: 'analysis' | 'argument'): Marked {
+  const need = kind === 'analysis' ? 2 : 1;
+  const bestBy = (worth: (text: TimelyText) => number) => {
+    const ranked = texts.toSorted((one, other) => worth(other) - worth(one));
+    const bySubject = Map.groupBy(ranked, ({ first }) => countedIncident(first));
+    const best = [...bySubject.values()].slice(0, need).map(([text]) => text!);
+    return { best, met: best.reduce((sum, text) => sum + worth(text), 0) };
+  };
+  const { best, met } = bestBy(metIn);
+  const atBest = bestBy((text) => (text.waits ? linesPerText : metIn(text))).met;
+  return {
+    met,
+    lines: need * linesPerText,
+    texts: best.flatMap(({ marked }) => marked?.id ?? []),
+    ...(atBest > met && { awaitsReview: true }),
+  };
+}
