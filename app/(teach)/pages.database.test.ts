@@ -62,7 +62,7 @@ describe('reviews', () => {
     const together = `/reviews/explanations/${kata}?cohort=${cohort}`;
     const writing = (await selectOptionalWriting(instructor, ids[1]!))!;
     const viewFrom = (page?: string) => selectQueueView(instructor, writing, { cohort }, page);
-    expect(await viewFrom()).toMatchObject({ previous, here, next, afterwards: next });
+    expect(await viewFrom()).toMatchObject({ previous, here, filter: { cohort }, afterwards: null });
     expect(await viewFrom('first')).toMatchObject({ afterwards: together });
     expect(await viewFrom(ids[0])).toMatchObject({ afterwards: `${together}&after=${ids[0]}` });
 

@@ -59,6 +59,7 @@ export const serverActions = {
   'writing/submitExplanation': doneBy(signedIn),
   'incident/savePersonalIncidentByForm': formOf(signedIn),
   'spotting/submitSpotting': doneBy(signedIn),
+  'review/takeNext': doneBy(signedIn),
   'publication/checkQuotation': doneBy(signedIn),
 
   // Mail goes to the caller's own address, and a confirmation link works only for its own account.
@@ -71,6 +72,7 @@ export const serverActions = {
   'attempt/endAttempt': partOfExam(doneBy(['owner'])),
   'attempt/openHint': partOfExam(doneBy(['owner'])),
   'attempt/compareCopy': partOfExam(doneBy(['owner'])),
+  'writing/checkAnswer': doneBy(['owner']),
   'writing/submitRevision': doneBy(['owner']),
   'token/revokeTokenByForm': formOf(['owner']),
   'record/makeOwnRecord': doneBy(['owner']),
@@ -78,6 +80,7 @@ export const serverActions = {
 
   // Reviews: mayReview and maySelfAssess (writing/policy.ts). Nobody in a cohort assesses themselves.
   'review/submitReview': doneBy(instructors),
+  'review/keepOpen': doneBy(instructors),
   'review/submitAcceptances': doneBy(instructors),
   'review/submitSelfAssessment': doneBy([]),
 

@@ -1,9 +1,9 @@
-/** Leads to the oldest text that matches the filter, or says that there is none. */
+/** Leads to the oldest free text that matches the filter, or says that there is none. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { takeNextText } from '#server/work/review/next-text.ts';
 import { filterOf, reviewAddress, type Query, type QueueFilter } from '#server/work/review/queue-filter.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { listWaiting } from '#server/work/review/waiting.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
@@ -18,8 +18,8 @@ export const metadata: Metadata = { title: 'Reviews' };
 export default async function ReviewsPage({ searchParams }: { searchParams: Promise<Query> }) {
   const actor = await requireTeacher();
   const filter = filterOf(await searchParams) ?? notFound();
-  const [oldest] = await listWaiting(actor, filter, { take: 1 });
-  if (oldest) redirect(reviewAddress(oldest.id, filter));
+  const next = await takeNextText(actor, filter);
+  if (next.kind === 'free') redirect(reviewAddress(next.id, filter));
   const facts = await selectQueueFacts(actor);
   const { wider, title, advice } = whatIsLeft(facts, filter);
   const rest = filterMenus(facts, wider).at(-1)!.choices;
@@ -27,7 +27,14 @@ export default async function ReviewsPage({ searchParams }: { searchParams: Prom
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
-        {facts.tallies.length === 0 ? (
+        {next.kind === 'all-held' ? (
+          <NothingWaits title="Your colleagues have the rest">
+            <p className="mt-1 mb-4 text-ink-2">Each text that still waits here is open on a colleague’s screen.</p>
+            <Link href={reviewAddress(next.id, filter)} className={buttonClass()}>
+              Open one anyway
+            </Link>
+          </NothingWaits>
+        ) : facts.tallies.length === 0 ? (
           <NothingWaits title="Nothing to review">
             <p className="mt-1 mb-4 text-ink-2">
               Written work from your cohorts appears here when it’s submitted, oldest first.

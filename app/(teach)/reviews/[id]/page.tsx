@@ -6,6 +6,7 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { quotedIn } from '#server/work/publication/queries.ts';
 import { selectArgumentCode } from '#server/work/review/argument-code.ts';
+import { takeHold } from '#server/work/review/holds.ts';
 import { filterOf, type Query } from '#server/work/review/queue-filter.ts';
 import { listReturnCosts } from '#server/work/review/return-costs.ts';
 import { listSavedRemarks } from '#server/work/review/saved-remarks.ts';
@@ -45,7 +46,7 @@ export async function generateMetadata({ params }: ReviewPageProps): Promise<Met
 export default async function ReviewPage({ params, searchParams }: ReviewPageProps) {
   const { actor, writing, rubric, name } = (await selectReviewed((await params).id)) ?? notFound();
   const query = await searchParams;
-  const [queue, earlier, { text: unsent, draft }, quoted, code, savedRemarks, returnCosts] = await Promise.all([
+  const [queue, earlier, { text: unsent, draft }, quoted, code, savedRemarks, returnCosts, isFree] = await Promise.all([
     selectQueueView(actor, writing, filterOf(query) ?? notFound(), query['page']),
     listEarlierVersions(actor, writing),
     selectUnsentReview(actor, writing.id),
@@ -53,6 +54,7 @@ export default async function ReviewPage({ params, searchParams }: ReviewPagePro
     selectArgumentCode(actor, writing),
     listSavedRemarks(actor),
     listReturnCosts(writing),
+    !writing.may.review || takeHold(actor, writing.id),
   ]);
   const before = earlier[0];
   return (
@@ -69,6 +71,7 @@ export default async function ReviewPage({ params, searchParams }: ReviewPagePro
         quoted={quoted}
         savedRemarks={savedRemarks}
         returnCosts={returnCosts}
+        heldElsewhere={!isFree}
         related={code ? <CodeLink code={code} /> : queue.together && <TogetherLink href={queue.together} />}
         reviews={[
           ...writing.reviews.map((review) => ({ ...review, of: 'this' as const })),

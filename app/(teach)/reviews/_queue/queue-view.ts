@@ -4,13 +4,8 @@ import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import {
-  explanationsAddress,
-  queueAddress,
-  reviewAddress,
-  type Query,
-  type QueueFilter,
-} from '#server/work/review/queue-filter.ts';
+import { listHeld } from '#server/work/review/holds.ts';
+import { explanationsAddress, reviewAddress, type Query, type QueueFilter } from '#server/work/review/queue-filter.ts';
 import { selectQueueAround } from '#server/work/review/queue-page.ts';
 import type { WritingRow } from '#server/work/writing/queries.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
@@ -37,6 +32,10 @@ export type QueueEntry = QueueView['entries'][number];
 export async function selectQueueView(actor: Actor, writing: WritingRow, filter: QueueFilter, page: Query[string]) {
   const [around, facts] = await Promise.all([selectQueueAround(actor, filter, writing.id), selectQueueFacts(actor)]);
   const addressOf = (id: string | null) => (id === null ? null : reviewAddress(id, filter));
+  const held = await listHeld(
+    actor,
+    around.rows.map(({ id }) => id),
+  );
   const time = now().getTime();
   const { kind, kata } = writing;
   const { cohort, section } = filter;
@@ -55,13 +54,15 @@ export async function selectQueueView(actor: Actor, writing: WritingRow, filter:
       age: ageText(time - row.createdAt.getTime()),
       again: row.again,
       selfAssessed: row.selfAssessed,
+      held: held.includes(row.id),
     })),
     older: addressOf(around.older),
     newer: addressOf(around.newer),
-    next: addressOf(around.next),
+    filter,
+    hasNext: around.next !== null,
     previous: addressOf(around.previous),
-    /** Where a decision leads. */
-    afterwards: cameFromPage ? together : (addressOf(around.next) ?? queueAddress(filter)),
+    /** Where a decision leads, if not to the next text. */
+    afterwards: cameFromPage ? together : null,
     here: reviewAddress(writing.id, filter),
     /** The page that holds this kata's explanations, if it is worth opening. */
     together: alike > 1 || cameFromPage ? together : null,

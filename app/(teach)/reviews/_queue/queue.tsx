@@ -44,7 +44,7 @@ export function QueuePane({ queue, current }: { queue: QueueView; current: strin
 }
 
 function Entry({ entry, current }: { entry: QueueEntry; current: boolean }) {
-  const { href, writer, name, age, again, selfAssessed } = entry;
+  const { href, writer, name, age, again, selfAssessed, held } = entry;
   return (
     <li aria-current={current ? 'true' : undefined}>
       <Link href={href} className="quiet">
@@ -58,6 +58,7 @@ function Entry({ entry, current }: { entry: QueueEntry; current: boolean }) {
           {selfAssessed ? 'Self-assessed: ' : again && 'Resubmitted: '}
           {name}
         </span>
+        {held && <span className="block text-12 text-ochre">A colleague has it open</span>}
       </Link>
     </li>
   );

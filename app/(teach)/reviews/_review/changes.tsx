@@ -1,5 +1,6 @@
 /** What the writer changed since the version that was returned, answer by answer. */
 import { diffWordsWithSpace } from 'diff';
+import { claimWords } from '#content/katas/outage-postmortem/claims.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WrittenText } from '#ui/prose/writing-text.tsx';
@@ -34,7 +35,10 @@ function partsOf(text: WrittenText): Part[] {
   switch (text.kind) {
     case 'analysis':
       return [
-        ...questions.map(({ question }, index) => ({ heading: question, text: text.analysis.answers[index] ?? '' })),
+        ...questions.map((asked, index) => ({
+          heading: asked.question,
+          text: `${claimWords(asked, text.analysis.claims)}\n\n${text.analysis.answers[index]!}`.trimStart(),
+        })),
         { heading: 'Quotation', text: text.analysis.quotation },
       ];
     case 'argument':

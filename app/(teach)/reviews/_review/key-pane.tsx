@@ -1,6 +1,7 @@
 'use client';
 /** The key with its marks, and earlier reviews. */
 import type { ReactNode } from 'react';
+import { claimCountWords } from '#content/katas/outage-postmortem/claims.ts';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -38,6 +39,14 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
         <WhyNot writing={writing} />
         <WhoseCounts writing={writing} />
         <SeenKey writing={writing} />
+        {writing.claims && (
+          <p className="mb-4 text-13 text-ink-2">
+            <b className="text-ink">{claimCountWords(writing.claims)}</b> Your marks have the last word.
+          </p>
+        )}
+        {writing.markedIn.length > 0 && (
+          <p className="mb-4 text-13 text-ink-2">Each line is a share of the points, and Partly earns half.</p>
+        )}
         <RubricMarks rubric={rubric} {...marking} />
         <EarlierReviews reviews={reviews} rubric={rubric} marks={marking.marks} />
       </div>
@@ -46,13 +55,14 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
   );
 }
 
-/** A self-assessment shows its writer the key, which a reviewer should know before judging. */
 function SeenKey({ writing }: { writing: WritingDetail }) {
   if (!writing.writerSawKey) return null;
-  const which = writing.reviews.some(({ selfAssessed }) => selfAssessed) ? 'this text' : 'another text on this subject';
+  const isAssessed = writing.reviews.some(({ selfAssessed }) => selfAssessed);
   return (
     <p className="note mb-4">
-      The author assessed {which} themselves, so they have seen the key.
+      {isAssessed
+        ? 'The author assessed this text themselves, so they have seen the key.'
+        : 'The author has seen the key, through other work on this subject.'}
       {writing.acceptedByWriterOnly &&
         ' The cohort counts it only if an instructor accepts it. Returning it doesn’t lower their own standing.'}
     </p>

@@ -46,8 +46,8 @@ export function ReturnDialog({
       <div className="p-5">
         <h2 id={id}>Return with reasons</h2>
         <p className="mt-2 text-ink-2" id={`${id}-told`}>
-          The author will see these reasons{remarks > 0 && ` and your ${counted(remarks, 'remark')}`}, but not the key
-          or your marks. They can then resubmit.
+          The author will see these reasons{remarks > 0 && ` and your ${counted(remarks, 'remark')}`}
+          {kind !== 'explanation' && ', with your marks'}. They can then resubmit.
         </p>
         <Costs id={`${id}-costs`} kind={kind} costs={costs} />
         <RemarkBox
@@ -81,20 +81,24 @@ function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & 
       {costs.length === 0
         ? 'They have no grade for this kata in your cohort, so no points change.'
         : mayCost && `A returned ${kind} earns no points until ${until}.`}
-      {costs.map(({ cohort, before, after, outOf }, index) => (
-        <span key={index}>
-          {' '}
-          In “<bdi>{visibleText(cohort)}</bdi>”, their points for this kata{' '}
-          {after < before ? (
-            <b className="text-ink">
-              fall from {before} to {after}
-            </b>
-          ) : (
-            `stay at ${before} of ${outOf}`
-          )}
-          .
-        </span>
-      ))}
+      {costs
+        .filter(({ byMarks, outOf }) => !byMarks || outOf > 0)
+        .map(({ cohort, before, after, outOf }, index) => (
+          <span key={index}>
+            {' '}
+            In “<bdi>{visibleText(cohort)}</bdi>”, their points for this kata{' '}
+            {after < before ? (
+              <b className="text-ink">
+                fall from {before} to {after}
+              </b>
+            ) : (
+              `stay at ${before} of ${outOf}`
+            )}
+            .
+          </span>
+        ))}
+      {costs.some(({ byMarks }) => byMarks) &&
+        ' With partial credit, it earns your marks until a new version is marked. An unmarked line earns nothing.'}
     </p>
   );
 }

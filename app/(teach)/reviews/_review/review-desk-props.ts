@@ -26,5 +26,7 @@ export interface ReviewDeskProps {
   /** A link to what belongs with the text, such as an argument's code. */
   related: ReactNode;
   returnCosts: readonly ReturnCost[];
+  /** A colleague had this text open first. */
+  heldElsewhere: boolean;
   savedRemarks: readonly SavedRemark[];
 }

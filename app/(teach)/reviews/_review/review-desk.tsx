@@ -84,6 +84,7 @@ function ReviewPanes({ page, review }: { page: ReviewDeskProps; review: ReviewSt
         quoted={quoted}
         changes={changes}
         related={related}
+        heldElsewhere={page.heldElsewhere}
         current={current}
         beside={reviewing ? remarks.beside : undefined}
       />
@@ -112,7 +113,7 @@ function useReviewKeys(review: ReviewState, queue: QueueView, onRemark: () => vo
   const router = useRouter();
   const go = (href: string | null) => href !== null && router.push(href);
   useKeys({
-    j: () => go(queue.next),
+    j: () => queue.hasNext && void review.nextAddress().then(go),
     k: () => go(queue.previous),
     ...(review.work.open && {
       n: () => {

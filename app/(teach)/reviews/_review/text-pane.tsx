@@ -10,6 +10,7 @@ import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';
 import { WritingText } from '#ui/prose/writing-text.tsx';
 import { Moment } from '#ui/time/moment.tsx';
+import { HoldNote } from './hold-note.tsx';
 
 interface TextPaneProps {
   writing: WritingDetail;
@@ -17,13 +18,16 @@ interface TextPaneProps {
   quoted: Quoted | undefined;
   changes: ReactNode;
   related: ReactNode;
+  heldElsewhere: boolean;
   current: string | null;
   beside: ((line: string) => ReactNode) | undefined;
 }
 
-export function TextPane({ writing, name, quoted, changes, related, current, beside }: TextPaneProps) {
+export function TextPane({ writing, name, quoted, changes, related, heldElsewhere, current, beside }: TextPaneProps) {
   const [shown, setShown] = useState<'whole' | 'changes'>('whole');
   const remarks = writing.reviews.flatMap(({ remarks: each, by }) => each.map((remark) => ({ ...remark, by })));
+  // The model answers stand in the key's pane.
+  const keys = writing.rubric?.keys?.map(({ claimKey }) => ({ claimKey }));
   return (
     <Pane name="text" label="Text" className="desk-write">
       <div className="pane-head flex-wrap gap-y-1 bg-panel py-2">
@@ -47,9 +51,17 @@ export function TextPane({ writing, name, quoted, changes, related, current, bes
         )}
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Submitted work">
+        {writing.may.review && <HoldNote writing={writing.id} heldElsewhere={heldElsewhere} />}
         <ShortcomingsNote writing={writing} />
         {shown === 'whole' ? (
-          <WritingText text={writing.text} quoted={quoted} remarks={remarks} current={current} beside={beside} />
+          <WritingText
+            text={writing.text}
+            quoted={quoted}
+            keys={keys}
+            remarks={remarks}
+            current={current}
+            beside={beside}
+          />
         ) : (
           changes
         )}

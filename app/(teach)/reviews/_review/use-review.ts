@@ -2,7 +2,8 @@
 /** The review in progress: its draft, the current line of the key, and the decision to accept or return. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { submitReview } from '#server/work/review/actions.ts';
+import { submitReview, takeNext } from '#server/work/review/actions.ts';
+import { queueAddress } from '#server/work/review/queue-filter.ts';
 import type { ReviewGiven } from '#server/work/review/record-review.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
 import { proseOfReview, reviewOf, remarksOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
@@ -49,20 +50,24 @@ export function useReview({ account, unsent, queue, writing, rubric }: ReviewDes
       document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
   }, [line]);
 
+  const nextAddress = async (): Promise<string> => {
+    const answer = await takeNext({ filter: queue.filter, after: writing.id }).catch(() => null);
+    return answer?.kind === 'done' ? answer.href : queueAddress(queue.filter);
+  };
   const send = async (outcome: 'accepted' | 'returned') => {
     const seen = writing.reviews.at(-1)?.id ?? null;
     const taken = await work.deliver((prose, revision) =>
       sendReview({ writing: writing.id, outcome, draft: reviewOf(prose), seen, revision }),
     );
     if (!taken) return;
-    router.push(queue.afterwards);
+    router.push(queue.afterwards ?? (await nextAddress()));
     router.refresh();
   };
   const askReasons = (asked: boolean) => {
     work.dismiss();
     setReturning(asked);
   };
-  return { work, draft, write, remarks, reviewing, line, current, setLine, returning, askReasons, send };
+  return { work, draft, write, remarks, reviewing, line, current, setLine, returning, askReasons, send, nextAddress };
 }
 
 export type ReviewState = ReturnType<typeof useReview>;

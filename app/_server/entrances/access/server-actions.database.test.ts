@@ -94,6 +94,7 @@ const changesNobodyElse: readonly string[] = [
   'kata/startKataRegrade',
   'mail/sendTestByForm',
   'other-window/loadWindows',
+  'review/keepOpen',
   'review/saveRemark',
   'review/removeRemark',
   'roster/readRoster',

@@ -2,6 +2,8 @@
 /** The server actions for reviews. Refusals are values, so that a redirect never loses a user's text. */
 import { currentCaller } from '#server/requests/session/session.ts';
 import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
+import { renewHold, type HoldRenewed } from './holds.ts';
+import { findNextText, type NextFound } from './next-text.ts';
 import type { Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
@@ -9,6 +11,16 @@ import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
 /** Accepts or returns a learner's prose. */
 export async function submitReview(given: unknown): Promise<Reviewed> {
   return recordReview(await currentCaller(), given);
+}
+
+/** Returns the address of the reviewer's next text, and keeps colleagues away from it. */
+export async function takeNext(given: unknown): Promise<NextFound> {
+  return findNextText(await currentCaller(), given);
+}
+
+/** Tells colleagues that the reviewer still has a text open. */
+export async function keepOpen(given: unknown): Promise<HoldRenewed> {
+  return renewHold(await currentCaller(), given);
 }
 
 /** Records the writer's own marks, if no instructor reviews their work. */

@@ -17,7 +17,7 @@ const optional = <Value>(schema: z.ZodType<Value>) =>
   z.preprocess((given) => (given === '' ? undefined : given), schema.optional());
 const slug = z.string().regex(/^[a-z\d-]{1,100}$/);
 
-const filterSchema = z.object({
+export const filterSchema = z.object({
   cohort: optional(z.uuid().toLowerCase()),
   // PostgreSQL's text cannot hold U+0000.
   section: optional(
@@ -43,7 +43,7 @@ function address(path: string, query: Readonly<Record<string, string | undefined
   return given.length === 0 ? path : `${path}?${new URLSearchParams(given).toString()}`;
 }
 
-/** Leads to the oldest text that matches. */
+/** Leads to the oldest text that matches and that no colleague has open. */
 export const queueAddress = ({ cohort, section, kind, incident, kata }: QueueFilter): string =>
   address('/reviews', { cohort, section, kind, incident, kata });
 

@@ -18,6 +18,8 @@ export interface ReturnCost {
   before: number;
   after: number;
   outOf: number;
+  /** Set if some of the points follow the marks. The figures leave those out. */
+  byMarks?: true;
 }
 
 /** One for each of the reviewer's cohorts that sets the kata but not as an exam, and in which the writer has a grade. */
@@ -29,7 +31,7 @@ export async function listReturnCosts(writing: WritingDetail): Promise<ReturnCos
 
 async function costIn(
   { id, name }: CohortView,
-  { id: textId, writerId, kata }: WritingDetail,
+  { id: textId, writerId, kata, kind }: WritingDetail,
 ): Promise<ReturnCost | null> {
   const course = await readCourse(database(), id);
   if (!course.assignments.some((one) => one.kata === kata && !one.supervised)) return null;
@@ -47,9 +49,18 @@ async function costIn(
   const returned = work.map((item) =>
     item.kind !== 'submission' && item.id === textId ? { ...item, reviews: [...item.reviews, review] } : item,
   );
+  const byMarks = course.assignments.some((one) => one.kata === kata && one.markedText === kind);
   const gradesFor = (items: readonly WorkItem[]) =>
-    gradesOf(items, course, enrolment, review.at.getTime()).filter((grade) => grade.kata === kata && !grade.exam);
+    gradesOf(items, course, enrolment, review.at.getTime()).filter(
+      (grade) => grade.kata === kata && !grade.exam && !(byMarks && grade.marked),
+    );
   const before = gradesFor(work);
   const outOf = before.reduce((sum, grade) => sum + grade.outOf, 0);
-  return { cohort: name, before: totalOf(before), after: totalOf(gradesFor(returned)), outOf };
+  return {
+    cohort: name,
+    before: totalOf(before),
+    after: totalOf(gradesFor(returned)),
+    outOf,
+    ...(byMarks && { byMarks }),
+  };
 }

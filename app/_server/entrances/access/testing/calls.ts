@@ -1,11 +1,13 @@
 /** How to call each server action in a scene. */
 import { randomUUID } from 'node:crypto';
+import { someAnalysis } from '#content/katas/outage-postmortem/testing/some-analysis.ts';
 import { stories } from '#content/spotting/stories/stories.ts';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { currentTerms as terms } from '#contract/teaching/terms.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import * as assignment from '#server/cohorts/assignment/actions.ts';
 import * as cohort from '#server/cohorts/cohort/actions.ts';
 import { findAppointeeByEmail } from '#server/cohorts/cohort/actions.ts';
@@ -143,9 +145,21 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'conversation/endWait': async (scene) => conversation.endWait(await someRequest(scene)),
   'conversation/noteSeen': async (scene) => conversation.noteSeen(await someRequest(scene)),
   'writing/submitExplanation': () => writing.submitExplanation({ kata: 'idempotent-payments', sentence, revision: 0 }),
+  async 'writing/checkAnswer'({ owner }) {
+    // The key is open only if the incident earns no points.
+    await database().cohort.updateMany({
+      where: { memberships: { some: { accountId: owner } } },
+      data: { incidents: ['aws-2021-12-07', 'etcd-2022-04'] },
+    });
+    const where = { accountId: owner, kata: 'outage-postmortem', incident, mode: 'practice' } as const;
+    const practice = (await database().attempt.findFirst({ where })) ?? (await someAttempt(database(), owner, where));
+    return writing.checkAnswer({ attempt: practice.id, question: 0, analysis: someAnalysis(incident) });
+  },
   'writing/submitRevision': ({ returned }) =>
     writing.submitRevision({ writing: returned, prose: { sentence: `Today, ${sentence}` }, revision: 0 }),
   'review/submitReview': ({ waiting }) => review.submitReview({ writing: waiting, ...acceptance }),
+  'review/takeNext': ({ waiting }) => review.takeNext({ filter: {}, after: waiting }),
+  'review/keepOpen': ({ waiting }) => review.keepOpen({ writing: waiting }),
   'review/submitAcceptances': ({ waiting }) => review.submitAcceptances({ shown: [{ writing: waiting, seen: null }] }),
   'review/saveRemark': () => review.saveRemark({ text: 'Well put.' }),
   'review/removeRemark': () => review.removeRemark({ id: randomUUID() }),
