@@ -113,12 +113,3 @@ test('an instructor shows a rule to the class without names, and the violation c
     expect(await printed).toMatch(/^"\d+ \w+ \d{4}, \d\d:\d\d"$/);
   });
 });
-
-test('an instructor sees which concepts a cohort misses', async ({ signedIn: page, account, other, database }) => {
-  const cohort = await makeCohort(database, account, other);
-  const answer = { accountId: other.id, story: 'room-b', picked: ['partitions'], right: false };
-  await database.spotting.create({ data: { ...answer, answeredAt: new Date() } });
-  await page.goto(`/cohorts/${cohort}/concepts`);
-  await expect(page.getByRole('row', { name: /Quorums and membership.*1 ?of 1/ })).toContainText('Network partitions');
-  await takeScreenshots(page, 'cohort-concepts', expectAccessible);
-});

@@ -10,14 +10,3 @@ export interface ConceptAccuracy {
   /** How many of the latest ten answers named it, or of all answers if there are fewer. */
   lastTenRight: number;
 }
-
-export interface MissedConcept {
-  concept: ConceptId;
-  /** Answers to stories that show it, and how many of them did not name it. */
-  answers: number;
-  missed: number;
-  /** How many learners missed it at least once. */
-  learners: number;
-  /** The concept picked most often instead. Null if none was. */
-  takenFor: { concept: ConceptId; answers: number } | null;
-}

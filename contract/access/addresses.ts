@@ -149,7 +149,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/cohorts/[id]': managersPage,
   '/cohorts/[id]/assignments/[assignment]': managersPage,
   '/cohorts/[id]/break-it': managersPage,
-  '/cohorts/[id]/concepts': managersPage,
+  '/cohorts/[id]/concepts': page(all(managers, 'elsewhere')),
   '/cohorts/[id]/course': managersPage,
   '/cohorts/[id]/dates': page(all(managers, 'elsewhere')),
   '/cohorts/[id]/exams/[assignment]': managersPage,

@@ -10,7 +10,6 @@ import type { PageText } from '#server/testing/page-text.ts';
 import { keepWin } from '#server/work/level/wins.ts';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '../testing/work.ts';
 import WinsPage from './[id]/break-it/page.tsx';
-import ConceptsPage from './[id]/concepts/page.tsx';
 import CoursePage from './[id]/course/page.tsx';
 import OwnIncidentPage from './[id]/incidents/[own]/page.tsx';
 import IncidentsPage from './[id]/incidents/page.tsx';
@@ -111,7 +110,6 @@ it('a cohort’s page leads to its own reviews, subpages and exports', () => {
   const paths = {
     Course: 'course',
     'Invite people': 'people',
-    'Concepts missed': 'concepts',
     'Levels won': 'break-it',
     'Change history': 'changes',
     'Gradebook as Excel workbook': 'export/gradebook.xlsx',
@@ -153,7 +151,7 @@ it('an archived cohort’s pages say so, and show neither work nor a join code',
   expect(page.each('h2')).toEqual(['Cohort']);
   expect(page.each('button')).toContain('Restore cohort');
   expect(page.text).not.toMatch(/Join code|Invite people|Gradebook/);
-  for (const subpage of [WinsPage, ConceptsPage, CoursePage, IncidentsPage, PeoplePage, RulePage])
+  for (const subpage of [WinsPage, CoursePage, IncidentsPage, PeoplePage, RulePage])
     expect((await read(subpage, past, rule)).text).toContain('This cohort is archived');
   expect((await read(CohortsPage, past)).each('td')).toEqual(['Instructor', 'Archived', '1']);
 });

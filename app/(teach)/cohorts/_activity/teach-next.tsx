@@ -27,8 +27,7 @@ export function TeachNext({ cohort, lesson, nowMs }: { cohort: string; lesson: L
           <BrokenRules cohort={cohort} kata={lesson.kata} rules={lesson.rules.slice(0, commonRules)} />
         </>
       )}
-      <p className="mt-2 flex gap-4 text-12">
-        <Link href={`/cohorts/${cohort}/concepts`}>Concepts missed</Link>
+      <p className="mt-2 text-12">
         <Link href={`/cohorts/${cohort}/break-it`}>Levels won</Link>
       </p>
     </Panel>

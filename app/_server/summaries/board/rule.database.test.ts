@@ -1,17 +1,14 @@
 /** A rule's page counts only shared work, and its figures match the submissions. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
-import { stories } from '#content/spotting/stories/stories.ts';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { failedAtStep } from '#contract/testing/verdicts.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { listSharing } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { listMissedConcepts } from './concepts.ts';
 import { selectOptionalClearest, selectOptionalRule } from './rule.ts';
 import { selectOptionalResults } from '../results/select-results.ts';
 import { selectOptionalBoard } from './select-board.ts';
@@ -182,19 +179,6 @@ it('a rule’s page shows a counterexample that only a step’s check found', as
   await learns([{ ...failedAtStep(0), steps }], {}, work);
   const found = (await selectOptionalRule(instructor, { id: cohort, ...work, rule: 'election-not-early' }))!;
   expect((await selectOptionalClearest(found))?.message).toBe('3 events break it.');
-});
-
-it('the concepts page lists the concepts that sharing learners miss', async () => {
-  const { id, concepts, tempting } = stories.find((one) => one.concepts.length === 1)!;
-  const picked = [tempting[0]!.id];
-  const answer = async (accountId: string) =>
-    database().spotting.create({ data: { accountId, story: id, picked, right: false, answeredAt: new Date() } });
-  for (const accountId of [await learns([]), await learns([], { sharesSince: null })])
-    for (let times = 0; times < 2; times += 1) await answer(accountId);
-  const { cohort: managed } = (await asked(instructor))!;
-  expect(await listMissedConcepts(await listSharing(managed))).toEqual([
-    { concept: concepts[0], answers: 2, missed: 2, learners: 1, takenFor: { concept: picked[0], answers: 2 } },
-  ]);
 });
 
 it('a rule’s page exists only for the cohort’s managers, and shows no work once it is archived', async () => {

@@ -39,6 +39,7 @@ const otherTitles = {
   early: 'Started before it opened',
   'after-close': 'Submitted after it closed',
   adjusted: 'Points lowered by an instructor',
+  marks: 'Marks on written work',
   writing: 'Only writing is missing',
   'another-pass': 'Passed, but another pass is needed',
   unsubmitted: 'No judged submission in time',
@@ -66,7 +67,7 @@ function causeOf({ grade, deciding }: Result): Cause {
   const { exam, outside, state, missing } = grade;
   if (isAbsent(grade)) return 'absent';
   if (outside) return outside;
-  if (state === 'met') return 'adjusted';
+  if (state === 'met') return grade.marked && grade.points >= grade.earned ? 'marks' : 'adjusted';
   if (!exam && !missing.includes('pass')) return missing.includes('from-memory') ? 'another-pass' : 'writing';
   if (deciding === undefined) return 'unsubmitted';
   if (deciding.rule !== null) return { rule: deciding.rule };

@@ -16,6 +16,7 @@ import { distributionOf, type Distribution } from './distribution.ts';
 import { lacksPoints, mistakesOf, type Mistake, type Result } from './mistakes.ts';
 import { readDeciding } from './read-deciding.ts';
 import { timesOf, type Times } from './times.ts';
+import { readWritten, type Written } from './written.ts';
 
 /** What the class's tries of a homework show, whether or not they earn points. */
 export interface Tries {
@@ -36,6 +37,7 @@ export interface Results {
   times: Times;
   /** Null for an exam, and for written work. */
   tries: Tries | null;
+  written: Written | null;
 }
 
 /** Returns null unless the actor manages the cohort and its course has the assignment. Also null while it is archived. */
@@ -75,6 +77,7 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
     ),
     times: timesOf(measured, course, index),
     tries: assignment.supervised ? null : await readTriesOf(measured, assignment, index, titleOf),
+    written: await readWritten(actor, { cohortId, course, assignment }, measured),
   };
 }
 

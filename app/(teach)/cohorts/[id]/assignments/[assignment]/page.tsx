@@ -5,16 +5,19 @@ import { cache } from 'react';
 import { BrokenRules } from '#app/(teach)/cohorts/_activity/broken-rules.tsx';
 import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { selectOptionalResults } from '#server/summaries/results/select-results.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { LineMarks } from './_results/line-marks.tsx';
 import { Mistakes } from './_results/mistakes.tsx';
 import { PassTimes } from './_results/pass-times.tsx';
 import { Points } from './_results/points.tsx';
 import { ResultsHead } from './_results/results-head.tsx';
 import { StageCounts } from './_results/stage-counts.tsx';
+import { WrongClaims } from './_results/wrong-claims.tsx';
 
 interface ResultsPageProps {
   params: Promise<{ id: string; assignment: string }>;
@@ -39,7 +42,7 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
   const { id, assignment } = await params;
   const results = await selectOnce(id, assignment);
   if (results === null) notFound();
-  const { tries, times } = results;
+  const { tries, times, written } = results;
   return (
     <Page actor={actor}>
       <KeepFresh />
@@ -49,11 +52,21 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
           <Panel title="Points" note="as they stand now">
             <Points {...results} />
           </Panel>
+          {written && (
+            <Panel title="Marks" note="texts with each">
+              <LineMarks {...written} />
+            </Panel>
+          )}
           <Panel title="Mistakes that cost most" note="one per learner">
             <Mistakes {...results} />
           </Panel>
         </div>
         <div>
+          {written?.wrongClaims && (
+            <Panel title="Common wrong claims" note="learners, as first submitted">
+              <WrongClaims claims={written.wrongClaims} titles={await selectIncidentTitles(actor)} />
+            </Panel>
+          )}
           {tries && (
             <>
               <Panel title="Broken rules" note="still break it, tries to fix">

@@ -1,0 +1,67 @@
+/** How many texts got each mark on each rubric line, and how each reviewer marks. */
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Written } from '#server/summaries/results/written.ts';
+import { markNames, markOrder } from '#ui/prose/review/marks.ts';
+
+export function LineMarks({ lines, reviewers }: Written) {
+  if (lines.every((line) => markOrder.every((mark) => line[mark] === 0)))
+    return <p className="py-3 text-13 text-ink-3">No text has been marked yet.</p>;
+  return (
+    <>
+      <table className="ledger" aria-label="Marks per line">
+        <thead>
+          <tr>
+            <th scope="col">Line</th>
+            {markOrder.map((mark) => (
+              <th key={mark} scope="col" className="num">
+                {markNames[mark]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {lines.map((line, index) => (
+            <tr key={index}>
+              <td className="py-1.5 whitespace-normal">
+                {index + 1}. {line.text}
+              </td>
+              {markOrder.map((mark) => (
+                <td key={mark} className="num">
+                  {line[mark]}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {reviewers.length > 1 && (
+        <table className="ledger mt-4" aria-label="Marks per reviewer">
+          <thead>
+            <tr>
+              <th scope="col">Reviewer</th>
+              <th scope="col" className="num">
+                Texts
+              </th>
+              <th scope="col" className="num">
+                Mean marks
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {reviewers.map(({ name, texts, mean }, index) => (
+              <tr key={index}>
+                <td className="wrap-anywhere whitespace-normal">
+                  <bdi>{visibleText(name)}</bdi>
+                </td>
+                <td className="num">{texts}</td>
+                <td className="num">
+                  {mean.toFixed(1)} <span className="unit">of {lines.length}</span>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+}
