@@ -48,11 +48,12 @@ useless ones. That is a gray failure, and a correlated one.`,
     },
     {
       right: ['long-recovery'],
-      defensible: {},
+      defensible: {
+        'no-time': 'No clock, expiry or order of events caused the outage, although restarting the fleet took hours.',
+      },
       tempting: {
         delay:
           'News of a new server took up to an hour to spread, but that was normal. Faster news would have led to the same thread limit.',
-        'no-time': 'A slow restart drew the outage out: bringing the servers back took from 10:07 AM to 10:23 PM.',
       },
       answer: `Time played no part in the cause. News of a new member spreads slowly, but that is normal, and not a clock fault.
 The restart did take about 12 hours, because only a few hundred of the many thousands of servers could return per hour.`,

@@ -42,10 +42,10 @@ index of all objects, and then of the part that places new ones. AWS had not don
     },
     {
       right: ['long-recovery'],
-      defensible: {},
+      defensible: {
+        'no-time': 'No clock, expiry or order of events caused the outage, although the restarts took hours.',
+      },
       tempting: {
-        'no-time':
-          'Slow restarts drew the outage out: they took longer than AWS expected, and ended more than four hours after the command.',
         order:
           'The index had to restart before the placement subsystem, but that is a dependency. No changes raced, and no histories diverged.',
       },

@@ -53,9 +53,10 @@ also failed together: generators tripped, batteries meant to last ten minutes be
     },
     {
       right: ['long-recovery'],
-      defensible: {},
+      defensible: {
+        'no-time': 'No clock, expiry or order of events caused the outage, although rebuilding the servers took hours.',
+      },
       tempting: {
-        'no-time': 'Slow restores drew the outage out. Rebuilding the configuration servers alone took three hours.',
         expiry:
           'The batteries ran out of charge, which is a matter of capacity. No certificate, lease or other dated item expired.',
         order:

@@ -49,8 +49,11 @@ never the whole backbone.`,
       },
     },
     {
-      right: ['long-recovery', 'no-time'],
-      defensible: {},
+      right: ['long-recovery'],
+      defensible: {
+        'no-time':
+          'No clock, expiry or order of events caused the outage, and the report does not say how long the recovery took.',
+      },
       tempting: {
         delay: 'Messages were not late. With the backbone down, they could not arrive at all.',
         expiry: 'The report mentions nothing that expired. The DNS servers withdrew their own routes.',

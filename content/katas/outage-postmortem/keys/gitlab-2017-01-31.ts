@@ -52,10 +52,10 @@ was empty, disk snapshots had not been switched on for the database servers, and
     {
       right: ['long-recovery'],
       defensible: {
+        'no-time': 'No clock, expiry or order of events caused the outage, although the restore took hours.',
         delay: 'The standby lagged further than the main server’s log allowed for, which broke replication.',
       },
       tempting: {
-        'no-time': 'A slow restore drew the outage out: copying the data back took about 18 hours.',
         expiry:
           'Old backups were removed after a while, as intended. The bucket was empty because a version mismatch stopped new ones from being made.',
       },

@@ -43,10 +43,11 @@ within seconds, and every region crashed in the same loop. A correlated crash.`,
     },
     {
       right: ['long-recovery'],
-      defensible: {},
-      tempting: {
+      defensible: {
         'no-time':
-          'Restarts drew the outage out: they overloaded a database, and us-central1 took about two hours and 40 minutes to recover.',
+          'No clock, expiry or order of events caused the outage, although the largest region’s recovery took hours.',
+      },
+      tempting: {
         order:
           'The code arrived two weeks before the policy, but nothing raced. Every region received the same data and crashed in the same way.',
         delay: 'No message was late. The policy reached every region within seconds, as designed.',
