@@ -1,7 +1,7 @@
 /** What a learner's work earns in homework: the part of a grade that needs neither an instructor nor a clock. Pure. */
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import type { Assignment, Course } from './course.ts';
-import { markedFraction, markedOf, timelyTexts, type Marked } from './marked.ts';
+import { markedAnalyses, markedArgument, markedFraction, type Marked } from './marked.ts';
 import type { Missing } from './missing-words.ts';
 import { missingOf } from './missing.ts';
 import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
@@ -52,6 +52,7 @@ export function homeworkCreditOf(
     if (more.length === 0) return false;
     const atBest = creditOf([...counted, ...more], assignment);
     // A pass that would leave only a review to wait for is worth points too.
+    if (atBest.marked?.awaitsReview && !credit.marked?.awaitsReview) return true;
     return atBest.earned > credit.earned || (atBest.state === 'in-review' && credit.state === 'open');
   };
   const awaited = counted
@@ -73,33 +74,53 @@ function asPass(submission: SubmissionItem, { definition }: Assignment): Submiss
 }
 
 function creditOf(counted: readonly WorkItem[], assignment: Assignment): Credit {
-  const { definition: kata, points, partial, earlier, markedText } = assignment;
+  const { definition: kata, points, partial, earlier } = assignment;
+  if (assignment.markedText) return markedCreditOf(counted, assignment);
   const { slug } = kata;
-  const texts = markedText ? timelyTexts(counted, markedText) : [];
-  const marked = markedText && markedOf(texts, markedText);
-  const submitted = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
-  // An argument needs no acceptance, unless its points depend on one.
-  const lacksMarks = marked?.awaitsReview && !texts.some((text) => text.marked?.review.kind === 'accepted');
-  const work = submitted.kind === 'met' && lacksMarks ? { ...submitted, kind: 'in-review' as const } : submitted;
+  const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
   const parts = { work, sentence: earlier && kata.explanation ? sentenceOf(counted, slug) : null };
   const state = stateOf(parts);
-  const staged = partial ? sharesOf(counted, kata, parts) : null;
-  const shares = staged && marked ? { ...staged, rest: null } : staged;
+  const shares = partial ? sharesOf(counted, kata, parts) : null;
   const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
   const coveredMs = earlier?.datesOnly ? submittedMsOf(work) : lastMs;
-  const best = shares
-    ? counted.find(({ id }) => id === shares.submission)
-    : texts.findLast((text) => text.marked && marked?.texts.includes(text.marked.id))?.first;
+  const best = shares && counted.find(({ id }) => id === shares.submission);
   const sentenceMs = earlier?.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
   return {
-    earned: roundPoints(points * fractionEarned({ state, shares, marked })),
+    earned: roundPoints(points * fractionEarned({ state, shares })),
+    state,
+    missing: missingOf(counted, kata, parts),
+    shares,
+    metMs: state === 'met' ? lastMs : null,
+    submittedMs: coveredMs < Infinity ? coveredMs : null,
+    sharedMs: best ? Math.max(best.at.getTime(), sentenceMs) : null,
+  };
+}
+
+function markedCreditOf(counted: readonly WorkItem[], { definition: kata, points, markedText }: Assignment): Credit {
+  const submitted = workOf(counted, kata.slug, kata.requirement?.demand ?? 'pass');
+  const stagesIn = (work: readonly WorkItem[]): Shares => ({
+    ...sharesOf(work, kata, { work: submitted, sentence: null })!,
+    rest: null,
+  });
+  const { marked, shares, texts } =
+    markedText === 'analysis' ? markedAnalyses(counted) : markedArgument(counted, stagesIn);
+  // An argument needs no acceptance, unless its points depend on one.
+  const lacksMarks = submitted.kind === 'met' && marked.awaitsReview && texts.some(({ waits }) => waits);
+  const parts: Parts = { work: lacksMarks ? { ...submitted, kind: 'in-review' } : submitted, sentence: null };
+  const state = stateOf(parts);
+  // Better work may have come after the first that was enough, and the points then have its date.
+  const earning = [...texts.map(({ first }) => first), ...counted.filter(({ id }) => id === shares?.submission)];
+  const sharedMs = earning.length > 0 ? Math.max(...earning.map(({ at }) => at.getTime())) : null;
+  const submittedMs = submitted.kind === 'open' ? null : Math.max(submitted.atMs, sharedMs ?? 0);
+  return {
+    earned: roundPoints(points * markedFraction(marked, shares)),
     state,
     missing: missingOf(counted, kata, parts),
     shares,
     marked,
-    metMs: state === 'met' ? lastMs : null,
-    submittedMs: coveredMs < Infinity ? coveredMs : null,
-    sharedMs: best ? Math.max(best.at.getTime(), sentenceMs) : null,
+    metMs: state === 'met' ? submittedMs : null,
+    submittedMs,
+    sharedMs,
   };
 }
 

@@ -13,12 +13,12 @@ import type { StoredAssignment } from './stored-assignment.ts';
 const outage = 'outage-postmortem';
 
 /** Of 20 points, with partial credit. */
-function gradeOf(work: WorkItem[], terms: Partial<StoredAssignment> = {}) {
+function gradeOf(work: WorkItem[], terms: Partial<StoredAssignment> = {}, dueMs: number | null = null) {
   const { kata } = work[0]!;
   const row = { id: kata, kata, number: 1, isSet: true, title: 'Homework', points: 20, partial: true, ...terms };
   const stored = { languages: [], datesOnly: false, incidents: [], assignments: [row] };
-  const course = courseOf(stored, 'UTC', () => ({ opensMs: null, dueMs: null, closesMs: null }));
-  return gradesOf(work, course, member, 0).find((grade) => grade.kata === kata)!;
+  const course = courseOf(stored, 'UTC', () => ({ opensMs: null, dueMs, closesMs: null }));
+  return gradesOf(work, course, member, Infinity).find((grade) => grade.kata === kata)!;
 }
 
 const all = (mark: Mark, over: Partial<InstructorReview> = {}): InstructorReview => ({
@@ -85,4 +85,24 @@ test('another cohort’s marks count until this one has its own, but lower nothi
 test('marks change nothing without partial credit, or in an assignment from before them', () => {
   expect(gradeOf([on('a', all('missing')), on('b', all('missing'))], { partial: false }).points).toBe(20);
   for (const work of [argued(), argued(all('missing'))]) expect(gradeOf(work, { beforeMarks: true }).points).toBe(20);
+});
+
+test('an argument counts only beside its own attempt’s code', () => {
+  const [pass] = argued();
+  const [, unbacked] = argued(all('met'));
+  const failure = submission(unbacked!.attempt!, { outcome: 'failed', held: 6 });
+  expect(gradeOf([unbacked!]).points).toBe(0);
+  expect(gradeOf([pass!, unbacked!]).points).toBe(14);
+  expect(gradeOf([pass!, unbacked!, failure]).points).toBe(18);
+});
+
+test('points are late if they rest on late work, but never because of a slow review', () => {
+  const analyses = (mark: Mark) => [on(`${mark} 1`, all(mark)), on(`${mark} 2`, all(mark))];
+  for (const workWith of [analyses, (mark: Mark) => argued(all(mark))]) {
+    const timely = workWith('partly');
+    const latenessWith = (mark: Mark) => gradeOf([...timely, ...workWith(mark)], {}, +timely.at(-1)!.at).lateness;
+    expect([latenessWith('partly'), latenessWith('met')]).toEqual(['not-late', 'late']);
+  }
+  const waiting = on('a');
+  expect(gradeOf([waiting], {}, +waiting.at).lateness).toBe('not-late');
 });

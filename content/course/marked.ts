@@ -18,7 +18,7 @@ export interface Marked {
 export const linesPerText = 6;
 
 /** A line is worth half a stage, so that an argument earns three tenths of the points beside seven stages. */
-export const markedFraction = ({ met, lines }: Marked, shares: Shares | null): number =>
+export const markedFraction = ({ met, lines }: Pick<Marked, 'met' | 'lines'>, shares: Shares | null): number =>
   (2 * (shares?.held ?? 0) + met) / (2 * (shares?.stages ?? 0) + lines);
 
 /** The text of one timed attempt. */
@@ -58,21 +58,55 @@ export const marksOn = (text: WritingItem | undefined): Marks => text?.marking?.
 
 const metIn = ({ marked }: TimelyText): number => sumOfMarks(marksOn(marked));
 
-/** The best argument counts, or the best analyses of two different incidents. */
-export function markedOf(texts: readonly TimelyText[], kind: 'analysis' | 'argument'): Marked {
-  const need = kind === 'analysis' ? 2 : 1;
-  const bestBy = (worth: (text: TimelyText) => number) => {
+/** What a text would have if its review went as well as it can. */
+const metAtBest = (text: TimelyText): number => (text.waits ? linesPerText : metIn(text));
+
+type Worth = (text: TimelyText) => number;
+
+/** Work that earns points together. Among equals, the earliest counts. */
+interface Earning {
+  texts: readonly TimelyText[];
+  shares: Shares | null;
+}
+
+interface MarkedWork extends Earning {
+  marked: Marked;
+}
+
+const sumOf = ({ texts }: Earning, worth: Worth): number => texts.reduce((sum, text) => sum + worth(text), 0);
+
+const fractionBy = (worth: Worth, earning: Earning, lines: number): number =>
+  markedFraction({ met: sumOf(earning, worth), lines }, earning.shares);
+
+function markedWorkOf(lines: number, bestBy: (worth: Worth) => Earning): MarkedWork {
+  const best = bestBy(metIn);
+  const mayRise = fractionBy(metAtBest, bestBy(metAtBest), lines) > fractionBy(metIn, best, lines);
+  const texts = best.texts.flatMap(({ marked }) => marked?.id ?? []);
+  return { ...best, marked: { met: sumOf(best, metIn), lines, texts, ...(mayRise && { awaitsReview: true }) } };
+}
+
+/** The best analyses of two different incidents. */
+export function markedAnalyses(work: readonly WorkItem[]): MarkedWork {
+  const texts = timelyTexts(work, 'analysis');
+  return markedWorkOf(2 * linesPerText, (worth) => {
     const ranked = texts.toSorted((one, other) => worth(other) - worth(one));
-    const bySubject = Map.groupBy(ranked, ({ first }) => countedIncident(first));
-    const best = [...bySubject.values()].slice(0, need).map(([text]) => text!);
-    return { best, met: best.reduce((sum, text) => sum + worth(text), 0) };
-  };
-  const { best, met } = bestBy(metIn);
-  const atBest = bestBy((text) => (text.waits ? linesPerText : metIn(text))).met;
-  return {
-    met,
-    lines: need * linesPerText,
-    texts: best.flatMap(({ marked }) => marked?.id ?? []),
-    ...(atBest > met && { awaitsReview: true }),
-  };
+    const byIncident = Map.groupBy(ranked, ({ first }) => countedIncident(first));
+    return { texts: [...byIncident.values()].slice(0, 2).map(([text]) => text!), shares: null };
+  });
+}
+
+/** The attempt whose stages and argument earn most. An argument is about its own attempt's code, so it needs some. */
+export function markedArgument(work: readonly WorkItem[], stagesIn: (work: readonly WorkItem[]) => Shares): MarkedWork {
+  const argued = timelyTexts(work, 'argument')
+    .map((text) => ({
+      texts: [text],
+      shares: stagesIn(work.filter(({ attempt }) => attempt?.id === text.first.attempt!.id)),
+    }))
+    .filter(({ shares }) => shares.held > 0);
+  const attempts = [...argued, { texts: [], shares: stagesIn(work) }];
+  return markedWorkOf(linesPerText, (worth) =>
+    attempts.reduce((best, one) =>
+      fractionBy(worth, one, linesPerText) > fractionBy(worth, best, linesPerText) ? one : best,
+    ),
+  );
 }

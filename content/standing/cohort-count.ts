@@ -31,7 +31,9 @@ function markingOf({ reviews }: WritingItem, { cohortId }: Stay): WritingItem['m
   const own = ownReview(reviews, cohortId);
   if (own) return own.marks && { marks: own.marks, byCohort: true };
   const [best] = reviews
-    .flatMap(({ outcome, marks }) => (outcome === 'accepted' && marks ? [marks] : []))
+    // An earlier version's return may name no cohort, and then counts in all.
+    .filter(({ outcome, cohortIds }) => outcome === 'accepted' || cohortIds.length === 0)
+    .flatMap(({ marks }) => (marks ? [marks] : []))
     .toSorted((one, other) => sumOfMarks(other) - sumOfMarks(one));
   return best && { marks: best, byCohort: false };
 }

@@ -37,8 +37,13 @@ export async function readWork(
 ): Promise<Map<string, readonly WorkItem[]>> {
   const assignments = enrolled.flatMap(({ course }) => course.assignments);
   const [passes, writings] = await Promise.all([readPasses(reading, versions), readWritings(reading, versions)]);
+  const marksArguments = assignments.some(({ markedText }) => markedText === 'argument');
   const outsiders = new Map(
-    [...versions].filter(([id]) => enrolled.some((one) => passedOutside(id, passes.get(id)!, one))),
+    [...versions].filter(
+      ([id]) =>
+        enrolled.some((one) => passedOutside(id, passes.get(id)!, one)) ||
+        (marksArguments && arguedElsewhere(passes.get(id)!, writings.get(id)!)),
+    ),
   );
 
   // Only now, so that a submission which fails meanwhile is read either as waiting or with its stages.
@@ -64,6 +69,13 @@ function passedOutside(id: string, passes: Rows, { course, enrolments }: Enrolle
   if (learner === undefined || !course.assignments.some(givesShares)) return false;
   return isAnyOutside(passes, course, homeworkOf(course, learner).scopes);
 }
+
+/** With a better argument, an attempt that failed may earn more than one that passed. */
+const arguedElsewhere = (passes: Rows, writings: readonly WritingRow[]): boolean =>
+  writings.some(
+    ({ kind, kata, attemptId }) =>
+      kind === 'argument' && passes.some((pass) => pass.kata === kata && pass.attemptId !== attemptId),
+  );
 
 const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: Scopes) =>
   itemsOf(passes).some((pass) =>

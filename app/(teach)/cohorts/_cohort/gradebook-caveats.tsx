@@ -53,7 +53,7 @@ function Named({ caveats }: { caveats: Caveats }) {
         They’re writing an exam or can still start it, so its points are empty or may change:
       </AffectedNote>
       <AffectedNote people={caveats.lateInFull}>
-        They were late, but the platforms’ files give them full points. Adjust their points if lateness costs any:
+        They were late, but the platforms’ files deduct nothing for that. Adjust their points if lateness costs any:
       </AffectedNote>
       <AffectedNote people={caveats.absent}>They were absent from an exam, and get 0 for it:</AffectedNote>
       <AffectedNote people={caveats.examsOnly}>

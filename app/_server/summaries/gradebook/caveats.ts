@@ -22,7 +22,7 @@ export interface Caveats {
   lackingWriting: Affected[];
   /** Their later work would earn more than their adjusted points. */
   overtaken: Affected[];
-  /** The platforms' files give them full points for late work, and cannot show that it was late. */
+  /** The platforms' files give them full points, or all of its marks, for late work, and cannot show that it was late. */
   lateInFull: Affected[];
   /** Former members in the platforms' files, whom a platform may no longer know. */
   left: Affected[];
@@ -50,7 +50,8 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
     overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),
     lateInFull: affectedAmong(
       included,
-      ({ lateness, points, outOf }) => lateness === 'late' && points >= outOf && points > 0,
+      ({ lateness, points, outOf, marked, earned }) =>
+        lateness === 'late' && points >= (marked ? earned : outOf) && points > 0,
     ),
     left: included.filter(({ left }) => left).map(onlyNamed),
     ungraded: rows.length - graded.length,

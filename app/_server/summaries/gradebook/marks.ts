@@ -10,8 +10,8 @@ export const awaitsReview = ({ adjusted, state, shares, marked }: Grade): boolea
   adjusted === 'no' && (state === 'in-review' || (marked ?? shares)?.awaitsReview === true);
 
 /** Whether the learner has done the rest, and only a sentence or a revision keeps them from all of the points. */
-export const lacksOnlyWriting = ({ adjusted, state }: Grade): boolean =>
-  adjusted === 'no' && (state === 'no-sentence' || state === 'returned');
+export const lacksOnlyWriting = ({ adjusted, state, marked }: Grade): boolean =>
+  adjusted === 'no' && (!marked || marked.met < marked.lines) && (state === 'no-sentence' || state === 'returned');
 
 const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
   points === 0 && adjusted === 'no' && state !== 'met';
@@ -75,7 +75,11 @@ export function marksOf(grade: Grade): string[] {
   if (grade.isPersonal || grade.adjustments.some(({ dueMs }) => dueMs !== null)) marks.push('personal due time');
   if (grade.outside) marks.push(outsideMarks[grade.outside]);
   if (awaitsReview(grade))
-    marks.push(grade.state === 'in-review' ? 'lacks only a review' : 'one share lacks only a review');
+    marks.push(
+      grade.state === 'in-review'
+        ? 'lacks only a review'
+        : `${grade.marked ? 'a text' : 'one share'} lacks only a review`,
+    );
   if (lacksOnlyWriting(grade)) marks.push(`lacks only ${missingWords(grade.missing)}`);
   return marks;
 }

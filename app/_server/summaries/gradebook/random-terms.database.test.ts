@@ -57,8 +57,9 @@ async function expectChangeToBeAllowed(act: Act, before: Entry, after: Entry): P
 async function expectWindowsToDecide({ cohort, learner, grades }: Entry): Promise<void> {
   const credits = await expectedCredits(cohort.id, learner.id, grades[0]!.kata);
   expect(grades).toMatchObject(credits.map(({ expected }) => expected));
-  for (const [index, { outside, earned, state }] of grades.entries())
-    if (outside) expect(credits[index]!.withoutDates).not.toMatchObject({ earned, state });
+  for (const [index, { outside, earned, state, marked }] of grades.entries())
+    if (outside)
+      expect({ ...credits[index]!.withoutDates, submittedMs: undefined }).not.toEqual({ earned, state, marked });
 }
 
 /** Returns the copy. */

@@ -67,7 +67,8 @@ function causeOf({ grade, deciding }: Result): Cause {
   const { exam, outside, state, missing } = grade;
   if (isAbsent(grade)) return 'absent';
   if (outside) return outside;
-  if (state === 'met') return grade.marked && grade.points >= grade.earned ? 'marks' : 'adjusted';
+  if (grade.marked && state !== 'open' && grade.points >= grade.earned) return 'marks';
+  if (state === 'met') return 'adjusted';
   if (!exam && !missing.includes('pass')) return missing.includes('from-memory') ? 'another-pass' : 'writing';
   if (deciding === undefined) return 'unsubmitted';
   if (deciding.rule !== null) return { rule: deciding.rule };

@@ -41,8 +41,8 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
     const markedText = partial && !earlier ? findKata(kata)!.prose : undefined;
     const course = courseWith(someAssignment(kata, { points, partial, earlier, markedText }));
     const creditFor = (items: readonly WorkItem[]) => {
-      const { earned, state, submittedMs } = gradesOf(items, course, learner, 0)[0]!;
-      return { earned, state, submittedMs };
+      const { earned, state, marked, submittedMs } = gradesOf(items, course, learner, 0)[0]!;
+      return { earned, state, marked, submittedMs };
     };
     return {
       expected: { ...creditFor(work.filter(isInside)), opensMs, dueMs, closesMs },

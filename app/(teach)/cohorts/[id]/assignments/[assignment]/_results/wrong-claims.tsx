@@ -6,7 +6,7 @@ import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 
 export function WrongClaims({ claims, titles }: { claims: readonly WrongClaim[]; titles: IncidentTitles }) {
-  if (claims.length === 0) return <p className="py-3 text-13 text-ink-3">No one has made a wrong claim.</p>;
+  if (claims.length === 0) return <p className="py-3 text-13 text-ink-3">The keys have found no wrong claim so far.</p>;
   return (
     <ol className="lines">
       {claims.map(({ incident, question, choice, why, learners, of }) => (
