@@ -5,7 +5,13 @@ import { now } from '#domain/clock.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listHeld } from '#server/work/review/holds.ts';
-import { explanationsAddress, reviewAddress, type Query, type QueueFilter } from '#server/work/review/queue-filter.ts';
+import {
+  explanationsAddress,
+  queueAddress,
+  reviewAddress,
+  type Query,
+  type QueueFilter,
+} from '#server/work/review/queue-filter.ts';
 import { selectQueueAround } from '#server/work/review/queue-page.ts';
 import type { WritingRow } from '#server/work/writing/queries.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
@@ -59,6 +65,7 @@ export async function selectQueueView(actor: Actor, writing: WritingRow, filter:
     older: addressOf(around.older),
     newer: addressOf(around.newer),
     filter,
+    oldest: queueAddress(filter),
     hasNext: around.next !== null,
     previous: addressOf(around.previous),
     /** Where a decision leads, if not to the next text. */

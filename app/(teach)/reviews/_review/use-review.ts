@@ -3,7 +3,6 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { submitReview, takeNext } from '#server/work/review/actions.ts';
-import { queueAddress } from '#server/work/review/queue-filter.ts';
 import type { ReviewGiven } from '#server/work/review/record-review.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
 import { proseOfReview, reviewOf, remarksOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
@@ -52,7 +51,7 @@ export function useReview({ account, unsent, queue, writing, rubric }: ReviewDes
 
   const nextAddress = async (): Promise<string> => {
     const answer = await takeNext({ filter: queue.filter, after: writing.id }).catch(() => null);
-    return answer?.kind === 'done' ? answer.href : queueAddress(queue.filter);
+    return answer?.kind === 'done' ? answer.href : queue.oldest;
   };
   const send = async (outcome: 'accepted' | 'returned') => {
     const seen = writing.reviews.at(-1)?.id ?? null;
