@@ -1,5 +1,5 @@
 /** Which incidents earn a cohort's points. Pure. */
-import { isPersonalIncident } from '../katas/outage-postmortem/own-incident.ts';
+import { isOwnIncident, isPersonalIncident } from '../katas/outage-postmortem/own-incident.ts';
 import type { Course } from './course.ts';
 
 /** The requirement asks for analyses of two different incidents. */
@@ -21,9 +21,13 @@ export const earnsPoints = (
   slug: string,
 ): boolean => (isPersonalIncident(slug) ? personalIncidents : isTicked(incidents ?? [], slug));
 
-/** A course keeps an incident's key closed if it earns points, even before its assignment opens or after it closes. */
+/**
+ * A course keeps an incident's key closed if it earns points, whatever the dates. An instructor who has picked or added
+ * the incident means it to earn some, even if the assignment is still to come.
+ */
 export const closesKey = (course: Course, kata: string, slug: string): boolean =>
-  earnsPoints(course, slug) && course.assignments.some((one) => one.kata === kata);
+  earnsPoints(course, slug) &&
+  (course.incidents !== null || isOwnIncident(slug) || course.assignments.some((one) => one.kata === kata));
 
 /** Whether a learner who starts today can still earn the points. */
 export const offersEnough = (ticked: readonly Choosable[]): boolean =>

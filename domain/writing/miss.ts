@@ -34,20 +34,15 @@ export async function copiesAnother(transaction: Transaction, accountId: string,
 /** Null in practice, where a learner may go on until the claims hold. */
 export async function missOf(
   transaction: Transaction,
-  { id, accountId, kata, mode, beforeClaims }: Attempt,
+  { id, accountId, kata, mode }: Attempt,
   { incident, claims = [] }: Analysis,
   by: Writing['by'],
 ): Promise<Miss | null> {
-  if (mode === 'practice' || beforeClaims) return null;
-  // After a slow save, a deadline submits a second time, and that text is no revision.
-  const revised =
-    by === 'learner' &&
-    (await transaction.writing.findFirst({
-      where: { attemptId: id, complete: true },
-      select: { miss: true },
-      orderBy: { createdAt: 'desc' },
-    }));
-  if (revised) return revised.miss;
+  if (mode === 'practice') return null;
+  // A revision follows a version that had no miss, or an instructor's return, which waives it. A deadline's second
+  // submission, after a slow save, is no revision.
+  if (by === 'learner' && (await transaction.writing.count({ where: { attemptId: id, complete: true } })) > 0)
+    return null;
   const keys = findRubric({ kind: 'analysis', kata, incident })?.keys;
   if (keys === undefined) return null;
   if (!meetsBar(countClaims(claims, keys))) return 'claims';

@@ -4,14 +4,17 @@ import type { Prisma } from '#prisma/generated/client.ts';
 type Source = Pick<Prisma.TransactionClient, '$queryRaw' | 'attempt'>;
 
 /**
- * The slugs of the incidents on which they have had feedback, have submitted an analysis or have reviewed one. A
- * submission counts even unopened, because its outcome tells them about the key. `except` is an attempt's id.
+ * The slugs of the incidents whose key they were shown, or of which they have reviewed an analysis. A timed or
+ * self-assessed analysis counts even unopened, because its outcome tells them about the key. So does one from an earlier
+ * version, which kept no note. `except` is an attempt's id.
  */
 export async function listSeenKeys(from: Source, accountId: string, except: string | null = null): Promise<string[]> {
   const rows = await from.$queryRaw<{ incident: string }[]>`
     select incident from "Attempt" a
     where "accountId" = ${accountId}::uuid and incident is not null and id is distinct from ${except}::uuid
-      and ("keyShownAt" is not null or exists (select from "Writing" where "attemptId" = a.id and complete))
+      and ("keyShownAt" is not null or exists (
+        select from "Writing" w where "attemptId" = a.id and complete and (a.mode <> 'practice' or a."beforeClaims"
+          or exists (select from "Review" where "writingId" = w.id and "selfAssessed"))))
     union select incident from "Review" r join "Writing" w on w.id = r."writingId"
     where r."reviewerId" = ${accountId}::uuid and not r."selfAssessed" and incident is not null
       -- Reviews have no index by reviewer, and few learners have ever taught.

@@ -62,7 +62,7 @@ export async function submitWriting(
   const complete = parsed.complete || (text.kind === 'analysis' && words >= leastWordsForReview);
   const { kind, accountId, kata, incident, attemptId, by, at } = given;
   let miss: Writing['miss'] = null;
-  if (text.kind === 'analysis' && attempt && complete) {
+  if (text.kind === 'analysis' && attempt && !attempt.beforeClaims && complete) {
     const isCopy = await copiesAnother(transaction, accountId, text.analysis);
     if (isCopy && by === 'learner') return { kind: 'refused', message: copyRefusal };
     miss = isCopy ? 'copy' : await missOf(transaction, attempt, text.analysis, by);

@@ -85,7 +85,7 @@ describe('without a reviewer', () => {
 
   it('a writer finishes a draft from before claims, although they had seen the key', async () => {
     const learner = await someActor();
-    await submitted(learner, good, 'practice');
+    await read(learner, await submitted(learner, good, 'practice'));
     const { claims: _, ...earlier } = { ...good, concepts: ['quorums'] };
     const id = await begun(learner, 'timed', earlier);
     await database().attempt.update({ where: { id }, data: { beforeClaims: true } });
@@ -145,6 +145,28 @@ describe('in a cohort', () => {
     await reviewed(instructor, await revised(learner, id, wrong), 'accepted');
     expect(await counted(learner)).toBe(1);
     expect(await asked(learner, practice)).toMatchObject({ kind: 'done' });
+  });
+
+  it('after archiving, a learner accepts a revision that was asked for, and a text whose key had stayed closed', async () => {
+    const learner = await someActor();
+    const { cohort, instructor } = await someCohort(learner);
+    const returned = await submitted(learner, wrong);
+    await reviewed(instructor, returned, 'returned');
+    await read(learner, await submitted(learner, someAnalysis(s3), 'practice'));
+    const waiting = await submitted(learner, someAnalysis(s3));
+    await database().cohort.update({ where: { id: cohort }, data: { archivedAt: now() } });
+    for (const id of [waiting, await revised(learner, returned)]) await assessed(learner, id);
+    expect(await counted(learner)).toBe(2);
+  });
+
+  it('a course without the kata closes only the keys of incidents that its instructor picked', async () => {
+    const learner = await someActor();
+    const { cohort: cohortId } = await someCohort(learner);
+    await database().assignment.create({ data: { cohortId, kata, isSet: false } });
+    const practice = await begun(learner, 'practice');
+    expect(await asked(learner, practice)).toMatchObject({ kind: 'done' });
+    await database().cohort.update({ where: { id: cohortId }, data: { incidents: [github, s3] } });
+    expect(await asked(learner, practice)).toMatchObject({ kind: 'refused' });
   });
 
   it('leaving opens no key to a text that awaits review', async () => {

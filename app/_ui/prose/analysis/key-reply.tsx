@@ -74,7 +74,10 @@ function Result({ verdict, chosen, right }: ClaimResult) {
           ),
       )}
       {verdict !== 'right' && (
-        <p className="text-ink-2">The key has {withOr.format(right.map(({ name }) => `“${name}”`))}.</p>
+        <p className="text-ink-2">
+          The key has {withOr.format(right.map(({ name }) => `“${name}”`))}.
+          {verdict === 'defensible' && ' A sound argument for this claim is worth as much.'}
+        </p>
       )}
     </div>
   );

@@ -35,7 +35,7 @@ export interface AnalysisDeskProps {
   /** An instructor reviews this learner's work. */
   inCohort: boolean;
   feedback: Feedback;
-  /** The learner has seen this incident's key, or submitted an analysis of it. */
+  /** The learner has seen this incident's key, or used their timed try at it. */
   sawKey: boolean;
   /** They have done neither for any incident. */
   isBeginner: boolean;

@@ -80,6 +80,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
       {state.feedback.dialog}
       {asking && isOpen && work.draft.sync.kind !== 'diverged' && (
         <EndAnalysis
+          key={asking}
           as={asking}
           timed={timed}
           findings={findings}
@@ -89,6 +90,10 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
           busy={controls.ending !== null}
           refusal={controls.refusal}
           onConfirm={() => void state.end(asking, () => setAsking(null))}
+          onGiveUp={() => {
+            controls.clearRefusal();
+            setAsking('abandoned');
+          }}
           onClose={() => {
             controls.clearRefusal();
             setAsking(null);

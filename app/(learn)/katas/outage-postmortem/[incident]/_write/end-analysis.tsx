@@ -3,7 +3,8 @@
 import type { ReactNode } from 'react';
 import { leastWordsForReview, type Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { EndDialog, endings, type EndAs } from '#ui/attempt/end-dialog.tsx';
-import { flagged } from '#ui/prose/analysis/live-findings.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { flagged, holds } from '#ui/prose/analysis/live-findings.ts';
 import { CheckList } from '#ui/prose/check-list.tsx';
 
 interface EndAnalysisProps {
@@ -15,10 +16,12 @@ interface EndAnalysisProps {
   busy: boolean;
   refusal: string | null;
   onConfirm(): void;
+  /** Offered once submitting is refused under a clock, which has no other way out. */
+  onGiveUp(): void;
   onClose(): void;
 }
 
-export function EndAnalysis({ as, timed, findings, caution, ...dialog }: EndAnalysisProps) {
+export function EndAnalysis({ as, timed, findings, caution, onGiveUp, ...dialog }: EndAnalysisProps) {
   if (as === 'abandoned')
     return (
       <EndDialog
@@ -28,8 +31,12 @@ export function EndAnalysis({ as, timed, findings, caution, ...dialog }: EndAnal
         back={{ label: 'Keep writing', onClick: dialog.onClose }}
         {...dialog}
       >
-        <p>Your analysis can’t be submitted yet:</p>
-        <CheckList findings={findings.filter(({ blocks }) => blocks)} />
+        {!holds(findings) && (
+          <>
+            <p>Your analysis can’t be submitted yet:</p>
+            <CheckList findings={findings.filter(({ blocks }) => blocks)} />
+          </>
+        )}
         <p>
           If you end now, your text is kept, and you can finish it in practice. The standard needs an analysis that is
           submitted in time.
@@ -40,9 +47,14 @@ export function EndAnalysis({ as, timed, findings, caution, ...dialog }: EndAnal
         </p>
       </EndDialog>
     );
+  const wayOut = timed && dialog.refusal !== null && (
+    <Button className="mt-3" onClick={onGiveUp}>
+      End without submitting
+    </Button>
+  );
   const flags = flagged(findings);
   return (
-    <EndDialog question="Submit this analysis?" labels={endings.submit} expected {...dialog}>
+    <EndDialog question="Submit this analysis?" labels={endings.submit} expected wayOut={wayOut} {...dialog}>
       <p className="text-ink-2">
         Submitting {timed && 'stops the clock and '}ends the attempt. You can’t edit the analysis afterwards, unless it
         needs another try.

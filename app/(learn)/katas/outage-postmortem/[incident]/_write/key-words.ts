@@ -1,8 +1,9 @@
 /** Tells a learner when an incident's key opens, and what seeing it costs. Pure. */
 import { barSentence } from '#content/katas/outage-postmortem/claims.ts';
+import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 
-type Page = Pick<AnalysisDeskProps, 'feedback' | 'sawKey' | 'inCohort'>;
+type Page = Pick<AnalysisDeskProps, 'incident' | 'feedback' | 'sawKey' | 'inCohort'>;
 
 export const keyWarning = (inCohort: boolean): string =>
   inCohort
@@ -10,7 +11,7 @@ export const keyWarning = (inCohort: boolean): string =>
     : 'Once you have seen the key, a timed analysis of this incident no longer counts towards the standard. The other incidents still do.';
 
 /** Whether the site's check of the claims stands in for a reviewer. */
-const isJudgedByKey = ({ feedback, inCohort }: Page): boolean => feedback.kind === 'open' && !inCohort;
+export const isJudgedByKey = ({ incident, inCohort }: Page): boolean => !isAddedIncident(incident.slug) && !inCohort;
 
 /** Whether a timed analysis could not be accepted, however good. */
 export const isSpent = (page: Page): boolean => isJudgedByKey(page) && page.sawKey;

@@ -59,6 +59,7 @@ export function StartPage({ page, state }: StartPageProps) {
 function Notes({ page }: { page: AnalysisDeskProps }) {
   const { kata, elsewhere, step, countsAlready } = page;
   const [last] = page.attempts;
+  const mayStillCount = last?.mode === 'timed' && ['waiting', 'returned'].includes(page.submitted?.state.kind ?? '');
   const withoutPoints = page.grades.filter(({ cohortId }) => page.withoutPoints.includes(cohortId));
   return (
     <>
@@ -92,7 +93,7 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
           </span>
         </p>
       )}
-      {isSpent(page) && (
+      {isSpent(page) && !mayStillCount && (
         <p className="note mt-4 block">
           You’ve seen this incident’s key, so a new analysis of it is only for practice. For the standard,{' '}
           <Link href={`/katas/${kata.slug}#incidents`}>analyse another incident</Link>.

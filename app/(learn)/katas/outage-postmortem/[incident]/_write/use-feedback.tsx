@@ -10,19 +10,20 @@ import { Dialog } from '#ui/controls/dialog.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { KeyReply } from '#ui/prose/analysis/key-reply.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
-import { keyWarning } from './key-words.ts';
+import { isJudgedByKey, keyWarning } from './key-words.ts';
 
 const unreachable = { kind: 'refused', message: 'Couldn’t reach the server. Try again.' } as const;
 
 const replyId = (index: number): string => `feedback-${index + 1}`;
 
-export function useFeedback({ attempt, feedback, sawKey, inCohort }: AnalysisDeskProps, analysis: Analysis) {
+export function useFeedback(page: AnalysisDeskProps, analysis: Analysis) {
+  const { attempt, feedback, sawKey, inCohort } = page;
   const [keys, setKeys] = useState(questions.map((_, index) => feedback.shown[index] ?? null));
   /** The question for which the warning is open. */
   const [warning, setWarning] = useState<number | null>(null);
   const [refusal, setRefusal] = useState<{ index: number; message: string } | null>(null);
   const isOffered = attempt?.mode === 'practice' && feedback.kind === 'open';
-  const keyIsNew = isOffered && !sawKey && keys.every((key) => key === null);
+  const keyIsNew = (isOffered || isJudgedByKey(page)) && !sawKey && keys.every((key) => key === null);
 
   const check = async (index: number) => {
     setWarning(null);
