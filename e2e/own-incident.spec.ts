@@ -35,6 +35,9 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
     await page.getByLabel('Title', { exact: true }).fill(title);
     await page.getByLabel('Text of the report').fill(report);
     await page.getByLabel('Key', { exact: true }).fill(key);
+    await page.getByText('3. The part that time played').click();
+    await page.getByRole('radiogroup', { name: 'A clock misled' }).getByText('Right').click();
+    await page.getByLabel('Why: The order of events mattered').fill('<b>Nothing</b> raced.');
     const link = page.getByLabel('Link to the report');
     await link.fill('javascript:alert(1)');
     await page.getByRole('button', { name: 'Add incident' }).click();
@@ -81,6 +84,7 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
   await page.goto(`/reviews/${writing}`);
   await expect(page).toHaveTitle(new RegExp(title));
   await expect(page.getByText('The design expected crashes, and got a slow node.')).toBeVisible();
+  await expect(page.locator('.key-reply[data-verdict=wrong]')).toContainText('<b>Nothing</b> raced.');
   await takeScreenshots(page, 'own-incident-review');
 });
 

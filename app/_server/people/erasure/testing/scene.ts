@@ -104,6 +104,7 @@ async function work(learner: Actor, teacher: Actor, cohortId: string, marker: st
   };
   await database().conversation.create({ data: { cohortId, submissionId, line: 1, unreadSince: at, comments } });
   const review = await database().review.findFirstOrThrow({ where: { writing: { accountId: learner.id } } });
+  await database().reviewHold.create({ data: { writingId: review.writingId, accountId: teacher.id, endsAt: at } });
   return { attemptId, submissionId, review };
 }
 
