@@ -37,7 +37,7 @@ export interface Rubrics {
 
 /** The lines without the key, to hang marks on. */
 export const bareRubricOf = ({ lines }: Rubric): Rubric => ({
-  lines: lines.map(({ id, topic }, index) => ({ id, text: topic ?? `Point ${index + 1}`, lookFor: [] })),
+  lines: lines.map(({ id, topic = '' }) => ({ id, text: topic, lookFor: [] })),
   model: '',
   traps: [],
 });

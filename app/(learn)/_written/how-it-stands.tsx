@@ -1,9 +1,8 @@
 /** A writing's status (who it waits for, who accepted it, or why it was returned) and the actions available. */
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { barSentence, claimCountWords } from '#content/katas/outage-postmortem/claims.ts';
+import { barSentence } from '#content/katas/outage-postmortem/claims.ts';
 import { isAddedIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import { sumOfMarks } from '#content/prose/rubric.ts';
 import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WritingDetail } from '#server/work/writing/queries.ts';
@@ -14,6 +13,7 @@ import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { InCohorts } from './in-cohorts.tsx';
 import { Missed } from './missed.tsx';
+import { Scores } from './scores.tsx';
 
 /** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {
@@ -30,18 +30,6 @@ export function HowItStands({ writing, bare = false }: { writing: WritingDetail;
         </p>
       )}
     </div>
-  );
-}
-
-function Scores({ writing: { kind, claims, reviews, rubric, bareRubric } }: { writing: WritingDetail }) {
-  const review = reviews.at(-1);
-  const isMarked = kind !== 'explanation' && review?.selfAssessed === false && Object.keys(review.marks).length > 0;
-  if (!claims && !isMarked) return null;
-  return (
-    <p className="mt-3 font-medium">
-      {isMarked && `${sumOfMarks(review.marks)} of ${(rubric ?? bareRubric)!.lines.length} marks. `}
-      {claims && claimCountWords(claims)}
-    </p>
   );
 }
 
@@ -103,7 +91,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
               You had no key for this outage, so nobody has checked that your analysis is right. Your record says so.
             </p>
           )}
-          {rubric !== null && !bare && Object.keys(writing.reviews.at(-1)?.marks ?? {}).length === 0 && (
+          {rubric !== null && !bare && Object.keys(writing.marks).length === 0 && (
             <p className="mt-2 text-13 text-ink-2">Your reviewer accepted it as a whole.</p>
           )}
           {writing.acceptedByWriterOnly && (
@@ -150,7 +138,7 @@ function HowToCheck({ writing: { rubric, incident, claims } }: { writing: Writin
   return (
     <>
       {general && 'You have no model answer for this incident, so the lines are general. '}
-      For each numbered line, decide whether your text makes that point.{' '}
+      For each numbered line, decide whether your text covers what it asks for.{' '}
       <span className="pointer-coarse:hidden">
         Click your choice, or press <kbd translate="no">1</kbd> for Met, <kbd translate="no">2</kbd> for Partly and{' '}
         <kbd translate="no">3</kbd> for Missing.

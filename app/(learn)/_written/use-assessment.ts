@@ -1,5 +1,5 @@
 'use client';
-/** The marks on a learner's own text: a draft while they assess it, and the latest review's otherwise. */
+/** The marks on a learner's own text: a draft while they assess it, and its review's otherwise. */
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mark } from '#content/prose/rubric.ts';
@@ -23,7 +23,7 @@ export const checkClosed = 'This check was closed elsewhere.';
 
 export function useAssessment({ account, writing, draft: server }: AssessmentSettings) {
   const router = useRouter();
-  const { rubric, reviews, may } = writing;
+  const { rubric, may } = writing;
   const assessing = may.selfAssess && rubric !== null;
   /** No marks could get this version accepted. */
   const mustRevise = assessing && writing.claims?.tooFew === true;
@@ -35,7 +35,7 @@ export function useAssessment({ account, writing, draft: server }: AssessmentSet
     begin: {},
     idle: !assessing,
   });
-  const marks = assessing ? reviewOf(work.prose).marks : (reviews.at(-1)?.marks ?? {});
+  const marks = assessing ? reviewOf(work.prose).marks : writing.marks;
   const [current, setCurrent] = useState<string | null>(may.selfAssess ? (rubric?.lines[0]?.id ?? null) : null);
   const onMark = (line: string, mark: Mark) =>
     work.write((before) => {

@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
-import { drafted, received } from '#server/cohorts/incident/testing/own-incident.ts';
+import { allMet, drafted, received } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { someClass } from '#server/work/announcement/testing/class.ts';
 import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
-import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
+import { cohortOf, decide, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import ExplanationPage from '../explanations/[kata]/page.tsx';
 import AnalysisPage from '../katas/outage-postmortem/[incident]/page.tsx';
@@ -145,7 +145,7 @@ it('an open timed analysis keeps a learner from starting another', async () => {
   expect((await readIncident(learner, roblox)).text).toMatch(/Timed, second attempt.*left of 60:00.*Submit/);
 });
 
-it('a learner sees the marks on a returned analysis, and that they earn points, but not the key', async () => {
+it('a learner sees each cohort’s marks on a returned analysis, and that they earn points, but not the key', async () => {
   const instructor = await someActor();
   const cohortId = await cohortOf(instructor);
   await database().assignment.create({
@@ -153,9 +153,15 @@ it('a learner sees the marks on a returned analysis, and that they earn points, 
   });
   const learner = await learnerIn(cohortId);
   const writing = await received(learner, await drafted(learner, github));
-  const marks = { q1: 'met', q2: 'partly' };
-  await recordReview(instructor, { writing, outcome: 'returned', marks, remarks: [], reasons: 'More.', seen: null });
+  const returned = { writing, outcome: 'returned', remarks: [], reasons: 'More.', seen: null };
+  expect(await recordReview(instructor, { ...returned, marks: {} })).toMatchObject({ kind: 'refused' });
+  await recordReview(instructor, { ...returned, marks: { ...allMet, q2: 'partly' } });
+  const outsider = await someActor();
+  await database().membership.create({
+    data: { cohortId: await cohortOf(outsider), accountId: learner.id, role: 'learner' },
+  });
+  await decide(outsider, writing, 'accepted');
   const { text } = await readWriting(learner, writing);
-  expect(text).toMatch(/earns only its marks.*1\.5 of 6 marks.*Was it violated\? ?Partly/);
+  expect(text).toMatch(/earns only its marks.*5\.5 of 6 marks.*it has 6 of 6.*Was it violated\? ?Partly/);
   expect(text).not.toMatch(/The claim is|Model answer/);
 });

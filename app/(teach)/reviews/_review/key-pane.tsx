@@ -45,7 +45,9 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
           </p>
         )}
         {writing.markedIn.length > 0 && (
-          <p className="mb-4 text-13 text-ink-2">Each line is a share of the points, and Partly earns half.</p>
+          <p className="mb-4 text-13 text-ink-2">
+            If this text counts for homework, each line is a share of its points, and Partly earns half.
+          </p>
         )}
         <RubricMarks rubric={rubric} {...marking} />
         <EarlierReviews reviews={reviews} rubric={rubric} marks={marking.marks} />

@@ -98,7 +98,7 @@ function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & 
           </span>
         ))}
       {costs.some(({ byMarks }) => byMarks) &&
-        ' With partial credit, it earns your marks until a new version is marked. An unmarked line earns nothing.'}
+        ' With partial credit, it earns your marks until a new version is marked.'}
     </p>
   );
 }

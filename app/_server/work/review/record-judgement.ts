@@ -13,7 +13,7 @@ import type { Relationship } from '../writing/policy.ts';
 import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import { relationshipOf } from '../writing/relationship.ts';
 import { detailsOf, writingState, withMiss, withReviews, type remarksSchema } from '../writing/state.ts';
-import { idsOf, reviewingIn } from '../writing/text-cohorts.ts';
+import { idsOf, listMarking, reviewingIn } from '../writing/text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -69,7 +69,7 @@ async function lockWriting(transaction: Transaction, actor: Actor, id: string): 
 async function readWriting(transaction: Transaction, actor: Actor, id: string) {
   const row = await transaction.writing.findUniqueOrThrow({
     where: { id },
-    include: withReviews,
+    include: { ...withReviews, attempt: true },
   });
   const reviews = detailsOf(row);
   const relationship = await relationshipOf(actor, row, transaction);
@@ -81,6 +81,7 @@ async function readWriting(transaction: Transaction, actor: Actor, id: string) {
     state: withMiss(writingState(row.complete, reviews), row.miss, relationship.writerInCohort),
     relationship,
     cohortIds,
+    markedIn: await listMarking(transaction, row, cohortIds),
   };
 }
 

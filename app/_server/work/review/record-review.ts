@@ -1,6 +1,6 @@
 /** The two ways to judge a writing: an instructor's review and the writer's self-assessment. */
 import { z } from 'zod';
-import { assess, marksSchema, type Rubric } from '#content/prose/rubric.ts';
+import { assess, marksSchema } from '#content/prose/rubric.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
@@ -41,7 +41,7 @@ const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
       return decision.kind === 'denied' ? decision : stillAsSeen(writing, given.seen);
     },
     draft: (transaction) => nextReview(transaction, actor.id, given.writing),
-    conclude: ({ rubric }) => concludeReview(rubric, given),
+    conclude: (writing) => concludeReview(writing, given),
     announce: (transaction, writing) => announceReviews(transaction, actor, given.outcome, [writing]),
   });
 
@@ -54,7 +54,7 @@ function stillAsSeen(writing: JudgedWriting, seen: string | null): Decision {
     : denied(`${change.by} has reviewed this since you opened it. Reload the page before you decide.`);
 }
 
-function concludeReview(rubric: Rubric, given: ReviewGiven): Conclusion {
+function concludeReview({ rubric, markedIn }: JudgedWriting, given: ReviewGiven): Conclusion {
   const { outcome, marks } = given;
   // Text pasted from a PDF may hold characters that PostgreSQL refuses.
   const { reasons, remarks } = wellFormedJson(
@@ -66,6 +66,8 @@ function concludeReview(rubric: Rubric, given: ReviewGiven): Conclusion {
   const unmarked = rubric.lines.filter(({ id }) => marks[id] === undefined);
   if (outcome === 'accepted' && unmarked.length > 0)
     return refused(`Mark every line before accepting: ${counted(unmarked.length, 'line')} left.`);
+  if (markedIn.length > 0 && unmarked.length > 0)
+    return refused(`The marks earn points, so mark every line first: ${counted(unmarked.length, 'line')} left.`);
   return { kind: 'concluded', outcome, remarks, reasons };
 }
 

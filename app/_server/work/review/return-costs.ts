@@ -31,7 +31,7 @@ export async function listReturnCosts(writing: WritingDetail): Promise<ReturnCos
 
 async function costIn(
   { id, name }: CohortView,
-  { id: textId, writerId, kata, kind }: WritingDetail,
+  { id: textId, writerId, kata, markedIn }: WritingDetail,
 ): Promise<ReturnCost | null> {
   const course = await readCourse(database(), id);
   if (!course.assignments.some((one) => one.kata === kata && !one.supervised)) return null;
@@ -49,7 +49,7 @@ async function costIn(
   const returned = work.map((item) =>
     item.kind !== 'submission' && item.id === textId ? { ...item, reviews: [...item.reviews, review] } : item,
   );
-  const byMarks = course.assignments.some((one) => one.kata === kata && one.markedText === kind);
+  const byMarks = markedIn.includes(id);
   const gradesFor = (items: readonly WorkItem[]) =>
     gradesOf(items, course, enrolment, review.at.getTime()).filter(
       (grade) => grade.kata === kata && !grade.exam && !(byMarks && grade.marked),

@@ -1,5 +1,5 @@
 /** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
-import { bareRubricOf, type Rubric } from '#content/prose/rubric.ts';
+import { bareRubricOf, type Marks, type Rubric } from '#content/prose/rubric.ts';
 import { now } from '#domain/clock.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { noteKeyShown } from '#domain/writing/seen-keys.ts';
@@ -57,6 +57,8 @@ export type WritingDetail = WritingRow & {
   /** The attempt's used time and its limit, in ms; null for a standalone text. */
   used: { ms: number; limitMs: number | null; mode: string } | null;
   reviews: ReviewDetail[];
+  /** Those of the review that decides `state`. */
+  marks: Marks;
   /** Null while the actor may not see it. */
   rubric: Rubric | null;
   /** Stands in for it if the text has marks. */
@@ -104,7 +106,8 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
   const earned = state.kind === 'accepted' && !state.review.selfAssessed;
   const seesKey = allowedTo(maySeeKey(actor, judged, { ...relationship, closed }));
   const rubric = seesKey ? await selectRubric(actor, row, { earned, closed }) : null;
-  const hasMarks = Object.keys(reviews.at(-1)?.marks ?? {}).length > 0;
+  const marks = reviews.find((review) => 'review' in state && review.id === state.review.id)?.marks ?? {};
+  const hasMarks = kind !== 'explanation' && Object.keys(marks).length > 0;
   if (own && rubric?.keys && attempt?.keyShownAt === null) await noteKeyShown(database(), attempt.id, now());
   return {
     id,
@@ -125,10 +128,11 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       mode: attempt.mode,
     },
     reviews,
+    marks,
     rubric,
     bareRubric: rubric === null && hasMarks ? bareRubricOf(rubricOf(row)) : null,
     claims: claimCountOf(text, rubric),
-    isCopy: row.miss === 'copy' && row.by === 'deadline',
+    isCopy: row.miss === 'copy',
     may: {
       review: allowedTo(mayReview(actor, judged, relationship)) && cohorts.length > 0,
       selfAssess: allowedTo(maySelfAssess(actor, judged, relationship)),
@@ -141,7 +145,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       !(state.kind === 'accepted' && !state.review.selfAssessed),
     writerSawKey: await hasSeenKey(actor, row),
     cohorts: cohorts.map((cohort) => cohortViewOf(cohort, kind, reviews)),
-    markedIn: attempt && attempt.mode !== 'practice' ? await listMarking(database(), row, idsOf(cohorts)) : [],
+    markedIn: await listMarking(database(), row, idsOf(cohorts)),
     followedBy: await newestVisible(actor, later),
   };
 }

@@ -5,6 +5,7 @@ import { decidingReview } from '#content/standing/cohort-count.ts';
 import { uuids, type Reading } from '#domain/bulk-sql.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
+import type { Attempt, Writing } from '#prisma/generated/client.ts';
 import { isOfCohort } from '#server/cohorts/cohort/sharing.ts';
 import type { ReviewSummary } from './state.ts';
 
@@ -83,12 +84,15 @@ export function cohortViewOf(
 /** The ids of those cohorts whose homework gives points for the marks on such a text. */
 export async function listMarking(
   from: Reading,
-  { kind, kata, incident }: { kind: WritingKind; kata: string; incident: string | null },
+  { kind, kata, incident, attempt }: Pick<Writing, 'kind' | 'kata' | 'incident'> & { attempt: Attempt | null },
   cohortIds: readonly string[],
 ): Promise<string[]> {
-  const courses = await Promise.all(cohortIds.map((id) => readCourse(from, id)));
-  return courses.flatMap((course, index) => {
+  if (attempt === null || attempt.mode === 'practice') return [];
+  const marking: string[] = [];
+  for (const id of cohortIds.filter((one) => one !== attempt.examCohortId)) {
+    const course = await readCourse(from, id);
     const isMarked = course.assignments.some((one) => one.kata === kata && one.markedText === kind);
-    return isMarked && (incident === null || earnsPoints(course, incident)) ? cohortIds[index]! : [];
-  });
+    if (isMarked && (incident === null || earnsPoints(course, incident))) marking.push(id);
+  }
+  return marking;
 }

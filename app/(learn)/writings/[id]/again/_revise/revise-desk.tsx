@@ -63,7 +63,7 @@ function FeedbackPane({ writing }: { writing: WritingDetail }) {
           </p>
         )}
         <div className="mt-5">
-          <OwnMarks writing={writing} marks={writing.reviews.at(-1)?.marks ?? {}} />
+          <OwnMarks writing={writing} marks={writing.marks} />
         </div>
       </div>
     </Pane>
