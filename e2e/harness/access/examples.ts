@@ -55,6 +55,8 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
   const exam = { kata: examKata, opens: '2020-03-01T10:00', due: '2020-03-01T11:00', points: 40, examMinutes: 30 };
   await database.assignment.create({ data: { cohortId: cohort, ...exam } });
   const waiting = await written(database, accountId, 'explanation', 1);
+  // The queue leads each reviewer to a text of their own.
+  for (const minutesAgo of [2, 3]) await written(database, accountId, 'analysis', minutesAgo);
   const returned = await returnedAnalysis(database, owner);
   const prose = Buffer.from(JSON.stringify({ sentence: 'Not sent yet.' }));
   await database.standaloneDraft.create({ data: { accountId, text: `again/${returned}`, prose, ...draft } });

@@ -66,7 +66,7 @@ export async function selectQueueView(actor: Actor, writing: WritingRow, filter:
     newer: addressOf(around.newer),
     filter,
     oldest: queueAddress(filter),
-    hasNext: around.next !== null,
+    hasNext: around.previous !== null,
     previous: addressOf(around.previous),
     /** Where a decision leads, if not to the next text. */
     afterwards: cameFromPage ? together : null,

@@ -1,18 +1,12 @@
-import { expect, test } from 'vitest';
-import { neighboursOf } from './queue-page.ts';
+import { expect, it } from 'vitest';
+import { previousOf } from './queue-page.ts';
 
 const queue = ['a', 'b', 'c'];
 
-test('next and previous wrap around the queue', () => {
-  expect(neighboursOf(queue, 'b')).toEqual({ next: 'c', previous: 'a' });
-  expect(neighboursOf(queue, 'c')).toEqual({ next: 'a', previous: 'b' });
+it('the queue wraps around, and leads a text outside it to its first', () => {
+  expect(['b', 'a', 'z'].map((id) => previousOf(queue, id))).toEqual(['a', 'c', 'a']);
 });
 
-test('a writing outside the queue leads to the oldest entry', () => {
-  expect(neighboursOf(queue, 'z')).toEqual({ next: 'a', previous: 'a' });
-});
-
-test('the queue’s only entry has no neighbours', () => {
-  expect(neighboursOf(['a'], 'a')).toEqual({ next: null, previous: null });
-  expect(neighboursOf([], 'a')).toEqual({ next: null, previous: null });
+it('a queue without another text has no previous one', () => {
+  expect([previousOf(['a'], 'a'), previousOf([], 'a')]).toEqual([null, null]);
 });

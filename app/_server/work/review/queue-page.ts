@@ -1,4 +1,4 @@
-/** What a review's page shows of the queue: the stretch around one text, and its neighbours. */
+/** What a review's page shows of the queue: the stretch around one text, and the text before it. */
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { QueueFilter } from './queue-filter.ts';
 import { describeWaiting, listWaitingIds } from './waiting.ts';
@@ -18,17 +18,12 @@ export async function selectQueueAround(actor: Actor, filter: QueueFilter, id: s
     /** The first texts of the stretches before and after this one. */
     older: ids[start - stretchLength] ?? null,
     newer: ids[start + stretchLength] ?? null,
-    ...neighboursOf(ids, id),
+    previous: previousOf(ids, id),
   };
 }
 
-/**
- * The entries before and after `id`, wrapping around. Both are the first entry if `id` isn't in the queue, and null if
- * there is no other entry.
- */
-export function neighboursOf(queue: readonly string[], id: string): { next: string | null; previous: string | null } {
-  const at = queue.indexOf(id);
-  const others = at < 0 ? queue : [...queue.slice(at + 1), ...queue.slice(0, at)];
-  const first = others[0] ?? null;
-  return { next: first, previous: at < 0 ? first : (others.at(-1) ?? null) };
+/** The entry before `id`, wrapping around, or the first if `id` isn't in the queue. Null if there is no other entry. */
+export function previousOf(queue: readonly string[], id: string): string | null {
+  const previous = queue.includes(id) ? queue.at(queue.indexOf(id) - 1) : queue[0];
+  return previous === undefined || previous === id ? null : previous;
 }
