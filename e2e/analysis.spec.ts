@@ -114,8 +114,8 @@ test('practice warns before it shows the key, and a wrong timed analysis leads t
   await choiceOf(page, 'bandwidth').check();
   await answersOf(page).first().fill(goodGithubAnalysis.answers[0]!);
   await page.getByRole('button', { name: 'Check answer 1' }).click();
-  await expect(page.getByRole('dialog')).toContainText('no longer counts towards the standard');
-  await page.getByRole('button', { name: 'Show the key' }).click();
+  await expect(page.getByRole('dialog')).toContainText('a timed analysis of this incident can’t be accepted');
+  await page.getByRole('button', { name: 'Show it' }).click();
   const reply = page.locator('.key-reply');
   await expect(reply).toContainText(/The claim is wrong.*Model answer.*From the report/s);
   await expect(reply.getByRole('link')).toHaveAttribute('href', '/concepts/fallacies');

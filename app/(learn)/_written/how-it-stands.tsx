@@ -88,7 +88,8 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
           <Reasons text={state.review.reasons} />
           {state.review.selfAssessed && isAddedIncident(incident) && (
             <p className="mt-2 text-13 text-ink-2">
-              You had no key for this outage, so nobody has checked that your analysis is right. Your record says so.
+              You had no model answers for this outage, so nobody has checked that your analysis is right. Your record
+              says so.
             </p>
           )}
           {rubric !== null && !bare && Object.keys(writing.marks).length === 0 && (
@@ -133,7 +134,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
 
 function HowToCheck({ writing: { rubric, incident, claims } }: { writing: WritingDetail }): ReactNode {
   if (rubric === null) return 'You have an open attempt at the same task. Check this text after that attempt ends.';
-  if (claims?.tooFew) return `${barSentence} Read the key beneath each of your answers, then revise them.`;
+  if (claims?.tooFew) return `${barSentence} Read the feedback beneath each of your answers, then revise them.`;
   const general = isAddedIncident(incident) && rubric.instructorsKey === undefined;
   return (
     <>

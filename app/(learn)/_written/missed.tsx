@@ -9,8 +9,8 @@ import { Status } from '#ui/signs/status.tsx';
 type Why = Extract<WritingState, { kind: 'missed' }>['why'];
 
 const reasons: Record<Why, string> = {
-  claims: `${barSentence} Only the first submission counts. Read the key beneath each of your answers, then try an incident whose key you haven’t seen.`,
-  seen: 'You had already seen this incident’s key, or submitted an analysis of it. The standard needs an incident that is new to you.',
+  claims: `${barSentence} Only the first submission counts. Read the feedback beneath each of your answers, then try an incident that is new to you.`,
+  seen: 'You had already seen this incident’s model answers, or submitted an analysis of it. The standard needs an incident that is new to you.',
   copy: 'It is nearly the same text as your analysis of another incident.',
 };
 

@@ -7,7 +7,7 @@
 /** Seen for every learner in an open cohort, whether or not they share their work. */
 export const seenOfEveryLearner = [
   'your name and email address',
-  'the analyses, arguments and sentences you submit, which they review, whether you had seen their keys, and the title and link of any outage that you chose yourself',
+  'the analyses, arguments and sentences you submit, which they review, whether you had seen their model answers, and the title and link of any outage that you chose yourself',
   'your open attempt and its remaining time, so that they can add minutes',
   'any exam that you start for this cohort: its saved versions, submissions, verdicts and grade, which of your browsers had it open when, and whether you have practised its kata since',
 ] as const;

@@ -86,9 +86,9 @@ async function answer(
   if (!isAnswered(questions[question]!, analysis.claims, analysis.answers[question]!))
     return refused('Choose your claim and argue for it first.');
   const key = await selectPracticeKey(actor, attempt.kata, attempt.incident);
-  if (key.kind === 'none') return refused('This incident has no key.');
+  if (key.kind === 'none') return refused('This incident has no model answers.');
   if (key.kind === 'closed')
-    return refused('This incident earns points, so its key opens once your analysis is accepted.');
+    return refused('This incident earns points, so you see its model answers once your analysis is accepted.');
   await noteKeyShown(database(), id, now());
   return { kind: 'done', key: key.keys[question]! };
 }

@@ -29,7 +29,7 @@ export function KeyReply({ question, claims, questionKey: { claimKey, answer, qu
   return (
     <div className="key-reply" data-verdict={result?.verdict}>
       {result && <Result {...result} />}
-      {result === null && <p className="text-ink-2">The key leaves this claim to the reviewer.</p>}
+      {result === null && <p className="text-ink-2">The site doesn’t check this claim.</p>}
       {answer && (
         <div>
           <h4 className="text-12 font-normal text-ink-3">Model answer</h4>
@@ -75,7 +75,7 @@ function Result({ verdict, chosen, right }: ClaimResult) {
       )}
       {verdict !== 'right' && (
         <p className="text-ink-2">
-          The key has {withOr.format(right.map(({ name }) => `“${name}”`))}.
+          The best fit is {withOr.format(right.map(({ name }) => `“${name}”`))}.
           {verdict === 'defensible' && ' A sound argument for this claim is worth as much.'}
         </p>
       )}

@@ -36,7 +36,7 @@ const looks = {
   accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
   returned: { tone: 'caution', glyph: RotateCcw, word: 'Needs another try' },
   missed: { tone: 'none', glyph: Circle, word: 'Not accepted' },
-  seen: { tone: 'none', glyph: Eye, word: 'Key seen' },
+  seen: { tone: 'none', glyph: Eye, word: 'Answers seen' },
   incomplete: { tone: 'none', glyph: Circle, word: 'Not finished' },
 } as const;
 

@@ -57,8 +57,8 @@ export function Incidents({
         )}
         <PersonalForm title="An outage of your own choice">
           <p className="mt-1 mb-3 max-w-[68ch] text-13 text-ink-2">
-            Any report that says what failed and why will do. You answer the same six questions, but there is no key, so
-            the site can’t check your claims.{' '}
+            Any report that says what failed and why will do. You answer the same six questions, but there are no model
+            answers, so the site can’t check your claims.{' '}
             {inCohort ? 'Only you and your instructors see' : 'While you learn on your own, only you see'} the title,
             the link and your analysis.
           </p>

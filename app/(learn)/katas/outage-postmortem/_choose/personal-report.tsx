@@ -7,7 +7,7 @@ export function PersonalReport({ incident, editable }: { incident: PersonalIncid
   return (
     <>
       <p className="mt-1 text-13 text-ink-2">
-        An outage of your own choice. It has no key, so nobody checks your analysis unless an instructor reviews it.
+        An outage of your own choice. It has no model answers, so outside a class nobody checks your analysis.
         {!incident.started && ' Try the link now: you can’t change it once you start.'}
       </p>
       <ReportButton url={incident.url} />

@@ -85,7 +85,9 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
           timed={timed}
           findings={findings}
           caution={
-            timed ? barWords(page) : state.feedback.keyIsNew && `Submitting opens the key. ${keyWarning(page.inCohort)}`
+            timed
+              ? barWords(page)
+              : state.feedback.keyIsNew && `Submitting shows the model answers. ${keyWarning(page.inCohort)}`
           }
           busy={controls.ending !== null}
           refusal={controls.refusal}

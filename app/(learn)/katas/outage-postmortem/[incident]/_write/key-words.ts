@@ -7,8 +7,8 @@ type Page = Pick<AnalysisDeskProps, 'incident' | 'feedback' | 'sawKey' | 'inCoho
 
 export const keyWarning = (inCohort: boolean): string =>
   inCohort
-    ? 'Once you have seen the key, a timed analysis of this incident counts only if an instructor accepts it, and they are told that you saw it.'
-    : 'Once you have seen the key, a timed analysis of this incident no longer counts towards the standard. The other incidents still do.';
+    ? 'Once you have seen a model answer, a timed analysis of this incident counts only if an instructor accepts it, and they are told that you saw it.'
+    : 'Once you have seen a model answer, a timed analysis of this incident can’t be accepted. For the standard, you then need other incidents.';
 
 /** Whether the site's check of the claims stands in for a reviewer. */
 export const isJudgedByKey = ({ incident, inCohort }: Page): boolean => !isAddedIncident(incident.slug) && !inCohort;
@@ -18,11 +18,11 @@ export const isSpent = (page: Page): boolean => isJudgedByKey(page) && page.sawK
 
 export const practiceWords = ({ feedback }: Page): string =>
   ({
-    open: 'Check each answer against the key as you go.',
-    closed: 'This incident earns points, so its key opens only once your analysis is accepted.',
+    open: 'Get feedback on each answer as you go.',
+    closed: 'This incident earns points, so you see its model answers only once your analysis is accepted.',
     none: 'Leave and come back at any time.',
   })[feedback.kind];
 
 /** Null unless the claims decide. */
 export const barWords = (page: Page): string | null =>
-  isJudgedByKey(page) && !page.sawKey ? `${barSentence} Each incident gives you one try.` : null;
+  isJudgedByKey(page) && !page.sawKey ? `${barSentence} The claims that you first submit decide.` : null;

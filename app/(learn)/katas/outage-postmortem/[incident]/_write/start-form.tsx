@@ -24,7 +24,7 @@ const offersFor = (page: AnalysisDeskProps, points: OpenPoints): Offer[] => [
   {
     mode: 'timed',
     line: isSpent(page)
-      ? 'Starts with empty answers. It can’t be accepted, because you’ve seen the key.'
+      ? 'Starts with empty answers. It can’t be accepted, because you’ve seen the model answers.'
       : 'Starts with empty answers. A good analysis also earns “in time”, which the standard needs.',
   },
 ];

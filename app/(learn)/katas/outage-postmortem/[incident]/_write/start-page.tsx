@@ -95,7 +95,7 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
       )}
       {isSpent(page) && !mayStillCount && (
         <p className="note mt-4 block">
-          You’ve seen this incident’s key, so a new analysis of it is only for practice. For the standard,{' '}
+          You’ve seen this incident’s model answers, so a new analysis of it is only for practice. For the standard,{' '}
           <Link href={`/katas/${kata.slug}#incidents`}>analyse another incident</Link>.
         </p>
       )}

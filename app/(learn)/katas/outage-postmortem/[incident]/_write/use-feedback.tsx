@@ -58,11 +58,11 @@ export function useFeedback(page: AnalysisDeskProps, analysis: Analysis) {
   };
 
   const dialog = warning !== null && (
-    <Dialog title="Show this incident’s key?" onClose={() => setWarning(null)} className="w-[32rem]">
+    <Dialog title="Show the model answer?" onClose={() => setWarning(null)} className="w-[32rem]">
       <p className="mt-2 text-ink-2">{keyWarning(inCohort)}</p>
       <p className="mt-4 flex flex-wrap gap-2">
         <Button look="primary" onClick={() => void check(warning)}>
-          Show the key
+          Show it
         </Button>
         <Button data-first-focus onClick={() => setWarning(null)}>
           Not yet
