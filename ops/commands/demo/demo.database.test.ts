@@ -75,7 +75,7 @@ it('the demo’s course shows windows, partial credit, exams and adjustments, an
   const { learners } = await readGrades(database(), cohortId);
   const grades = [...learners.values()].flatMap((learner) => learner.grades);
   const partial = grades.filter(({ earned, outOf }) => earned > 0 && earned < outOf);
-  expect(new Set(partial.map(({ title }) => title))).toEqual(new Set(['Leases', 'Midterm']));
+  expect(new Set(partial.map(({ title }) => title))).toEqual(new Set(['Leases', 'Midterm', 'Postmortems']));
   const results = grades.flatMap(({ exam, points }) => (exam ? `${exam.state} ${exam.sitting}: ${points}` : []));
   expect(new Set(results)).toEqual(
     new Set(['sat 1: 40', 'sat 1: 16', 'sat 2: 40', 'missed null: 0', 'upcoming null: 0']),
