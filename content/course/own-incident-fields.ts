@@ -5,7 +5,7 @@ import { choices } from '../katas/outage-postmortem/choices.ts';
 import { claimKeyFor } from '../katas/outage-postmortem/claims.ts';
 import { tooLong } from '../katas/outage-postmortem/findings.ts';
 import { questions } from '../katas/outage-postmortem/questions.ts';
-import { claimVerdicts, type ClaimKey } from '../prose/claim-key.ts';
+import { claimVerdicts, type ClaimKey } from '../prose/claim-verdicts.ts';
 import { visibleText } from '../words/visible-text.ts';
 
 /** In UTF-16 code units. The text's limit holds about 16,000 words, which nobody reads within an attempt. */

@@ -2,7 +2,7 @@
  * A rubric is a list of lines that a reviewer marks one by one. It is a key, so writers see it only after submitting.
  */
 import { z } from 'zod';
-import type { QuestionKey } from './claim-key.ts';
+import type { QuestionKey } from './claim-verdicts.ts';
 
 export interface RubricLine {
   /** Unique within the rubric. Reviews store it permanently, so never reuse it. */

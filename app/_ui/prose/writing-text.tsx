@@ -2,11 +2,11 @@
 import type { ReactNode } from 'react';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
-import type { QuestionKey } from '#content/prose/claim-key.ts';
+import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import { ClaimMade } from './analysis/claim-made.tsx';
-import { KeyReply } from './analysis/key-reply.tsx';
+import { ClaimMade } from './claim-made.tsx';
+import { KeyReply } from './key-reply.tsx';
 import { ProseText } from './prose-text.tsx';
 import { QuotationFlag, QuotationState, ReportLink, type Quoted } from './quotation-state.tsx';
 import { RemarkNote, type Remark } from './remark-note.tsx';

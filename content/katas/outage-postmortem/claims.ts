@@ -1,5 +1,5 @@
 /** Judges the choices with which an analysis begins its answers. Pure, and it holds no key, so pages can share it. */
-import { claimVerdicts, type ClaimKey, type ClaimVerdict, type QuestionKey } from '#content/prose/claim-key.ts';
+import { claimVerdicts, type ClaimKey, type ClaimVerdict, type QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { choices, type Choice } from './choices.ts';
 import { questions, type Question } from './questions.ts';
 

@@ -1,4 +1,4 @@
-import type { ClaimKey, ClaimVerdict, QuestionKey } from '#content/prose/claim-key.ts';
+import type { ClaimKey, ClaimVerdict, QuestionKey } from '#content/prose/claim-verdicts.ts';
 import type { Rubric, RubricLine, Rubrics } from '#content/prose/rubric.ts';
 import type { Key } from './keys/key.ts';
 import { keyOf } from './keys/keys.ts';

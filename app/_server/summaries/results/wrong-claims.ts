@@ -2,7 +2,7 @@
 import type { Choice } from '#content/katas/outage-postmortem/choices.ts';
 import { judgeClaim } from '#content/katas/outage-postmortem/claims.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
-import type { QuestionKey } from '#content/prose/claim-key.ts';
+import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { findRubric } from '#domain/writing/rubric-of.ts';
 import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { analysisSchema, isAnswered, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
-import type { QuestionKey } from '#content/prose/claim-key.ts';
+import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { now } from '#domain/clock.ts';
 import { noteKeyShown } from '#domain/writing/seen-keys.ts';
 import { database } from '#server/database.ts';

@@ -4,7 +4,7 @@ import { useId } from 'react';
 import { choices } from '#content/katas/outage-postmortem/choices.ts';
 import { chosenFor, knownClaims, type Claims } from '#content/katas/outage-postmortem/claims.ts';
 import type { Question } from '#content/katas/outage-postmortem/questions.ts';
-import './claims.css';
+import '../claims.css';
 
 interface ClaimFieldProps {
   question: Question;

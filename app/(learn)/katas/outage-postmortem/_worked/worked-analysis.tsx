@@ -4,7 +4,7 @@ import { questions, type Question } from '#content/katas/outage-postmortem/quest
 import { workedAnswers, workedStory } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
-import { ClaimMade } from '#ui/prose/analysis/claim-made.tsx';
+import { ClaimMade } from '#ui/prose/claim-made.tsx';
 import { ConceptList } from '#ui/prose/concept-list.tsx';
 import { QuestionTerms } from './question-terms.tsx';
 import './worked.css';

@@ -8,7 +8,7 @@ import { checkAnswer } from '#server/work/writing/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { KeyReply } from '#ui/prose/analysis/key-reply.tsx';
+import { KeyReply } from '#ui/prose/key-reply.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { isJudgedByKey, keyWarning } from './key-words.ts';
 

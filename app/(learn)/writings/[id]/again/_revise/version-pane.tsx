@@ -9,7 +9,7 @@ import { Pane } from '#ui/desk/desk.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
 import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';
 import { AnalysisSheet } from '#ui/prose/analysis/analysis-sheet.tsx';
-import { KeyReply } from '#ui/prose/analysis/key-reply.tsx';
+import { KeyReply } from '#ui/prose/key-reply.tsx';
 import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
 import { QuotationState } from '#ui/prose/quotation-state.tsx';
 import { ArgumentField } from './argument-field.tsx';

@@ -3,7 +3,7 @@
 import { useId } from 'react';
 import { choices, type Choice } from '#content/katas/outage-postmortem/choices.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
-import { claimVerdicts, type ClaimKey } from '#content/prose/claim-key.ts';
+import { claimVerdicts, type ClaimKey } from '#content/prose/claim-verdicts.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 
 interface ClaimKeyFieldProps {

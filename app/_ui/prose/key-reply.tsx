@@ -3,10 +3,10 @@ import { Check, Circle, Scale, X } from 'lucide-react';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import { judgeClaim, type ClaimResult, type Claims } from '#content/katas/outage-postmortem/claims.ts';
 import type { Question } from '#content/katas/outage-postmortem/questions.ts';
-import type { QuestionKey } from '#content/prose/claim-key.ts';
+import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Status, type Sign } from '#ui/signs/status.tsx';
-import { ProseText } from '../prose-text.tsx';
+import { ProseText } from './prose-text.tsx';
 import './claims.css';
 
 const signs: Record<ClaimResult['verdict'], Sign> = {
