@@ -73,8 +73,8 @@ function explainFailedInstall(error) {
   if (error.syscall)
     fail('cannot install packages in ' + root + ' (' + error.code + '); check the disk space and permissions.');
   // A pipe takes 64 KiB at a time and exiting drops the rest, so wait until all is written.
-  process.stderr.write(error.output || '', function () {
-    fail(error.message);
+  process.stderr.write((error.output || '') + 'quorum-dojo: ' + error.message + '\n', function () {
+    process.exit(1);
   });
 }
 
