@@ -23,7 +23,7 @@ export interface EarlierRules {
 export const earlierRulesOf = (row: StoredAssignment, { datesOnly }: EarlierCohort): EarlierRules | null =>
   row.title === null ? { locked: row.locked ?? false, datesOnly } : null;
 
-/** Whether an argument earns its share whatever its marks. This rule outlasts edits, until partial credit is turned off. */
+/** Whether an argument earns its share with any marks. This rule outlasts edits, until partial credit is turned off. */
 export const isBeforeMarks = ({ title, beforeMarks = false }: StoredAssignment): boolean =>
   beforeMarks || title === null;
 

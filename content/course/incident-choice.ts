@@ -22,7 +22,7 @@ export const earnsPoints = (
 ): boolean => (isPersonalIncident(slug) ? personalIncidents : isTicked(incidents ?? [], slug));
 
 /**
- * A course keeps an incident's key closed if it earns points, whatever the dates. An instructor who has picked or added
+ * A course keeps an incident's key closed if it earns points, at any date. An instructor who has picked or added
  * the incident means it to earn some, even if the assignment is still to come.
  */
 export const closesKey = (course: Course, kata: string, slug: string): boolean =>

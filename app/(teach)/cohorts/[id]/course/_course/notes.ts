@@ -42,7 +42,7 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
     terms.partial &&
       !terms.supervised &&
       entry?.beforeMarks &&
-      'Here the argument earns its share whatever its marks, as in earlier versions. To change that, save without partial credit, then tick it again.',
+      'Here the argument earns its share regardless of its marks, as in earlier versions. To change that, save without partial credit, then tick it again.',
     terms.partial &&
       !terms.supervised &&
       unstaged &&
