@@ -1,10 +1,11 @@
 /** An archived cohort's grades. Nothing links to a learner's page, because their work is hidden. */
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
+import { pointsOf, stillHasTime } from '#content/course/score.ts';
 import type { Lateness } from '#content/course/window.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { isGraded, type Gradebook, type GradebookRow, type Ungraded } from '#server/summaries/gradebook/gradebook.ts';
-import { exportedTotalOf, marksOf, pointsOf, stillHasTime } from '#server/summaries/gradebook/marks.ts';
+import { exportedTotalOf, marksOf } from '#server/summaries/gradebook/marks.ts';
 import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import './final-grades.css';

@@ -17,10 +17,10 @@
  *   https://www.brightspacehelp.usc.edu/instructors/import-grades
  *   https://kb.wisc.edu/page.php?id=4330
  */
+import { scoreOf } from '#content/course/score.ts';
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
 import type { Gradebook, GradedRow } from './gradebook.ts';
-import { scoreOf } from './marks.ts';
 import { brightspaceHeadings, canvasHeadings, moodleHeadings } from './platform-headings.ts';
 import { platformRowsOf } from './platform-rows.ts';
 

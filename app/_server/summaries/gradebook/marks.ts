@@ -1,9 +1,9 @@
-/** What a gradebook says beside a grade, and when it gives a platform no score. Pure. */
+/** What a gradebook says beside a grade. Pure. */
 import type { Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
-import { lacksFigure, type Pending } from '#content/course/pending.ts';
+import type { Pending } from '#content/course/pending.ts';
 import { totalOf } from '#content/course/points.ts';
-import { isPast } from '#content/course/window.ts';
+import { pointsOf } from '#content/course/score.ts';
 
 /** Whether an acceptance alone would raise the points. It never changes adjusted ones. */
 export const awaitsReview = ({ adjusted, state, shares, marked }: Grade): boolean =>
@@ -13,18 +13,6 @@ export const awaitsReview = ({ adjusted, state, shares, marked }: Grade): boolea
 export const lacksOnlyWriting = ({ adjusted, state, marked }: Grade): boolean =>
   adjusted === 'no' && (!marked || marked.met < marked.lines) && (state === 'no-sentence' || state === 'returned');
 
-const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
-  points === 0 && adjusted === 'no' && state !== 'met';
-
-/** Whether the learner has no points yet, but the opening or the due time was still ahead at `atMs`. */
-export const stillHasTime = (grade: Grade, atMs: number): boolean =>
-  hasNothing(grade) && !grade.exam && (isUnopened(grade, atMs) || (grade.dueMs !== null && !isPast(grade.dueMs, atMs)));
-
-export const isUnopened = ({ opensMs }: Grade, atMs: number): boolean => opensMs !== null && atMs < opensMs;
-
-/** Null if an exam has no figure yet, or the grade is not the cohort's to see. */
-export const pointsOf = (grade: Grade): number | null => (lacksFigure(grade) || grade.hidden ? null : grade.points);
-
 /** Whether it keeps its row from having a total. An exam that is still ahead does not, or no total would show all term. */
 export const isWithheld = (grade: Grade): boolean => pointsOf(grade) === null && grade.pending !== 'exam-ahead';
 
@@ -32,16 +20,6 @@ export const exportedTotalOf = (grades: readonly Grade[]): number | null =>
   grades.some(isWithheld) ? null : totalOf(grades);
 
 export const isStillExamined = ({ pending }: Grade): boolean => pending === 'attempt' || pending === 'window';
-
-/**
- * What a platform gets. Learners would see a 0 in their running grade, so it waits for the opening, the due time, the
- * verdict and the review. Homework's other figures never wait: an empty cell could erase those of an earlier import.
- */
-export function scoreOf(grade: Grade, atMs: number): number | null {
-  const isUndecided = grade.state === 'in-review' || grade.marked?.awaitsReview || grade.pending !== undefined;
-  const waits = stillHasTime(grade, atMs) || (hasNothing(grade) && isUndecided);
-  return waits ? null : pointsOf(grade);
-}
 
 const pendingMarks: Record<Pending, string> = {
   verdict: 'awaiting a verdict',

@@ -5,6 +5,7 @@
 import { isFirstOfKata } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
+import { pointsOf } from '#content/course/score.ts';
 import type { Lateness } from '#content/course/window.ts';
 import { wallDatesIn } from '#contract/teaching/moment-of.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
@@ -12,7 +13,7 @@ import { columnStemOf } from '../export/column-stem.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
-import { awaitsReview, exportedTotalOf, marksOf, pointsOf } from './marks.ts';
+import { awaitsReview, exportedTotalOf, marksOf } from './marks.ts';
 
 /** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */
 export type PlainCell = string | number | Date | null;

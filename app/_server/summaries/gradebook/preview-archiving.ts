@@ -1,6 +1,7 @@
 /** What archiving or restoring a cohort would do to its grades. Changes nothing. */
 import type { Grade } from '#content/course/grade.ts';
 import { lacksFigure } from '#content/course/pending.ts';
+import { isUnopened, stillHasTime } from '#content/course/score.ts';
 import { isPast } from '#content/course/window.ts';
 import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
@@ -13,7 +14,7 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { affectedAmong, onlyNamed, type Affected } from './caveats.ts';
 import { isGraded, type Gradebook } from './gradebook.ts';
-import { awaitsReview, isUnopened, stillHasTime } from './marks.ts';
+import { awaitsReview } from './marks.ts';
 import { selectGradebook } from './select-gradebook.ts';
 
 export interface ArchivePreview {
