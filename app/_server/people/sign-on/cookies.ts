@@ -2,12 +2,12 @@
  * What a browser holds between the steps of a sign-on. The cookies are sealed, so any page process can open them, and
  * the database learns nothing about a person who never finishes.
  */
-import { decode, encode } from 'next-auth/jwt';
 import { cookies } from 'next/headers';
 import { z } from 'zod';
 import { purposes } from '#contract/account/sign-on-path.ts';
 import { limits } from '#server/requests/limit/limits.ts';
-import { sessionCookie, sessionSecret } from '#server/requests/session/session-cookie.ts';
+import { seal, unseal } from '#server/requests/session/sealed.ts';
+import { sessionCookie } from '#server/requests/session/session-cookie.ts';
 import { signOnCookieName } from '#server/requests/session/shared-computer.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { personSchema } from './person.ts';
@@ -33,13 +33,12 @@ const arrivalSchema = errandSchema.extend({ id: z.string(), person: personSchema
 export type Arrival = z.infer<typeof arrivalSchema>;
 
 async function keep(name: string, token: Trip | Arrival): Promise<void> {
-  const sealed = await encode({ token, secret: sessionSecret(), salt: name, maxAge: lifeSeconds });
+  const sealed = await seal(name, token, lifeSeconds);
   (await cookies()).set(name, sealed, { ...sessionCookie().options, maxAge: lifeSeconds });
 }
 
 async function open<Value>(name: string, schema: z.ZodType<Value>): Promise<Value | null> {
-  const token = (await cookies()).get(name)?.value;
-  return schema.safeParse(await decode({ token, secret: sessionSecret(), salt: name }).catch(() => null)).data ?? null;
+  return unseal(name, (await cookies()).get(name)?.value, schema);
 }
 
 async function drop(name: string): Promise<void> {

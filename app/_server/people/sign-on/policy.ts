@@ -1,11 +1,11 @@
 /** Whom sign-on admits, and what counts as proof. */
 import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
+import { printable } from '#contract/text/printable.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { WaysIn } from '../account/proof.ts';
 import type { Person } from './person.ts';
 import type { Problem } from './problems.ts';
-import { printable } from './refusal-log.ts';
 
 /** Null if the person is within the operator's limit. A subdomain is another domain. */
 export function whyNotAdmitted(

@@ -1,9 +1,11 @@
 /** Reaches the provider, and says why that failed. */
 import * as oidc from 'openid-client';
 import type { SignOnSettings } from '#contract/installation/sign-on-settings.ts';
-import { boundedBytes } from '#server/requests/request/bounded-body.ts';
+import { printable } from '#contract/text/printable.ts';
+import { boundedBytes } from '#domain/bounded-body.ts';
+import { whyUnreachable } from '#domain/why-unreachable.ts';
 import { publicUrl } from '#server/settings.ts';
-import { claimNames, printable, type Step } from './refusal-log.ts';
+import { claimNames, type Step } from './refusal-log.ts';
 
 const timeoutSeconds = 10;
 const answerBytesMax = 1024 * 1024;
@@ -75,9 +77,8 @@ export async function discover(
 }
 
 const boundedFetch: oidc.CustomFetch = async (url, options) => {
-  const lost = ({ name, cause }: Error): never => {
-    const code = (cause as { code?: unknown } | undefined)?.code;
-    throw new ProviderError({ problem: 'unreachable', detail: whyLost(word(typeof code === 'string' ? code : name)) });
+  const lost = (error: Error): never => {
+    throw new ProviderError({ problem: 'unreachable', detail: whyUnreachable('provider', error) });
   };
   const response = await fetch(url, { ...options, cache: 'no-store' } as RequestInit).catch(lost);
   const body = await boundedBytes(response, answerBytesMax).catch(lost);
@@ -91,17 +92,6 @@ const boundedFetch: oidc.CustomFetch = async (url, options) => {
   headers.delete('www-authenticate');
   return new Response(body.length === 0 ? null : Buffer.from(body), { status, headers });
 };
-
-function whyLost(code: string): string {
-  if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/.test(code))
-    return `This site doesn’t trust the provider’s certificate (${code}). Name its authority in NODE_EXTRA_CA_CERTS.`;
-  if (code.includes('CERT')) return `The provider’s certificate is invalid (${code}).`;
-  const silent = `The provider isn’t answering (${code}).`;
-  if (!process.env['HTTPS_PROXY'] && !process.env['https_proxy']) return silent;
-  return process.env['NODE_USE_ENV_PROXY'] === '1'
-    ? `${silent} Also check the proxy in HTTPS_PROXY.`
-    : `${silent} HTTPS_PROXY applies only with NODE_USE_ENV_PROXY=1.`;
-}
 
 const word = (code: string): string => (/^[a-z_]{1,50}$/i.test(code) ? code : 'unknown');
 

@@ -1,4 +1,5 @@
 /** Tells the operator why a sign-on was refused. A line holds no token, and nobody's name or address. */
+import { printable } from '#contract/text/printable.ts';
 
 /**
  * In their order: beginning a sign-on, reading the provider's metadata, the provider's answer, the browser's return
@@ -14,10 +15,6 @@ const namesLengthMax = 300;
 export function logRefusal(step: Step, cause: string, claims = 'none'): void {
   console.warn(`sign-on: refused at ${step}. ${cause} Claims: ${claims}`);
 }
-
-/** Shows text that the provider chose, such as its issuer, in printable ASCII. */
-export const printable = (text: string, lengthMax: number): string =>
-  text.slice(0, lengthMax).replaceAll(/[^ -~]/g, '?') + (text.length > lengthMax ? '…' : '');
 
 /** Lists an answer's claims, with those that are nested one level down. */
 export function claimNames(claims: object): string {

@@ -9,6 +9,7 @@ import { purposes } from '#contract/account/sign-on-path.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
+import { seeOther } from '#server/requests/request/answers.ts';
 import { currentSession, anybody } from '#server/requests/session/session.ts';
 import { dropArrival, hasSignedOut } from '#server/requests/session/shared-computer.ts';
 import { signOnSettings } from '#server/settings.ts';
@@ -43,9 +44,6 @@ export const answerStart = async ({ url }: Request): Promise<Response> => seeOth
 
 /** Answers GET /sign-on/back. */
 export const answerReturn = async ({ url }: Request): Promise<Response> => seeOther(await finish(new URL(url)));
-
-const seeOther = (location: string): Response =>
-  new Response(null, { status: 303, headers: { Location: location, 'Cache-Control': 'no-store' } });
 
 async function start({ searchParams }: URL): Promise<string> {
   const { for: purpose, to, reset } = askedSchema.parse(Object.fromEntries(searchParams));

@@ -29,3 +29,6 @@ export function gateStatus(answer: object): 401 | 403 | undefined {
 /** As `turnAway`, for a route whose refusals are JSON. */
 export const turnAwayAsJson = (caller: Refused | null): Response =>
   caller === null ? json(401, signedOut) : json(403, caller);
+
+export const seeOther = (location: string): Response =>
+  new Response(null, { status: 303, headers: { Location: location, 'Cache-Control': 'no-store' } });

@@ -2,7 +2,7 @@
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { kataArchiveLimit, workLimit } from '#contract/access/body-limits.ts';
 import { archiveTooLarge } from '#contract/folder/upload.ts';
-import { boundedBytes } from '#server/requests/request/bounded-body.ts';
+import { boundedBytes } from '#domain/bounded-body.ts';
 import { readArchive } from './read-archive.ts';
 import { readPicked } from './read-picked.ts';
 
