@@ -153,11 +153,13 @@ export default {
     packages(domain, 'zod', '@node-rs/argon2'),
     packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
     packages('^contract/teaching/', 'temporal-polyfill'),
+    packages('^(domain/platform|app/_server/entrances/lti)/', 'jose', 'openid-client'),
     core(domain),
 
     may(worker, contract, prisma, judge, publicContent, folderFiles, domain),
     packages(worker, 'pg', 'pg-boss', 'p-retry', 'zod'),
     packages('^worker/mail/', 'nodemailer'),
+    packages('^worker/grades/', 'openid-client'),
     core(worker),
 
     may(server, contract, prisma, publicContent, keys, domain),

@@ -35,9 +35,9 @@ class Adapter extends PrismaPg {
   }
 }
 
-/** A client with its own pool of at most ten connections, opened on first use. End it with `$disconnect()`. */
-export function createPrisma(databaseUrl: string, program: Program = 'command'): Database {
-  const options = { ...poolOptions(databaseUrl, program), max: poolSize };
+/** A client with its own pool of at most `max` connections, opened on first use. End it with `$disconnect()`. */
+export function createPrisma(databaseUrl: string, program: Program = 'command', max = poolSize): Database {
+  const options = { ...poolOptions(databaseUrl, program), max };
   const prepares = program !== 'command';
   const adapter = prepares
     ? new Adapter({ ...options, ...lasting }, { statementNameGenerator: ({ sql, args }) => nameOf(sql, args) })

@@ -44,6 +44,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
   const isTheirCounter = sql`exists (select from unnest(${counterKeys}::text[]) as part where strpos(key, part) > 0)`;
   const toThem = sql`email = any(${addresses}::text[])`;
   const isTheirInvitation = sql`"accountId" = ${they} or ("accountId" is null and id = any(${invitations}::uuid[]))`;
+  const isTheirLaunch = sql`"accountId" = ${they} or message#>>'{person,email}' = any(${addresses}::text[])`;
 
   const deleted = (column: Column, where: Prisma.Sql, label?: string): Policy => ({
     column,
@@ -125,7 +126,9 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     // Their places, their ways in, and working state.
     own('Membership', 'Places in cohorts, with their grades'),
     deleted('Invitation.accountId', isTheirInvitation, 'Roster entries'),
-    own('Identity', 'Links to single sign-on'),
+    own('PlatformLearner', 'Places in platforms’ courses (a platform keeps the grades that it has)'),
+    deleted('Launch.accountId', isTheirLaunch),
+    own('Identity', 'Links to single sign-on or a platform'),
     own('PersonalToken', 'API tokens'),
     ...['Adjustment', 'Excuse', 'ExamWindow'].map((table) => own(table)),
     ...['Session', 'PasswordLink', 'Mail', 'ErasureRequest'].map((table) => own(table)),

@@ -51,4 +51,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270101213003_own_katas': 'Adds the katas that instructors upload, with their versions and checks.',
   '20270102010927_lesson_steps': 'Lets dashboards see which steps a learner has passed in practice.',
   '20270102084446_claims_and_marks': 'Lets the site check an analysis’s claims, and marks earn partial credit.',
+  '20270102122000_platforms': 'Adds learning platforms, their linked courses and the grades sent to them.',
 };

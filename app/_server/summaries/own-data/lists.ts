@@ -29,6 +29,16 @@ export const ownLists: Readonly<Record<string, (accountId: string, closed?: stri
       select: { issuer: true, subject: true, email: true, directoryId: true, linkedAt: true, signedOnAt: true },
     }),
   cohorts,
+  platformCourses: (accountId) =>
+    database().platformLearner.findMany({
+      where: { accountId },
+      select: {
+        subject: true,
+        course: { select: { title: true, platform: { select: { name: true } } } },
+        // Without an override's points, which the platform may still be hiding from them.
+        scores: { select: { column: { select: { title: true } }, points: true, outOf: true, state: true } },
+      },
+    }),
   tokens: (accountId) =>
     database().personalToken.findMany({
       where: { accountId },

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { keepChanges } from '#domain/change/keep-change.ts';
 import type { AttemptedKata } from '#domain/kata/own-rows.ts';
 import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
+import { somePlatform } from '#domain/platform/testing/some-platform.ts';
 import { database } from '#server/database.ts';
 import { emailKey, limits } from '#server/requests/limit/limits.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -140,6 +141,7 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       erasureRequest: { create: { askedAt: at } },
     },
   });
+  await somePlatform(database(), cohortId, accountId, marker);
   await database().inspection.create({
     data: { ...code, accountId, id: randomUUID(), fromMemory: false, busyUntil: at },
   });

@@ -1,0 +1,36 @@
+/** How a platform's links and columns name an assignment. Learners can read both, so neither reveals a kata. Pure. */
+import { createHmac } from 'node:crypto';
+import type { Assignment, Course } from '#content/course/course.ts';
+
+export interface AssignmentLink {
+  assignment: Assignment;
+  /** The same in every copy of the cohort, and different in any other. */
+  key: string;
+  title: string;
+  /** The column's maximum. Above 100, Moodle silently makes a column that shows no scores. */
+  points: number;
+}
+
+/** By date, because the course's own order follows its katas. */
+export function linksOf({ assignments }: Course, { linkSecret }: { linkSecret: string }): AssignmentLink[] {
+  const dateOf = ({ opensMs, dueMs, closesMs }: Assignment): number => opensMs ?? dueMs ?? closesMs ?? 0;
+  const sorted = assignments.toSorted((one, other) => dateOf(one) - dateOf(other));
+  return sorted.map((assignment) => {
+    const { id, kata, definition, supervised, title } = assignment;
+    // An own kata gets a new slug in a copy, but keeps its name.
+    const lasting = definition.own ? `own ${definition.own.name} ${id.slice(kata.length)}` : id;
+    const place = sorted.filter((one) => one.supervised === supervised).indexOf(assignment) + 1;
+    return {
+      assignment,
+      points: Math.min(assignment.points, 100),
+      key: createHmac('sha256', linkSecret).update(lasting).digest('hex').slice(0, 24),
+      title: revealsKata(assignment) ? `${supervised ? 'Exam' : 'Homework'} ${place}` : title,
+    };
+  });
+}
+
+/** It ignores today's date, because next term's copy of the link has the same title. */
+function revealsKata({ title, definition, supervised, examNamed, opensMs }: Assignment): boolean {
+  const isHidden = supervised ? !examNamed : definition.own !== undefined && opensMs !== null;
+  return isHidden && title.toLowerCase().includes(definition.title.toLowerCase());
+}
