@@ -13,8 +13,8 @@ interface Processes {
 
 /** The most connections that a start opens, its declaration included. */
 export function connectionsOf({ site, worker }: Processes): number {
-  // Each process has a pool. The front also listens, and the launcher makes backups.
-  const ofSite = site ? (1 + site.pageProcesses) * poolSize + 2 + Number(site.sendsMail) : 0;
+  // Each process has a pool. The front also listens, the launcher makes backups, and a grade worker may start.
+  const ofSite = site ? (1 + site.pageProcesses) * poolSize + 3 + Number(site.sendsMail) : 0;
   // Beside its two pools, a worker has two listeners.
   const ofWorker = worker ? poolSize + queuePoolSize(worker.slots) + 2 : 0;
   return 1 + ofSite + ofWorker;

@@ -19,6 +19,7 @@ import { pageProcessCount } from '../pages/page-process-count.ts';
 import { siteFlags } from '../pages/v8-flags.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
 import { supervise, type Supervised } from '../supervise.ts';
+import { superviseGradeWorker } from './grade-worker.ts';
 
 export interface Installation {
   databaseUrl: string;
@@ -61,13 +62,13 @@ export async function startInstallation({
   const database = await openBeside(builds, (stopping) => openDatabase(settings, note, stopping), signal);
   for (const line of database.passedOver) log(line);
   log(`Database: ${database.description}.`);
-  const running: Partial<Record<'web' | 'worker' | 'mail', Supervised>> = {};
+  const running: Partial<Record<'web' | 'worker' | 'mail' | 'grades', Pick<Supervised, 'stop'>>> = {};
   let backups: { stop(): Promise<void> } | undefined;
   let erasures: Disposable | undefined;
   let connections: { end(): Promise<void> } | undefined;
   const stop = async () => {
     erasures?.[Symbol.dispose]();
-    await Promise.all([running.web?.stop(), running.worker?.stop(), running.mail?.stop(), backups?.stop()]);
+    await Promise.all([...Object.values(running).map((part) => part.stop()), backups?.stop()]);
     await connections?.end();
     await database.close();
   };
@@ -113,6 +114,7 @@ export async function startInstallation({
         env: { ...workerEnv, SMTP_URL: settings.smtpUrl },
         log: note,
       });
+    if (parts.includes('web')) running.grades = superviseGradeWorker(database.url, { env: workerEnv, log: note });
     const front = [...siteFlags, 'ops/server/front/main.ts', String(mode === 'development' ? 1 : pageProcesses)];
     if (parts.includes('web')) await begin('web', 'The site', front, env).ready;
     // For commands that print links to the site (operator.ts). With an external database there may be no data

@@ -1,0 +1,60 @@
+/**
+ * A round compares what a cohort would export with what it last sent, and sends the difference. Reviews, adjustments,
+ * resits, regrades and due times therefore need to tell nobody, and an outage only postpones a round.
+ */
+import { minuteMs } from '#contract/time-units.ts';
+import { now } from '#domain/clock.ts';
+import { launchLifeMs } from '#domain/platform/launch-life.ts';
+import { asProblem, type PlatformProblem } from '#domain/platform/problem.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { compareColumns, isOutdated, listColumns } from './columns.ts';
+import { planScores } from './plan-scores.ts';
+import { postScores } from './post-scores.ts';
+import type { Round } from './round.ts';
+import { tokenFor } from './token.ts';
+
+const everyMs = 15_000;
+const lengthMs = 30_000;
+/** A round's length, and the requests that may be under way at its end. */
+const leaseMs = 1.5 * minuteMs;
+
+const inMs = (ms: number): Date => new Date(now().getTime() + ms);
+
+/** A course rests once its cohort has been archived for 30 days, if the platform has answered since then. */
+export async function runDueRounds(database: PrismaClient, warn: (line: string) => void): Promise<void> {
+  await database.launch.deleteMany({ where: { createdAt: { lt: inMs(-launchLifeMs) } } });
+  const platforms = await database.platform.findMany({ where: { clientId: { not: null } } });
+  const leased = await database.$queryRaw<{ id: string }[]>`
+    update "PlatformCourse" course set "dueAt" = ${inMs(leaseMs)}::timestamptz from "Cohort" cohort
+    where cohort.id = "cohortId" and "dueAt" <= ${now()}::timestamptz
+      and ("listedAt" > "closedAt" + interval '30 days') is not true
+    returning course.id`;
+  await Promise.all([
+    // This shows the operator whether grades would flow, even before any course is linked.
+    ...platforms.map((platform) => tokenFor(database, platform).catch(asProblem)),
+    ...leased.map(({ id }) => runRound(database, id, warn)),
+  ]);
+}
+
+async function runRound(database: PrismaClient, id: string, warn: (line: string) => void): Promise<void> {
+  const [nextAt, endsAt] = [inMs(everyMs), inMs(lengthMs)];
+  const include = { platform: true, cohort: true };
+  const course = await database.platformCourse.findUniqueOrThrow({ where: { id }, include });
+  const problems: PlatformProblem[] = [];
+  const waitMs = (): number => Math.max(0, ...problems.map(({ answer }) => answer?.waitMs ?? 0));
+  const round: Round = { database, course, hasTime: () => now() < endsAt && waitMs() === 0 };
+  const note = (error: unknown): void => void problems.push(asProblem(error));
+
+  // Planning needs no platform, so instructors see what waits during an outage. A change may concern a new column.
+  if ((await planScores(round)) || isOutdated(course.listedAt)) {
+    await listColumns(round).catch(note);
+    await planScores(round);
+  }
+  await postScores(round).catch(note);
+  if (problems.length === 0) await compareColumns(round).catch(note);
+
+  const problem = problems[0]?.message ?? null;
+  if (problem !== null && problem !== course.problem) warn(`lti: ${course.platform.name}: ${problem}`);
+  const dueAt = waitMs() > 0 ? inMs(waitMs()) : nextAt;
+  await database.platformCourse.updateMany({ where: { id }, data: { problem, dueAt } });
+}
