@@ -19,6 +19,7 @@ const download = (some: readonly Role[]): Row<Answer> => rowOf<Answer>('not-foun
 
 const anybody = rowOf<Answer>('opens');
 const always = despiteExam(anybody);
+const leadsOn = despiteExam(rowOf<Answer>('elsewhere'));
 const visitorsPage = rowOf<Answer>('elsewhere', { 'signed out': 'opens' });
 const accountsPage = page({}, 'opens');
 const accountsApi = rowOf<Answer>('opens', { 'signed out': 'refused' });
@@ -34,10 +35,10 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/set-up': always,
   '/sign-in': despiteExam(visitorsPage),
   '/sign-up': despiteExam(visitorsPage),
-  'GET /sign-on': despiteExam(rowOf<Answer>('elsewhere')),
-  'GET /sign-on/back': despiteExam(rowOf<Answer>('elsewhere')),
+  'GET /sign-on': leadsOn,
+  'GET /sign-on/back': leadsOn,
   // It opens only for a person who has just come from the provider: thisArrival (sign-on/cookies.ts).
-  '/sign-on/account': despiteExam(rowOf<Answer>('elsewhere')),
+  '/sign-on/account': leadsOn,
   '/sign-on/failed': always,
   '/password': always,
   '/password/[token]': always,
@@ -47,6 +48,17 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'POST /api/auth/[...nextauth]': always,
   'GET /api/health': always,
   'GET /api/ready': always,
+
+  // For a platform, and a browser that comes from one. No role is enough: nextStep (lti/steps.ts).
+  'GET /api/lti/keys': always,
+  'GET /api/lti/register/[code]': leadsOn,
+  'GET /api/lti/login': leadsOn,
+  'POST /api/lti/login': leadsOn,
+  'POST /api/lti/launch': leadsOn,
+  'GET /api/lti/launch/[code]': leadsOn,
+  'POST /api/lti/frames/[code]': always,
+  '/lti': always,
+  '/lti/[code]': rowOf<Answer>('elsewhere'),
 
   // For this machine, or a caller with the token. An account makes no difference: metricsAccess
   // (installation/monitor-requests.ts).
@@ -163,6 +175,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/cohorts/[id]/learners/[account]': managersPage,
   '/cohorts/[id]/people': managersPage,
   'GET /cohorts/[id]/people/links.csv': download(managers),
+  '/cohorts/[id]/platform': managersPage,
   '/cohorts/[id]/rules/[kata]/[rule]': managersPage,
   '/cohorts/[id]/rules/[kata]/[rule]/class': managersPage,
   '/cohorts/[id]/changes': managersPage,
@@ -171,6 +184,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
 
   // For the operator: mayManageAccounts (account/policy.ts) and mayManagePublications (publication/policy.ts).
   '/installation': operatorsPage,
+  '/platforms/[id]': operatorsPage,
   '/people': operatorsPage,
   '/people/[account]/erasure': operatorsPage,
   '/changes': operatorsPage,

@@ -41,6 +41,9 @@ export const kataArchiveLimit = { kind: 'file', bytes: 20 * mebibyte } as const 
 /** Keyed as `addresses` is. A page's row applies to the server actions that the page calls. */
 export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/auth/[...nextauth]': usualLimit,
+  'POST /api/lti/login': usualLimit,
+  'POST /api/lti/launch': usualLimit,
+  'POST /api/lti/frames/[code]': usualLimit,
   'PUT /api/drafts/[attempt]': draftLimit,
   'PUT /api/drafts/[attempt]/run': sourceLimit,
   'PUT /api/drafts/leisure/[kind]/[of]': draftLimit,

@@ -38,6 +38,14 @@ export const serverActions = {
   'sign-on/linkSignOn': despiteExam(doneBy([])),
   'roster/signOnByLink': despiteExam(doneBy([])),
 
+  // Only for a browser that has just come from a platform: nextStep (lti/steps.ts).
+  'lti/signUpByLaunch': despiteExam(doneBy([])),
+  'lti/linkAccountByLaunch': despiteExam(doneBy([])),
+  'lti/joinByLaunch': despiteExam(doneBy([])),
+  'lti/makeCohortByLaunch': despiteExam(doneBy([])),
+  'lti/pickCohortByLaunch': despiteExam(doneBy([])),
+  'lti/chooseByLaunch': despiteExam(doneBy([])),
+
   // For a lost password. A request never reveals whether the account exists, and a guessed link fails.
   'account/requestPasswordByForm': despiteExam(doneBy(roles)),
   'account/setPasswordByLink': despiteExam(doneBy([])),
@@ -133,6 +141,8 @@ export const serverActions = {
   'kata/applyKataRegrade': doneBy(leaders),
   'kata/withdrawKataByForm': formOf(leaders),
   'kata/deleteKataByForm': formOf(leaders),
+  'sent-grades/resendGradesByForm': formOf(leaders),
+  'sent-grades/unlinkCourseByForm': formOf(leaders),
 
   // Learners' time and grades: mayManageCohort (cohort/policy.ts).
   'extra-time/setExtraTimeByForm': formOf(managers),
@@ -173,6 +183,10 @@ export const serverActions = {
   }),
   'account/makeOperatorByForm': formOf(['operator']),
   'account/dismissOperatorByForm': formOf(['operator']),
+  'platform/addPlatformByForm': formOf(['operator']),
+  'platform/savePlatformByForm': formOf(['operator']),
+  'platform/unlinkPersonByForm': formOf(['operator']),
+  'platform/removePlatformByForm': formOf(['operator']),
   'publication/undoPublication': doneBy(['operator']),
   'publication/removePublication': doneBy(['operator']),
 } satisfies Readonly<Record<string, Row<Effect>>>;

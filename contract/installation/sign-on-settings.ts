@@ -50,6 +50,7 @@ const asciiDomain = (text: string): string =>
   /[@/\\:?#\s]/.test(text) ? '' : (URL.parse(`https://${text}`)?.hostname ?? '');
 
 const text = (most: number) => z.string().trim().min(1, 'is blank').max(most, `must be at most ${most} characters`);
+export const usualHours = 12;
 const hoursRule = 'must be a whole number between 1 and 720';
 
 export const signOnVariables = z.object({
@@ -66,7 +67,7 @@ export const signOnVariables = z.object({
       'must be domains with commas between them, such as example.edu,students.example.edu',
     )
     .optional(),
-  SIGN_ON_HOURS: z.coerce.number(hoursRule).int(hoursRule).min(1, hoursRule).max(720, hoursRule).default(12),
+  SIGN_ON_HOURS: z.coerce.number(hoursRule).int(hoursRule).min(1, hoursRule).max(720, hoursRule).default(usualHours),
   SIGN_ON_ONLY: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
 });
 

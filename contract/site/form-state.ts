@@ -8,8 +8,8 @@ export type FormState =
    * existing item that the user may have meant.
    */
   | { kind: 'refused'; message: string; field?: FormField; values: Record<string, string>; resembles?: string }
-  /** `link` is a newly created one-time link for the user to pass on, and `token` a new personal token. */
-  | { kind: 'done'; message: string; link?: { path: string; expiresAtMs: number }; token?: string };
+  /** `link` is a new one-time link to pass on, `token` a new personal token, and `next` a page to load afresh. */
+  | { kind: 'done'; message: string; link?: { path: string; expiresAtMs: number }; token?: string; next?: string };
 
 export const idle: FormState = { kind: 'idle' };
 

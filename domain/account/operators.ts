@@ -4,6 +4,8 @@
  */
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
+import { now } from '../clock.ts';
+import { onAPlatform } from '../platform/identity.ts';
 import { mayBeEntrusted } from './entrust.ts';
 
 export type OperatorDone = { kind: 'done' } | { kind: 'refused'; message: string };
@@ -22,6 +24,16 @@ export async function makeOperator(
     const decision = mayBeEntrusted(account);
     if (decision.kind === 'denied') return refused(decision.message);
     if (account!.operator) return refused('They’re already an operator.');
+    if ((await transaction.identity.count({ where: { accountId, ...onAPlatform } })) > 0) {
+      const signOns = await transaction.identity.count({ where: { accountId, NOT: onAPlatform } });
+      if (account!.passwordHash === null && signOns === 0)
+        return refused(
+          'A platform signs no operator in. Give them a reset link first, so that they have another way in.',
+        );
+      // A launch may have begun these.
+      const where = { accountId, endsBy: { not: null }, endedAt: null };
+      await transaction.session.updateMany({ where, data: { endedAt: now() } });
+    }
     await transaction.account.update({ where: { id: accountId }, data: { operator: true } });
     await keepChange(transaction, { kind: 'operator-made', detail: {}, by, about: accountId });
     return { kind: 'done' };

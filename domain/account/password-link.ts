@@ -9,6 +9,7 @@ import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';
 import { hashToken } from '../hash-token.ts';
+import { onAPlatform } from '../platform/identity.ts';
 import { mayBeEntrusted } from './entrust.ts';
 import { hashPassword } from './password.ts';
 import { endPasswordLinks, replacePassword } from './set-password.ts';
@@ -106,7 +107,7 @@ export async function usePasswordLink(
     await transaction.passwordLink.update({ where: { tokenHash: hashToken(token) }, data: { usedAt: now() } });
     await replacePassword(transaction, link.accountId, passwordHash);
     // Someone who had taken the account may have linked their own identity. The owner links again with this password.
-    await transaction.identity.deleteMany({ where: { accountId: link.accountId } });
+    await transaction.identity.deleteMany({ where: { accountId: link.accountId, NOT: onAPlatform } });
     return { kind: 'set', accountId: link.accountId, email: present.email };
   });
 }

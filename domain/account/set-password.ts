@@ -1,6 +1,7 @@
 /** Sets a new password. That ends all sessions and personal tokens, any request for a password, and all password links. */
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
+import { onAPlatform } from '../platform/identity.ts';
 import { hashPassword } from './password.ts';
 
 /** Returns the new session version. */
@@ -20,8 +21,9 @@ export async function replacePassword(
     data: { passwordHash, passwordAskedAt: null, sessionVersion: { increment: 1 } },
   });
   await endPasswordLinks(transaction, accountId);
-  // Anyone who knew the old password could have created one.
+  // Anyone who knew the old password could have created a token, or linked themselves on a platform.
   await transaction.personalToken.deleteMany({ where: { accountId } });
+  await transaction.identity.updateMany({ where: { accountId, ...onAPlatform }, data: { suspended: true } });
   return sessionVersion;
 }
 

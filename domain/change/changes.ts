@@ -68,6 +68,16 @@ export const changeDetails = {
   /** With the id, an erasure also finds the entry in a restored backup. */
   'invitation-removed': z.object({ email: z.string(), id: z.string().optional() }),
 
+  // Platforms, by their names, and their courses, by their titles.
+  'platform-added': z.object({ name: z.string() }),
+  'platform-saved': z.object({ name: z.string() }),
+  'platform-removed': z.object({ name: z.string() }),
+  'person-unlinked': z.object({ name: z.string() }),
+  'course-linked': z.object({ title: z.string() }),
+  'course-unlinked': z.object({ title: z.string() }),
+  'grades-resent': z.object({ title: z.string() }),
+  'assistant-arrived': nothing,
+
   // What instructors tell a whole cohort.
   'notice-posted': z.object({ text: z.string() }),
   'notice-removed': nothing,

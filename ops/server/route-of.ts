@@ -32,7 +32,9 @@ function fits(segments: string[], asked: string[]): boolean {
 function kindOf(name: string): Route['kind'] {
   if (name.endsWith('/events')) return 'stream';
   if (['/api/health', '/api/ready', '/metrics'].includes(name)) return 'probe';
-  return /^\/(api\/(drafts|attempts|auth)\/|(api\/inspections|installation)$)/.test(name) ? 'routine' : 'ordinary';
+  return /^\/(api\/(drafts|attempts|auth|lti\/frames)\/|(api\/inspections|installation)$)/.test(name)
+    ? 'routine'
+    : 'ordinary';
 }
 
 const isId = (text: string): boolean => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text);

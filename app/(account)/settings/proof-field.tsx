@@ -17,9 +17,9 @@ export const useWaysIn = (): WaysIn => use(Ways);
 
 /** `back` is where the provider sends the user afterwards. */
 export function ProofField({ refusal, back = '/settings' }: { refusal?: string; back?: string }) {
-  const { password, provider } = useWaysIn();
+  const { password, provider, platform } = useWaysIn();
   // A refusal means that the proof has run out since the page loaded.
-  if (provider?.proved && refusal === undefined)
+  if ((provider ?? platform)?.proved && refusal === undefined)
     return (
       <p className="text-13">
         <Held small>You’ve confirmed that it’s you</Held>
@@ -38,6 +38,7 @@ export function ProofField({ refusal, back = '/settings' }: { refusal?: string; 
       ) : (
         <Refusal message={refusal ?? null} />
       )}
+      {platform && <p className="text-13">First open a link in your course again, to confirm that it’s you.</p>}
       {provider && (
         <p className="text-13">
           {password === 'set' ? 'Or ' : 'First '}

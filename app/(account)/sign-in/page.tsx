@@ -3,6 +3,7 @@ import { redirect } from 'next/navigation';
 import { ownPath, signInPath } from '#contract/account/own-path.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { selectOptionalDemo, installationIsNew } from '#server/people/account/queries.ts';
+import { listUsedPlatforms } from '#server/people/platform/platforms.ts';
 import { optionalActor } from '#server/requests/session/session.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -19,7 +20,10 @@ export default async function SignInPage({ searchParams }: Props) {
   const { to: asked, as } = await searchParams;
   const to = ownPath(typeof asked === 'string' ? asked : null);
   if (await optionalActor('open')) redirect(to);
-  const [isNew, demo] = await Promise.all([installationIsNew(), selectOptionalDemo()]);
+  const [isNew, demo, platforms] = await Promise.all([installationIsNew(), selectOptionalDemo(), listUsedPlatforms()]);
+  const fromPlatform = platforms.length > 0 && !to.startsWith('/lti/') && (
+    <p className="note">If your course is in {platforms.join(' or ')}, its links there sign you in.</p>
+  );
   if (passwordsAreOff())
     return (
       <EnterPage>
@@ -36,6 +40,7 @@ export default async function SignInPage({ searchParams }: Props) {
           <>
             <h1>Sign in</h1>
             <WayIn isNew={isNew} demo={null} />
+            {fromPlatform}
             {!isNew && <SignOnLink to={to} />}
             <p className="text-12 text-ink-3">
               <Link href={`/sign-in?as=operator&to=${encodeURIComponent(to)}`}>Sign in as an operator</Link>
@@ -48,6 +53,7 @@ export default async function SignInPage({ searchParams }: Props) {
     <EnterPage>
       <h1>Sign in</h1>
       <WayIn isNew={isNew} demo={demo} />
+      {fromPlatform}
       {!isNew && <SignOnLink to={to} />}
       <SignInForm to={to} />
       {!isNew && (

@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
+import { makeCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import { listCopySources } from '#server/cohorts/cohort/copy-course.ts';
 import { mayLeadCohort, mayMakeCohort } from '#server/cohorts/cohort/policy.ts';
 import { listCohorts } from '#server/cohorts/cohort/queries.ts';
@@ -59,7 +60,9 @@ export default async function CohortsPage({ searchParams }: { searchParams: Prom
         </table>
       )}
       {mayMakeCohort(actor, led.length > 0).kind === 'allowed' && (
-        <MakeCohort key={copy} sources={sources} copy={copy} />
+        <div className="mt-8">
+          <MakeCohort key={copy} action={makeCohortByForm} sources={sources} copy={copy} />
+        </div>
       )}
     </Page>
   );

@@ -1,5 +1,6 @@
 /** How the installation is doing and what needs its operator. */
 import type { Metadata } from 'next';
+import { listPlatforms } from '#server/people/platform/platforms.ts';
 import { signOnStatus } from '#server/people/sign-on/status.ts';
 import { requireOperator } from '#server/requests/session/session.ts';
 import { readFigures } from '#server/summaries/installation/figures.ts';
@@ -14,6 +15,7 @@ import { Languages } from './_installation/languages.tsx';
 import { Live } from './_installation/live.tsx';
 import { MailSection } from './_installation/mail-section.tsx';
 import { Needs } from './_installation/needs.tsx';
+import { Platforms } from './_installation/platforms.tsx';
 import { QueueSection } from './_installation/queue-section.tsx';
 import { SignOn } from './_installation/sign-on.tsx';
 import { Storage } from './_installation/storage.tsx';
@@ -26,7 +28,8 @@ export const metadata: Metadata = { title: 'Installation' };
 export default async function InstallationPage() {
   const actor = await requireOperator();
   const [figures, signOn] = await Promise.all([readFigures(), signOnStatus()]);
-  const warnings = figures ? warningsOf(figures, signOn) : [];
+  const platforms = figures?.migrations.missing === 0 ? await listPlatforms() : [];
+  const warnings = figures ? warningsOf(figures, signOn, platforms) : [];
   const steps = figures && (await selectInstallationSteps(actor));
   return (
     <>
@@ -51,6 +54,7 @@ export default async function InstallationPage() {
               {steps && <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />}
               <QueueSection figures={figures} />
               <SignOn status={signOn} />
+              <Platforms platforms={platforms} />
               <MailSection mail={figures.mail} />
             </div>
             <div className="installation-column">

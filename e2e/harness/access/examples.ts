@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { levelSets } from '#content/level-sets.ts';
 import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
+import { somePlatform } from '#domain/platform/testing/some-platform.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { TestAccount } from '../data/account.ts';
@@ -91,6 +92,9 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
     ['shared/[cohort]', `shared/${cohort}`],
     ['join/[code]', `join/${joinCode}`],
     ['invited/[code]', `invited/${code}`],
+    ['platforms/[id]', `platforms/${(await somePlatform(database, cohort, accountId)).id}`],
+    // A launch's, a frame's or a registration's.
+    ['[code]', 'unknown'],
     ['concepts/[id]', 'concepts/quorums'],
     ['help/[guide]/[picture]', 'help/verdicts/viewer.png'],
     ['help/[guide]', 'help/languages'],

@@ -99,7 +99,7 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
     const outdated = build && body.kind === 'read' && (await refusalOfOlderTab(build, request.headers, body.bytes));
     if (outdated) return void (await refuse(request, response, outdated));
 
-    const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment);
+    const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment, path);
     // In development, Next serves the runner's frame.
     if (!isDevelopment || runnerPolicy(path ?? '') === null) response.setHeader('Content-Security-Policy', policy);
     prepareForPage(request, { policy, requestId: String(response.getHeader('X-Request-Id')) });

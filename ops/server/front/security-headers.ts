@@ -42,8 +42,11 @@ export const runnerPolicy = (path: string): string | null =>
 /**
  * Allows nothing from other origins, and no inline script except Next's, which carry the nonce. Monaco needs inline
  * styles and blob workers. Development also needs `eval`, for React's stacks.
+ *
+ * Any site may frame the page at /lti, which posts to platforms. It reads no session, so a stolen click does nothing.
  */
-export function contentSecurityPolicy(nonce: string | null, development: boolean): string {
+export function contentSecurityPolicy(nonce: string | null, development: boolean, path?: string | null): string {
+  const isForPlatforms = path === '/lti';
   return [
     `default-src 'self'`,
     `script-src 'self'${nonce === null ? '' : ` 'nonce-${nonce}'`}${development ? ` 'unsafe-eval'` : ''}`,
@@ -53,7 +56,7 @@ export function contentSecurityPolicy(nonce: string | null, development: boolean
     `worker-src 'self' blob:`,
     `object-src 'none'`,
     `base-uri 'self'`,
-    `form-action 'self'`,
-    `frame-ancestors 'none'`,
+    isForPlatforms ? `form-action *` : `form-action 'self'`,
+    isForPlatforms ? `frame-ancestors *` : `frame-ancestors 'none'`,
   ].join('; ');
 }

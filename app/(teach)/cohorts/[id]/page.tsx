@@ -7,6 +7,7 @@ import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { readCohortCourse, selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { listRoomSummaries } from '#server/summaries/room/summaries.ts';
+import { listSentCourses } from '#server/summaries/sent-grades/queries.ts';
 import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
 import { countWaitingIn, requireTeacher } from '#server/work/review/teaching.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
@@ -36,12 +37,13 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);
   if (cohort === null || pulse === null) notFound();
-  const [board, side, waiting, notice, exams] = await Promise.all([
+  const [board, side, waiting, notice, exams, linked] = await Promise.all([
     selectOptionalBoard(actor, id),
     selectSide(actor, id),
     countWaitingIn(actor, id),
     cohort.archived ? null : selectOptionalNotice(cohort),
     cohort.archived ? [] : readCohortCourse(id).then((course) => listRoomSummaries(id, course)),
+    listSentCourses(id),
   ]);
   const nowMs = now().getTime();
   const works = board !== null && !cohort.archived && board.rows.length > 0;
@@ -50,7 +52,13 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const final = cohort.archived ? await selectGradebook(actor, id) : null;
   return (
     <Page actor={actor}>
-      <CohortHead cohort={cohort} notice={notice} waiting={waiting} hasFinalGrades={final?.kind === 'found'} />
+      <CohortHead
+        cohort={cohort}
+        notice={notice}
+        waiting={waiting}
+        linked={linked}
+        hasFinalGrades={final?.kind === 'found'}
+      />
       {!cohort.archived && <SuiteWarning actor={actor} cohort={id} />}
       <ExamLines cohort={id} exams={exams} nowMs={nowMs} />
       {notice && (

@@ -4,22 +4,25 @@ import type { Notice } from '#contract/teaching/announcements.ts';
 import { counted } from '#contract/text/counted.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import type { CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import type { SentCourse } from '#server/summaries/sent-grades/queries.ts';
 import { queueAddress } from '#server/work/review/queue-filter.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { AdjustButton } from '../_adjust/adjust-button.tsx';
 import { NoticeButton } from '../_announce/notice-button.tsx';
 import { ExportMenu } from './export-menu.tsx';
+import { sentWords } from './sent-words.ts';
 
 interface CohortHeadProps {
   cohort: CohortDetail;
   notice: Notice | null;
   /** How many of this cohort's texts await this instructor's review. */
   waiting: number;
+  linked: SentCourse[];
   hasFinalGrades: boolean;
 }
 
-export function CohortHead({ cohort, notice, waiting, hasFinalGrades }: CohortHeadProps) {
+export function CohortHead({ cohort, notice, waiting, linked, hasFinalGrades }: CohortHeadProps) {
   const { id, name, learners, archived, joinCode } = cohort;
   const hasGradebook = archived ? hasFinalGrades : learners + cohort.former.length > 0;
   return (
@@ -45,6 +48,12 @@ export function CohortHead({ cohort, notice, waiting, hasFinalGrades }: CohortHe
             </>
           )}
         </p>
+        {linked.map((course) => (
+          <p key={course.id} className={course.problem || course.refused > 0 ? 'text-ochre' : 'text-ink-2'}>
+            <Link href={`/cohorts/${id}/platform`}>Grades in {course.platform}</Link>: {sentWords(course)}.
+            {course.problem && ' Sending has a problem.'}
+          </p>
+        ))}
       </div>
       {!archived && (
         <>

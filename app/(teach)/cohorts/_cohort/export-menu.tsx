@@ -23,6 +23,9 @@ const unchecked: Checked = { kind: 'refused', message: 'Couldn’t check the gra
 /** An archived cohort shows no work, so it has no raw data. */
 export function ExportMenu({ cohort, archived }: { cohort: string; archived: boolean }) {
   const [checked, setChecked] = useState<Checked | null>(null);
+  // In Moodle, one import would override every grade that we send later.
+  const isOffered = (name: string) => name === 'gradebook.csv' || !(checked?.kind === 'found' && checked.sendsGrades);
+  const layouts = Object.entries(otherLayouts).filter(([name]) => isOffered(name));
   const file = (name: string) => ({ href: `/cohorts/${cohort}/export/${name}`, download: true });
   return (
     <Disclosure
@@ -45,7 +48,7 @@ export function ExportMenu({ cohort, archived }: { cohort: string; archived: boo
         </span>
       </a>
       <ul>
-        {Object.entries(otherLayouts).map(([name, words]) => (
+        {layouts.map(([name, words]) => (
           <li key={name}>
             <a {...file(name)} className={`${panelItem} pl-8!`}>
               Gradebook {words}

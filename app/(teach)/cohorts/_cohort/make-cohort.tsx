@@ -1,10 +1,9 @@
 'use client';
 /** Creates a cohort, with the standard course or a copy of another cohort's. */
-import { useActionState, useId, useState } from 'react';
+import { type ReactNode, useActionState, useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { idle } from '#contract/site/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { dayMs } from '#contract/time-units.ts';
-import { makeCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import type { CopySource } from '#server/cohorts/cohort/copy-course.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Field } from '#ui/controls/field.tsx';
@@ -15,24 +14,33 @@ function fillInZone(field: HTMLInputElement | null): void {
   if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
 
-/** `copy` is the id of the source that starts chosen. */
-export function MakeCohort({ sources, copy }: { sources: readonly CopySource[]; copy?: string }) {
+interface MakeCohortProps {
+  action: (state: FormState, data: FormData) => Promise<FormState>;
+  sources: readonly CopySource[];
+  /** The id of the source, and the name, with which the form starts. */
+  copy?: string;
+  name?: string;
+  children?: ReactNode;
+}
+
+export function MakeCohort({ action, sources, copy, name, children }: MakeCohortProps) {
   const id = useId();
-  const [state, send, pending] = useActionState(makeCohortByForm, idle);
+  const [state, send, pending] = useActionState(action, idle);
   const refused = state.kind === 'refused' ? state : null;
   const typed = refused?.values ?? {};
   const [chosen, setChosen] = useState(typed['source'] ?? copy);
   const source = sources.find((one) => one.id === chosen);
   return (
-    <form id="new" action={send} className="mt-8 grid max-w-[28rem] grid-cols-1 gap-4">
+    <form id="new" action={send} className="grid max-w-[28rem] grid-cols-1 gap-4">
       <input type="hidden" name="timeZone" ref={fillInZone} />
+      {children}
       <Field
         label="New cohort name"
         name="name"
         required
         autoComplete="off"
         placeholder="Distributed systems, autumn"
-        defaultValue={typed['name']}
+        defaultValue={typed['name'] ?? name}
         key={typed['name']}
         aria-invalid={refused?.field === 'name' || undefined}
         aria-describedby={refused ? `${id}-refusal` : undefined}

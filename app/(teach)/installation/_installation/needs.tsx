@@ -36,6 +36,7 @@ const glyphs: Record<Warning['kind'], LucideIcon> = {
   'queue-slow': Clock,
   'mail-stuck': Mail,
   'mail-fails': Mail,
+  'platform-fails': Server,
   'locked-out': Lock,
   'erasure-requested': Eraser,
   'site-outdated': Database,

@@ -107,6 +107,13 @@ export function warningWords(warning: Warning): WarningWords {
         detail: 'The mail server may be refusing all mail from this site.',
         fix: 'Read the reason under Mail, check SMTP_URL, and send a test email. Instructors can then send failed invitations again.',
       };
+    case 'platform-fails':
+      return {
+        title: `${warning.platform.name} isn’t taking grades`,
+        detail: `${warning.platform.problem} Grades wait until it does.`,
+        link: 'Open platform',
+        href: `/platforms/${warning.platform.id}`,
+      };
     case 'locked-out':
       return {
         title: `${counted(warning.count, 'person', 'people')} can’t sign in`,

@@ -11,12 +11,14 @@ export type Place = Pick<Entry, 'id' | 'kata' | 'number'>;
 const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
   !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: publicKatas.find(kata)?.title });
 
-/** It follows the kata's last, or replaces a blank last one. Its id has no learner's sittings, points or dates. */
+/** It follows the kata's last, or replaces a blank last one. Its id has no sittings, points, dates or platform's column. */
 export async function findFreePlace({ transaction, cohort, stored }: Editing, kata: string): Promise<Place> {
   const used = await transaction.$queryRaw<{ id: string }[]>`
     select assignment as id from "Attempt" where "examCohortId" = ${cohort}::uuid and sitting is not null
     union select kata from "Adjustment" where "cohortId" = ${cohort}::uuid
     union select kata from "ExamWindow" where "cohortId" = ${cohort}::uuid
+    union select assignment from "PlatformColumn" join "PlatformCourse" linked on linked.id = "courseId"
+      where "cohortId" = ${cohort}::uuid
     union select kata from "Excuse" where "cohortId" = ${cohort}::uuid`;
   const last = stored.entries.findLast((one) => one.kata === kata);
   for (let number = last ? last.number + (isBlank(last) ? 0 : 1) : 1; ; number++) {

@@ -5,7 +5,6 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { missing } from '#server/refusal.ts';
 import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
@@ -23,6 +22,7 @@ import {
   findAppointee,
   type Appointee,
 } from './members.ts';
+import { newCohortSchema } from './new-cohort.ts';
 import { withTerms } from './with-terms.ts';
 
 const cohort = z.uuid(missing.cohort);
@@ -47,20 +47,11 @@ const answer = <Input>(
     data,
   );
 
-const newCohort = z.object({
-  name: nameSchema,
-  /** The cohort whose course to copy. Empty for the standard course. */
-  source: z.literal('').or(cohort).optional(),
-  firstDay: z.iso.date('Choose the day of the course’s first date.').optional(),
-  /** The browser's. A copy keeps its source's. */
-  timeZone: timeZoneSchema.catch('UTC'),
-});
-
 /** Redirects to the new cohort's page. */
 export async function makeCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: newCohort,
+      schema: newCohortSchema,
       who: requireActor,
       async act(actor, { name, source, firstDay, timeZone }): Promise<Outcome> {
         const made = await (source ? copyCohort(actor, { source, name, firstDay }) : makeCohort(actor, name, timeZone));

@@ -11,7 +11,7 @@ import { refused, missing, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { refusalToLead } from './managed.ts';
-import { mayMakeCohort, mayManageCohort } from './policy.ts';
+import { mayMakeCohort, mayManageCohort, type Founder } from './policy.ts';
 import { leading, roleIn } from './roles.ts';
 import { countWriting } from './running-exams.ts';
 
@@ -22,7 +22,7 @@ const standardCourse = publicKatas.all
   .map(({ slug, title }) => ({ kata: slug, title }));
 
 /** Creates a cohort with the standard course. */
-export const makeCohort = (actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> =>
+export const makeCohort = (actor: Founder, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> =>
   createCohort(actor, { name }, (transaction, cohort) =>
     transaction.cohort.create({ data: { ...cohort, timeZone, assignments: { create: standardCourse } } }),
   );
@@ -36,7 +36,7 @@ const doubleClickMs = 10_000;
  * `detail`, and nobody has joined it, this returns that one.
  */
 export const createCohort = (
-  actor: Actor,
+  actor: Founder,
   detail: { name: string; from?: string },
   insert: (transaction: Prisma.TransactionClient, cohort: Prisma.CohortCreateInput) => Promise<{ id: string }>,
 ): Promise<CohortDone<{ id: string }>> =>

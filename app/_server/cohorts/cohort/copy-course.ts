@@ -86,10 +86,10 @@ export async function copyCohort(
   if (!dates.every((day) => wallSchema.safeParse(shifted(`${day}T00:00`, days)).success))
     return refused('Choose a day that keeps all the dates between 2000 and 2099.');
 
-  const { timeZone, closedUntilPass, personalIncidents } = from;
+  const { timeZone, closedUntilPass, personalIncidents, linkSecret } = from;
   return createCohort(actor, { name, from: from.name }, async (transaction, cohort) => {
     const { id } = await transaction.cohort.create({
-      data: { ...cohort, timeZone, closedUntilPass, personalIncidents },
+      data: { ...cohort, timeZone, closedUntilPass, personalIncidents, linkSecret },
     });
     const slugs = await copyOwnKatas(transaction, source, id);
     const moved = <Row extends { kata: string }>(rows: Row[]) =>

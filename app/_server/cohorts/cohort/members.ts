@@ -21,13 +21,17 @@ import { countWriting, hasExamDue } from './running-exams.ts';
 export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {
   const cohort = await findJoinable(actor, typed);
   if (cohort.kind !== 'open') return refused(cohort.message);
-  return holdCohort(cohort.id, 'member', async (transaction, isOpen) => {
-    if (!isOpen) return refused('This join code isn’t valid.');
-    await addLearner(transaction, cohort.id, actor);
-    await linkRows(transaction, { accountId: actor.id });
-    return { kind: 'done', name: cohort.name };
-  });
+  return (await enrol(cohort.id, actor)) ? { kind: 'done', name: cohort.name } : refused('This join code isn’t valid.');
 }
+
+/** Returns false if the cohort has just been archived. A present member stays what they are. */
+export const enrol = (cohortId: string, learner: Pick<Actor, 'id'>): Promise<boolean> =>
+  holdCohort(cohortId, 'member', async (transaction, isOpen) => {
+    if (!isOpen) return false;
+    await addLearner(transaction, cohortId, learner);
+    await linkRows(transaction, { accountId: learner.id });
+    return true;
+  });
 
 /** Adds a learner on today's terms, which every page that offers to join states. */
 export async function addLearner(

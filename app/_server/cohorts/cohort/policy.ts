@@ -6,9 +6,14 @@ import type { Actor } from '#server/requests/session/actor.ts';
 /** A user's role in a cohort. Null if they never joined or have left. */
 export type Role = 'learner' | 'instructor' | null;
 
+/** `teachesOnPlatform`: they have just come from a course that they instruct, and that has no cohort yet. */
+export type Founder = Actor & { teachesOnPlatform?: true };
+
 /** `leadsOne` is whether the actor is an instructor, and no mere assistant, in any open or archived cohort. */
-export const mayMakeCohort = (actor: Actor, leadsOne: boolean): Decision =>
-  actor.operator || leadsOne ? allowed : denied('Only an instructor or an operator can create cohorts.');
+export const mayMakeCohort = (actor: Founder, leadsOne: boolean): Decision =>
+  actor.operator || actor.teachesOnPlatform || leadsOne
+    ? allowed
+    : denied('Only an instructor or an operator can create cohorts.');
 
 /** A cohort's managers are its instructors and the operator, who appoints them. */
 export const mayManageCohort = (actor: Actor, role: Role): Decision =>

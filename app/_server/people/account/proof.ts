@@ -7,6 +7,7 @@ import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { verifyPassword } from '#domain/account/password.ts';
 import { now } from '#domain/clock.ts';
+import { onAPlatform } from '#domain/platform/identity.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
@@ -21,33 +22,42 @@ export interface WaysIn {
   password: 'set' | 'unset' | 'off';
   /** Null unless the account is linked. `proved`: the provider has just confirmed this session's user. */
   provider: { name: string; email: string | null; proved: boolean } | null;
+  /** Set if a launch is their only way in. A platform asks for no password, so it is nobody else's proof. */
+  platform?: { proved: boolean };
 }
 
 /** How the signed-in user can prove who they are. Read once per page. */
 export const ownWaysIn = cache(async (accountId: string): Promise<WaysIn> => {
   const account = await database().account.findUniqueOrThrow({ where: { id: accountId } });
   const password = account.passwordHash === null ? 'unset' : 'set';
-  return { password: mayUsePassword(account) ? password : 'off', provider: await ownProvider(accountId) };
+  const ways: WaysIn = { password: mayUsePassword(account) ? password : 'off', provider: await ownProvider(accountId) };
+  if (ways.password === 'set' || ways.provider) return ways;
+  const launches = (await database().identity.count({ where: { accountId, ...onAPlatform } })) > 0;
+  return launches ? { ...ways, platform: { proved: await isProved(accountId) } } : ways;
 });
 
 async function ownProvider(accountId: string): Promise<WaysIn['provider']> {
   const settings = signOnSettings();
   const identity = settings && (await database().identity.findFirst({ where: { accountId, issuer: settings.issuer } }));
   if (settings === null || identity === null) return null;
+  return { name: settings.name, email: identity.email, proved: await isProved(accountId) };
+}
+
+async function isProved(accountId: string): Promise<boolean> {
   const session = await currentSession();
   const provedAt = { gt: new Date(now().getTime() - proofLastsMs) };
   const proofs = session && (await database().session.count({ where: { id: session.id, accountId, provedAt } }));
-  return { name: settings.name, email: identity.email, proved: proofs === 1 };
+  return proofs === 1;
 }
 
 /** Returns null if the provider has just confirmed the user or `current` is their password, or else a refusal. */
 export async function refusalOfProof(accountId: string, current: string): Promise<Outcome | null> {
-  const { password, provider } = await ownWaysIn(accountId);
-  if (provider?.proved) return null;
+  const { password, provider, platform } = await ownWaysIn(accountId);
+  if ((provider ?? platform)?.proved) return null;
   const refusal = (message: string): Outcome => ({ kind: 'refused', field: 'current', message });
   if (password === 'set')
     return current === '' ? refusal('Enter your password.') : refusalOfOwnPassword(accountId, current);
-  if (provider !== null) return refusal('Confirm that it’s you first.');
+  if (provider ?? platform) return refusal('Confirm that it’s you first.');
   return refusal(
     password === 'off' ? 'Link your account to single sign-on first.' : 'Ask the operator for a reset link first.',
   );

@@ -1,4 +1,5 @@
-/** How every successful sign-on ends. */
+/** How every successful sign-on or launch ends. */
+import { usualHours } from '#contract/installation/sign-on-settings.ts';
 import { hourMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
@@ -8,6 +9,8 @@ import { markSignedOut } from '#server/requests/session/shared-computer.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { keepSignOn } from './identities.ts';
 import type { Person } from './person.ts';
+
+export const newFixedEnd = (): Date => new Date(now().getTime() + (signOnSettings()?.hours ?? usualHours) * hourMs);
 
 /** Gives this browser a session with a fixed end, in place of any that it had, unless that is their exam's. */
 export async function enter(accountId: string, person: Person): Promise<void> {
@@ -19,7 +22,7 @@ export async function enter(accountId: string, person: Person): Promise<void> {
     where: { id: accountId },
     data: { passwordAskedAt: null },
   });
-  await beginSession(accountId, sessionVersion, new Date(now().getTime() + signOnSettings()!.hours * hourMs));
+  await beginSession(accountId, sessionVersion, newFixedEnd());
   if (earlier !== null) await endSession(database(), earlier);
   await markSignedOut(false);
 }

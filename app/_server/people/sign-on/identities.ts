@@ -5,6 +5,7 @@ import { replacePassword } from '#domain/account/set-password.ts';
 import { now } from '#domain/clock.ts';
 import { linkRows } from '#domain/cohort/link-rows.ts';
 import { hashToken } from '#domain/hash-token.ts';
+import { onAPlatform } from '#domain/platform/identity.ts';
 import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
@@ -89,14 +90,14 @@ export const linkByResetLink = (token: string, person: Person): Promise<Linking>
     });
     if (count === 0) return shut;
     await replacePassword(transaction, accountId, null);
-    await transaction.identity.deleteMany({ where: { accountId } });
+    await transaction.identity.deleteMany({ where: { accountId, NOT: onAPlatform } });
     return insertIdentity(transaction, accountId, person);
   });
 
 /** Unlinks an account, and ends the sessions that began at the provider, apart from the caller's own. */
 export async function unlinkAccount(accountId: string, ownSession: string | undefined): Promise<void> {
   await database().$transaction([
-    database().identity.deleteMany({ where: { accountId } }),
+    database().identity.deleteMany({ where: { accountId, NOT: onAPlatform } }),
     database().session.updateMany({
       where: { accountId, id: { not: ownSession }, endsBy: { not: null }, endedAt: null },
       data: { endedAt: now() },

@@ -22,6 +22,8 @@ export const limits = {
   signUpByAddress: createLimiter('sign-up-address', 300, hourSeconds),
   /** Trips to the provider and back, each of which makes the site call it. */
   signOnByAddress: createLimiter('sign-on-address', 3000, 10 * minuteSeconds),
+  /** Requests on the way from a platform. A first launch makes four. */
+  launchByAddress: createLimiter('launch-address', 10_000, 10 * minuteSeconds),
   /** Uses of one sealed step of a sign-on. The count outlasts the step's cookie, so a copy of that is worthless. */
   signOnStep: createLimiter('sign-on-step', 1, hourSeconds),
   /** Tries with a wrong set-up token. */

@@ -17,6 +17,7 @@ const reasons = {
   invitationsByAddress: 'Too many links were tried from your network.',
   joining: tries,
   kataUploads: 'Too many uploads.',
+  launchByAddress: 'Too many launches came from your network.',
   mailings: 'Too many emails.',
   ownData: 'Too many downloads.',
   ownEmail: 'Too many changes.',

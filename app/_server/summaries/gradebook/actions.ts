@@ -1,6 +1,7 @@
 'use server';
 /** What instructors do before they submit grades. The functions behind these check that they manage the cohort. */
 import { z } from 'zod';
+import { database } from '#server/database.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import { currentCaller, type Actor } from '#server/requests/session/session.ts';
@@ -8,13 +9,15 @@ import { caveatsOf, type Caveats } from './caveats.ts';
 import { previewArchiving, type Previewed } from './preview-archiving.ts';
 import { selectGradebook } from './select-gradebook.ts';
 
-export type Checked = { kind: 'found'; caveats: Caveats } | Refused;
+export type Checked = { kind: 'found'; caveats: Caveats; sendsGrades?: true } | Refused;
 
 /** Says what a gradebook would lack if it were exported now. Changes nothing. */
 export async function checkGradebook(given: { cohort: string }): Promise<Checked> {
   const act = async (actor: Actor, { cohort }: typeof given): Promise<Checked> => {
     const found = await selectGradebook(actor, cohort);
-    return found.kind === 'found' ? { kind: 'found', caveats: caveatsOf(found.gradebook) } : found;
+    if (found.kind === 'refused') return found;
+    const sendsGrades = (await database().platformColumn.count({ where: { course: { cohortId: cohort } } })) > 0;
+    return { kind: 'found', caveats: caveatsOf(found.gradebook), ...(sendsGrades && { sendsGrades }) };
   };
   return answerJson({ schema: z.object({ cohort: z.uuid(missing.cohort) }), act }, await currentCaller(), given);
 }

@@ -24,8 +24,8 @@ export function metricsOf(figures: Figures | null, servesPages = true): Promise<
 
   const { queue, recent, workers, verdicts, disk } = figures;
   const kinds = warningsOf(figures).map(({ kind }) => kind);
-  // Only the page checks sign-on, so that a scrape never waits for the provider.
-  const scraped = worstFirst.filter((kind) => kind !== 'sign-on-fails');
+  // Only the page reports on other servers, so that a scrape never waits for one.
+  const scraped = worstFirst.filter((kind) => kind !== 'sign-on-fails' && kind !== 'platform-fails');
   const warnings = Object.fromEntries(scraped.map((kind) => [kind, Number(kinds.includes(kind))]));
   gauges('dojo_warning', '1 while the Installation page shows this warning.', 'kind', warnings);
   gauges('dojo_info', 'The version of this site.', 'version', { [figures.site.version]: 1 });

@@ -1,6 +1,7 @@
 /** Derives the operator's warnings from the figures. Pure. The page supplies the wording. */
 import type { Language } from '#contract/language/languages.ts';
 import { hourSeconds } from '#contract/time-units.ts';
+import type { ListedPlatform } from '#server/people/platform/platforms.ts';
 import type { SignOnStatus } from '#server/people/sign-on/status.ts';
 import type { Disk } from './disk.ts';
 import type { Figures } from './figures.ts';
@@ -24,6 +25,7 @@ export type Warning =
   | { kind: 'queue-slow'; seconds: number; cause: SlowCause }
   | { kind: 'mail-stuck'; count: number; problem: string | null }
   | { kind: 'mail-fails'; count: number }
+  | { kind: 'platform-fails'; platform: ListedPlatform }
   | { kind: 'locked-out'; count: number }
   | { kind: 'erasure-requested'; count: number; days: number }
   | { kind: 'site-outdated' }
@@ -49,6 +51,7 @@ export const worstFirst = [
   'queue-slow',
   'mail-stuck',
   'mail-fails',
+  'platform-fails',
   'locked-out',
   'erasure-requested',
   'site-outdated',
@@ -65,7 +68,7 @@ const fullBytes = 100e6;
 const backupOldSeconds = 36 * hourSeconds;
 
 /** Returns the worst warning first, and an empty list if all is well. */
-export function warningsOf(figures: Figures, signOn?: SignOnStatus): Warning[] {
+export function warningsOf(figures: Figures, signOn?: SignOnStatus, platforms: ListedPlatform[] = []): Warning[] {
   const { database, migrations, disk, verdicts, accounts, mail } = figures;
   const found: (Warning | false | null)[] = [
     !database.writable && { kind: 'cannot-write' },
@@ -78,6 +81,7 @@ export function warningsOf(figures: Figures, signOn?: SignOnStatus): Warning[] {
     mail && mail.stuck && { kind: 'mail-stuck', count: mail.waiting, problem: mail.problem },
     mail && mail.failedInARow > mistypedMax && { kind: 'mail-fails', count: mail.failedInARow },
     figures.erasures.count > 0 && { kind: 'erasure-requested', ...figures.erasures },
+    ...platforms.map((platform) => platform.state === 'failing' && ({ kind: 'platform-fails', platform } as const)),
     ofJudging(figures),
     ofLanguages(figures),
     ofBackup(figures),

@@ -7,6 +7,7 @@ import { idle, type FormState } from '#contract/site/form-state.ts';
 import { currentTerms as terms } from '#contract/teaching/terms.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
+import { somePlatform } from '#domain/platform/testing/some-platform.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import * as assignment from '#server/cohorts/assignment/actions.ts';
 import * as cohort from '#server/cohorts/cohort/actions.ts';
@@ -17,6 +18,7 @@ import * as katas from '#server/cohorts/kata/actions.ts';
 import * as roster from '#server/cohorts/roster/actions.ts';
 import * as invited from '#server/cohorts/roster/join-actions.ts';
 import { database } from '#server/database.ts';
+import * as lti from '#server/entrances/lti/actions.ts';
 import * as account from '#server/people/account/actions.ts';
 import { endSessionByForm } from '#server/people/account/actions.ts';
 import * as details from '#server/people/account/details-actions.ts';
@@ -25,6 +27,7 @@ import * as people from '#server/people/account/people-actions.ts';
 import * as erasure from '#server/people/erasure/actions.ts';
 import { requestedErasure } from '#server/people/erasure/testing/calls.ts';
 import * as mail from '#server/people/mail/actions.ts';
+import * as platform from '#server/people/platform/actions.ts';
 import * as signOn from '#server/people/sign-on/actions.ts';
 import * as tokens from '#server/people/token/actions.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
@@ -34,6 +37,7 @@ import * as adjustment from '#server/summaries/adjustment/actions.ts';
 import { typedFor } from '#server/summaries/adjustment/testing/adjusting.ts';
 import * as gradebook from '#server/summaries/gradebook/actions.ts';
 import * as record from '#server/summaries/record/actions.ts';
+import * as sentGrades from '#server/summaries/sent-grades/actions.ts';
 import { someActor } from '#server/testing/database.ts';
 import * as announcement from '#server/work/announcement/actions.ts';
 import * as attempt from '#server/work/attempt/actions.ts';
@@ -71,6 +75,20 @@ const someOwnKata = async ({ cohort: id }: Scene) => ({
   kata: await addOwnKata(database(), id, zebraFolder({ slug: `zebras-${randomUUID().slice(0, 8)}` })),
 });
 
+const guessed = { launch: randomUUID(), terms, cohort: randomUUID(), ...somebodyNew() };
+const linked = (scene: Scene) => somePlatform(database(), scene.cohort, scene.owner);
+const url = 'http://127.0.0.1:1';
+const moodle = {
+  name: 'Moodle',
+  origins: url,
+  issuer: url,
+  deployments: '1',
+  authorisationUrl: url,
+  tokenUrl: url,
+  keysUrl: url,
+  audience: '',
+};
+
 /** One valid call per action. */
 export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise<unknown>> = {
   ...examCalls,
@@ -105,6 +123,20 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     post(signOn.linkSignOn, { arrival: 'a guess', email: `${owner}@example.test`, password }),
   'sign-on/unlinkSignOn': () => post(signOn.unlinkSignOn, { current: password }),
   'roster/signOnByLink': () => post(invited.signOnByLink, { arrival: 'a guess', token: 'a guess', terms }),
+  'lti/signUpByLaunch': () => post(lti.signUpByLaunch, guessed),
+  'lti/linkAccountByLaunch': () => post(lti.linkAccountByLaunch, guessed),
+  'lti/joinByLaunch': () => post(lti.joinByLaunch, guessed),
+  'lti/makeCohortByLaunch': () => post(lti.makeCohortByLaunch, guessed),
+  'lti/pickCohortByLaunch': () => post(lti.pickCohortByLaunch, guessed),
+  'lti/chooseByLaunch': () => post(lti.chooseByLaunch, guessed),
+  'platform/addPlatformByForm': () => post(platform.addPlatformByForm, moodle),
+  'platform/savePlatformByForm': async (scene) =>
+    post(platform.savePlatformByForm, { ...(await linked(scene)), ...moodle, clientId: randomUUID() }),
+  'platform/unlinkPersonByForm': async (scene) =>
+    post(platform.unlinkPersonByForm, { ...(await linked(scene)), email: `${scene.owner}@example.test` }),
+  'platform/removePlatformByForm': async (scene) => post(platform.removePlatformByForm, await linked(scene)),
+  'sent-grades/resendGradesByForm': async (scene) => post(sentGrades.resendGradesByForm, await linked(scene)),
+  'sent-grades/unlinkCourseByForm': async (scene) => post(sentGrades.unlinkCourseByForm, await linked(scene)),
   'mail/requestConfirmationByForm': () => post(mail.requestConfirmationByForm, {}),
   async 'mail/confirmAddressByForm'({ owner }) {
     const sent = { accountId: owner, email: `${owner}@example.test`, createdAt: new Date(), dueAt: new Date() };

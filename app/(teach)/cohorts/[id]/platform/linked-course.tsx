@@ -1,0 +1,75 @@
+/** One linked course, with its grades that are waiting, refused or overridden. */
+import { visibleText } from '#content/words/visible-text.ts';
+import { resendGradesByForm, unlinkCourseByForm } from '#server/summaries/sent-grades/actions.ts';
+import { listUnsettled, type SentCourse, type UnsettledScore } from '#server/summaries/sent-grades/queries.ts';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { sentWords } from '../../_cohort/sent-words.ts';
+
+function wordsOf({ state, problem, shown, outOf }: UnsettledScore): string {
+  if (state === 'overridden') return `Overridden: it shows ${shown === null ? 'no grade' : `${shown} of ${outOf}`}.`;
+  return state === 'refused' ? `Refused. ${problem}` : 'Waiting.';
+}
+
+export async function LinkedCourse({ course, leads }: { course: SentCourse; leads: boolean }) {
+  const scores = await listUnsettled(course.id);
+  const unlisted = course.waiting + course.refused + course.overridden - scores.length;
+  const fields = { course: course.id };
+  return (
+    <section className="mt-8">
+      <div className="flex flex-wrap items-center gap-2">
+        <div className="grow wrap-anywhere max-wide:w-full">
+          <h2>
+            <bdi>{course.title}</bdi> in <bdi>{course.platform}</bdi>
+          </h2>
+          <p className="text-ink-2">Grades: {sentWords(course)}.</p>
+        </div>
+        {leads && scores.length > 0 && (
+          <AskFirst
+            label="Send again"
+            question="Send these grades again?"
+            yes="Send again"
+            action={resendGradesByForm}
+            fields={fields}
+          >
+            Moodle keeps an override until you remove it there. Other platforms may replace it with the grade from here.
+          </AskFirst>
+        )}
+        {leads && (
+          <AskFirst
+            label="Unlink course"
+            quiet
+            question="Unlink this course?"
+            yes="Unlink"
+            action={unlinkCourseByForm}
+            fields={fields}
+          >
+            It keeps its grades, but gets no more. Its next instructor to click a link chooses a cohort again, and each
+            learner must then click once more. Nobody leaves this cohort.
+          </AskFirst>
+        )}
+      </div>
+      {course.problem && <p className="note note-ochre mt-3 wrap-anywhere">{course.problem} The site keeps trying.</p>}
+      {scores.length > 0 && (
+        <table className="ledger mt-3">
+          <LedgerHead columns={['Learner and column', ['Points here', 'num'], 'On the platform']} />
+          <tbody>
+            {scores.map((score, index) => (
+              <tr key={index}>
+                <th scope="row" className="py-2 wrap-anywhere">
+                  <bdi>{visibleText(score.name)}</bdi>
+                  <bdi className="block text-12 font-normal text-ink-2">{score.title}</bdi>
+                </th>
+                <td className="num whitespace-nowrap">
+                  {score.points === null ? 'none' : `${score.points} of ${score.outOf}`}
+                </td>
+                <td className="w-1/2 py-2 wrap-anywhere">{wordsOf(score)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {unlisted > 0 && <p className="hint">And {unlisted} more.</p>}
+    </section>
+  );
+}

@@ -1,0 +1,99 @@
+'use server';
+/** The forms on a launch's page. Each has the field `launch`, and works only while its step is that launch's next. */
+import { redirect } from 'next/navigation';
+import { z } from 'zod';
+import { emailSchema, nameSchema, proofSchema } from '#contract/account/fields.ts';
+import type { FormState } from '#contract/site/form-state.ts';
+import { makeCohort } from '#server/cohorts/cohort/cohorts.ts';
+import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
+import { enrol } from '#server/cohorts/cohort/members.ts';
+import { newCohortSchema } from '#server/cohorts/cohort/new-cohort.ts';
+import { withTerms } from '#server/cohorts/cohort/with-terms.ts';
+import { missing, refused } from '#server/refusal.ts';
+import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
+import { anybody, optionalActor } from '#server/requests/session/session.ts';
+import { advance } from './advance.ts';
+import { keepChoice } from './deep-link.ts';
+import { createAccountFor, linkOwnAccount } from './first-account.ts';
+import { type Launch, staleLaunch, thisLaunch } from './launches.ts';
+import { linkCourse, listChoices } from './link-course.ts';
+import { type LaunchStep, nextStep } from './steps.ts';
+
+const about = z.object({ launch: z.string() });
+
+/** If `act` returns nothing, or another tab has taken the step, the launch moves on. */
+function answerStep<Kind extends LaunchStep['kind'], Input extends { launch: string }>(
+  kind: Kind,
+  schema: z.ZodType<Input>,
+  data: FormData,
+  act: (launch: Launch, input: Input, step: Extract<LaunchStep, { kind: Kind }>) => Promise<Outcome | void>,
+): Promise<FormState> {
+  return answerForm(
+    {
+      schema,
+      who: anybody,
+      find: { subject: (_visitor, input) => thisLaunch(input.launch), orSay: staleLaunch },
+      limit: 'launchByAddress',
+      async act(_visitor, input, launch) {
+        const step = await nextStep(launch, await optionalActor());
+        const outcome = step.kind === kind && (await act(launch, input, step as Extract<LaunchStep, { kind: Kind }>));
+        return outcome || redirect(await advance(launch.id));
+      },
+    },
+    data,
+  );
+}
+
+/** A learner's page shows the cohort's terms beside each of the next three forms, so they agree only once. */
+async function enrolLearner({ message, course }: Launch, id: string): Promise<void> {
+  if (message.role === 'learner') await enrol(course!.cohortId, { id });
+}
+
+export async function signUpByLaunch(_state: FormState, data: FormData): Promise<FormState> {
+  const schema = withTerms(about.extend({ name: nameSchema, email: emailSchema }));
+  return answerStep('create-account', schema, data, async (launch, typed) => {
+    const linking = await createAccountFor(launch, typed);
+    return linking.kind === 'linked' ? enrolLearner(launch, linking.accountId) : linking;
+  });
+}
+
+export async function linkAccountByLaunch(_state: FormState, data: FormData): Promise<FormState> {
+  const schema = withTerms(about.extend({ current: proofSchema }));
+  return answerStep('link-account', schema, data, async (launch, { current }, { actor }) => {
+    const linking = await linkOwnAccount(launch, actor, current);
+    return linking.kind === 'linked' ? enrolLearner(launch, actor.id) : linking;
+  });
+}
+
+export async function joinByLaunch(_state: FormState, data: FormData): Promise<FormState> {
+  return answerStep('join', withTerms(about), data, (launch, _input, { actor }) => enrolLearner(launch, actor.id));
+}
+
+export async function makeCohortByLaunch(_state: FormState, data: FormData): Promise<FormState> {
+  return answerStep('link-course', newCohortSchema.extend(about.shape), data, async (launch, given, { actor }) => {
+    const { name, source, firstDay, timeZone } = given;
+    const made = source
+      ? await copyCohort(actor, { source, name, firstDay })
+      : await makeCohort({ ...actor, teachesOnPlatform: true }, name, timeZone);
+    return made.kind === 'done' ? linkCourse(launch, actor, made.id) : made;
+  });
+}
+
+export async function pickCohortByLaunch(_state: FormState, data: FormData): Promise<FormState> {
+  const schema = about.extend({ cohort: z.uuid('Choose a cohort.') });
+  return answerStep('link-course', schema, data, async (launch, { cohort }, { actor }) => {
+    const { existing } = await listChoices(launch, actor);
+    return existing.some(({ id }) => id === cohort) ? linkCourse(launch, actor, cohort) : refused(missing.cohort);
+  });
+}
+
+/** Each further field holds the key of a chosen link. */
+export async function chooseByLaunch(_state: FormState, data: FormData): Promise<FormState> {
+  return answerStep('choose', about.loose(), data, async (launch, fields, { links }) => {
+    const chosen = links.filter(({ key }) => Object.values(fields).includes(key));
+    if (chosen.length === 0) return refused('Choose an assignment.');
+    if (chosen.length > 1 && !launch.message.choosing!.accept_multiple) return refused('Choose only one assignment.');
+    const message = `To finish, close this tab and go back to ${launch.platform.name}.`;
+    return { kind: 'done', message, next: (await keepChoice(launch, chosen)) ?? undefined };
+  });
+}

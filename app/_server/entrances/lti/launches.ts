@@ -1,0 +1,67 @@
+/**
+ * Keeps launches, each bound to one browser. Only the browser that began the login has its cookie, and only the one that
+ * brought the token learns its id, so neither half helps somebody who had a victim do the other.
+ */
+import { hash, randomUUID } from 'node:crypto';
+import { cookies } from 'next/headers';
+import { minuteMs } from '#contract/time-units.ts';
+import { now } from '#domain/clock.ts';
+import { launchLifeMs } from '#domain/platform/launch-life.ts';
+import { PlatformProblem } from '#domain/platform/problem.ts';
+import type { Cohort, Launch as Row, Platform, PlatformCourse } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { sessionCookie } from '#server/requests/session/session-cookie.ts';
+import { signOnCookieName } from '#server/requests/session/shared-computer.ts';
+import { isUuid } from '#server/uuid.ts';
+import type { Message } from './message.ts';
+
+export type LinkedCourse = PlatformCourse & { cohort: Cohort };
+
+export interface Launch extends Omit<Row, 'message'> {
+  message: Message;
+  platform: Platform;
+  /** Null until an instructor links it. */
+  course: LinkedCourse | null;
+}
+
+/** A launch that has signed nobody in yet would serve the next person at the computer. */
+const unclaimedLifeMs = 15 * minuteMs;
+
+export const staleLaunch = 'This page has expired, or began in another browser. Open the link in your course again.';
+
+const nonceOf = (secret: string): string => hash('sha256', secret);
+
+/** Each launch has its own cookie, so that tabs do not disturb each other. */
+const cookieOf = (nonce: string): string => signOnCookieName(`launch-${nonce.slice(0, 8)}`);
+
+async function setCookie(nonce: string, secret: string, lifeMs: number): Promise<void> {
+  (await cookies()).set(cookieOf(nonce), secret, { ...sessionCookie().options, maxAge: lifeMs / 1000 });
+}
+
+/** Returns the nonce for a new login. */
+export async function markBrowser(): Promise<string> {
+  const secret = randomUUID();
+  await setCookie(nonceOf(secret), secret, launchLifeMs);
+  return nonceOf(secret);
+}
+
+export const unmarkBrowser = ({ nonce }: Launch): Promise<void> => setCookie(nonce, '', 0);
+
+/** Returns its id. The row outlives the login's state, so a token works once. */
+export async function keepLaunch(state: Pick<Row, 'platformId' | 'nonce'>, message: Message): Promise<string> {
+  const data = { ...state, id: randomUUID(), message, createdAt: now() };
+  const { count } = await database().launch.createMany({ data, skipDuplicates: true });
+  if (count === 0) throw new PlatformProblem('launch', 'The token was already used.');
+  await database().platform.update({ where: { id: state.platformId }, data: { launchedAt: now() } });
+  return data.id;
+}
+
+/** Null unless it is this browser's, and unexpired. */
+export async function thisLaunch(id: string): Promise<Launch | null> {
+  const row = isUuid(id) && (await database().launch.findUnique({ where: { id }, include: { platform: true } }));
+  if (!row || nonceOf((await cookies()).get(cookieOf(row.nonce))?.value ?? '') !== row.nonce) return null;
+  if (now().getTime() - row.createdAt.getTime() > (row.accountId ? launchLifeMs : unclaimedLifeMs)) return null;
+  const message = row.message as Message;
+  const where = { platformId: row.platformId, deployment: message.deployment, context: message.course.context };
+  return { ...row, message, course: await database().platformCourse.findFirst({ where, include: { cohort: true } }) };
+}

@@ -1,0 +1,80 @@
+/** Decides what a launch needs next. The route, the page and every form ask here, so this is their whole policy. */
+import { readCourse } from '#domain/grade/read-course.ts';
+import { type AssignmentLink, linksOf } from '#domain/platform/links.ts';
+import { database } from '#server/database.ts';
+import { refused, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { type Launch, type LinkedCourse, staleLaunch } from './launches.ts';
+
+interface Inside {
+  actor: Actor;
+  course: LinkedCourse;
+}
+
+export type Arriving = Inside & { kind: 'arrive'; learns: boolean; link: AssignmentLink | undefined };
+
+export type LaunchStep =
+  | Refused
+  // advance.ts takes these three by itself.
+  | { kind: 'enter'; accountId: string }
+  | (Inside & { kind: 'assist' })
+  | Arriving
+  // The rest need the person.
+  | { kind: 'create-account' }
+  | { kind: 'link-account'; actor: Actor }
+  | { kind: 'sign-in'; operator: boolean }
+  | { kind: 'link-course'; actor: Actor }
+  | (Inside & { kind: 'join' })
+  | (Inside & { kind: 'choose'; links: AssignmentLink[] });
+
+const archived = refused('This course’s cohort is archived.');
+
+export async function nextStep(launch: Launch, actor: Actor | null): Promise<LaunchStep> {
+  const { course, message, accountId } = launch;
+  if (course === null && message.role !== 'instructor')
+    return refused('An instructor hasn’t set this course up here yet. Come back later.');
+  if (accountId === null) return stepToAccount(launch, actor);
+  if (actor?.id !== accountId) return refused(staleLaunch);
+  return course === null ? { kind: 'link-course', actor } : stepIntoCohort(launch, { actor, course });
+}
+
+/** Only the platform and the subject find an account. */
+async function stepToAccount({ message, course }: Launch, actor: Actor | null): Promise<LaunchStep> {
+  const { issuer, subject } = message.person;
+  const identity = await database().identity.findFirst({ where: { issuer, subject }, include: { account: true } });
+  if (identity === null) {
+    if (actor?.operator && message.role !== 'learner') return { kind: 'enter', accountId: actor.id };
+    if (course?.cohort.archivedAt) return archived;
+    return actor ? { kind: 'link-account', actor } : { kind: 'create-account' };
+  }
+  const { id, operator, removedAt } = identity.account;
+  if (removedAt) return refused('Your account here was removed. Ask the operator to restore it.');
+  // A platform's administrator can launch as anybody, and the token does not say so.
+  if (actor?.id !== id && (operator || identity.suspended)) return { kind: 'sign-in', operator };
+  return { kind: 'enter', accountId: id };
+}
+
+/** The platform's role counts only for a newcomer, so a launch neither promotes nor demotes a member. */
+async function stepIntoCohort({ message }: Launch, inside: Inside): Promise<LaunchStep> {
+  const { actor, course } = inside;
+  const { cohort } = course;
+  const place = await database().membership.findFirst({ where: { cohortId: cohort.id, accountId: actor.id } });
+  const role = place?.leftAt === null ? place.role : null;
+  const teaches = role === 'instructor' || (actor.operator && message.role !== 'learner');
+  if (role === null && !teaches) {
+    if (cohort.archivedAt) return archived;
+    if (message.role === 'learner') return { kind: 'join', ...inside };
+    return place
+      ? refused('You’re no longer in this cohort. Ask an instructor to appoint you.')
+      : { kind: 'assist', ...inside };
+  }
+  const links = linksOf(await readCourse(database(), cohort.id), cohort);
+  if (message.choosing) {
+    if (!teaches) return refused('Only the cohort’s staff can add its assignments. Ask an instructor to appoint you.');
+    return cohort.archivedAt ? archived : { kind: 'choose', links, ...inside };
+  }
+  const link = links.find(({ key }) => key === message.link.key);
+  if (link || message.link.key === null) return { kind: 'arrive', learns: !teaches, link, ...inside };
+  const advice = teaches ? 'Restore the assignment here, or choose the link’s content again.' : 'Tell your instructor.';
+  return refused(`This link’s assignment isn’t in the cohort’s course. ${advice}`);
+}

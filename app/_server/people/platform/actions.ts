@@ -1,0 +1,126 @@
+'use server';
+/** An operator's forms for platforms. */
+import { randomBytes } from 'node:crypto';
+import { refresh } from 'next/cache';
+import { redirect } from 'next/navigation';
+import { z } from 'zod';
+import { emailSchema, nameSchema } from '#contract/account/fields.ts';
+import type { FormState } from '#contract/site/form-state.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { issuerOf } from '#domain/platform/identity.ts';
+import { idSchema, urlSchema } from '#domain/platform/lti.ts';
+import { database } from '#server/database.ts';
+import { refused } from '#server/refusal.ts';
+import { answerForm } from '#server/requests/request/form-action.ts';
+import { requireActor, type Actor } from '#server/requests/session/session.ts';
+import { mayManageAccounts } from '../account/policy.ts';
+import { isRegisteredTwice, registeredTwice } from './platforms.ts';
+
+const typedId = z.string().trim().pipe(idSchema);
+
+const listOf = (item: z.ZodType<string, string>) =>
+  z
+    .string()
+    .transform((text) => text.split(/[\s,]+/).filter(Boolean))
+    .pipe(z.array(item).min(1, 'Enter at least one.').max(20, 'Enter at most 20.'));
+
+const named = { name: nameSchema, origins: listOf(urlSchema.transform((url) => new URL(url).origin)) };
+
+const registration = {
+  issuer: typedId,
+  clientId: typedId,
+  deployments: listOf(idSchema),
+  authorisationUrl: urlSchema,
+  tokenUrl: urlSchema,
+  keysUrl: urlSchema,
+  audience: z.string().trim().length(0).or(typedId),
+};
+
+const notFound = 'Platform not found.';
+const about = z.object({ id: z.uuid(notFound) });
+const byOperator = { who: requireActor, may: mayManageAccounts };
+const find = {
+  subject: (_: Actor, { id }: { id: string }) => database().platform.findUnique({ where: { id } }),
+  orSay: notFound,
+};
+
+/** Redirects to the new platform's page. */
+export async function addPlatformByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      ...byOperator,
+      schema: z.object(named),
+      async act(actor, given) {
+        const code = randomBytes(16).toString('hex');
+        const { id, name } = await database().platform.create({ data: { ...given, code, createdAt: now() } });
+        await keepChange(database(), { kind: 'platform-added', detail: { name }, by: actor.id });
+        redirect(`/platforms/${id}`);
+      },
+    },
+    data,
+  );
+}
+
+/** Registers a platform by hand, or corrects its registration. */
+export async function savePlatformByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      ...byOperator,
+      schema: about.extend({ ...named, ...registration }),
+      find,
+      async act(actor, { id, ...given }) {
+        if (await isRegisteredTwice(id, given.issuer, given.clientId)) return refused(registeredTwice);
+        await database().platform.update({ where: { id }, data: given });
+        await keepChange(database(), { kind: 'platform-saved', detail: { name: given.name }, by: actor.id });
+        refresh();
+        return { kind: 'done', message: 'Saved.' };
+      },
+    },
+    data,
+  );
+}
+
+/** Lets a person who linked the wrong account choose again. */
+export async function unlinkPersonByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      ...byOperator,
+      schema: about.extend({ email: emailSchema }),
+      find,
+      act: (actor, { id, email }, { name }) =>
+        database().$transaction(async (transaction) => {
+          const where = { issuer: issuerOf(id), account: { email } };
+          const accountId = (await transaction.identity.findFirst({ where }))?.accountId;
+          if (accountId === undefined) return refused('No account with this email is linked to this platform.');
+          await transaction.account.update({ where: { id: accountId }, data: { sessionVersion: { increment: 1 } } });
+          await transaction.identity.deleteMany({ where });
+          await transaction.launch.deleteMany({ where: { accountId } });
+          await transaction.platformLearner.deleteMany({ where: { accountId, course: { platformId: id } } });
+          await keepChange(transaction, { kind: 'person-unlinked', detail: { name }, by: actor.id, about: accountId });
+          return { kind: 'done', message: 'Unlinked and signed out.' } as const;
+        }),
+    },
+    data,
+  );
+}
+
+/** Accounts, cohorts and work stay. */
+export async function removePlatformByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      ...byOperator,
+      schema: about,
+      find,
+      async act(actor, { id }, { name }) {
+        await database().$transaction([
+          database().identity.deleteMany({ where: { issuer: issuerOf(id) } }),
+          database().platform.deleteMany({ where: { id } }),
+        ]);
+        await keepChange(database(), { kind: 'platform-removed', detail: { name }, by: actor.id });
+        redirect('/installation');
+      },
+    },
+    data,
+  );
+}

@@ -1,0 +1,46 @@
+'use server';
+/** An instructor's forms for a linked course. Both have the field `course`. */
+import { z } from 'zod';
+import type { FormState } from '#contract/site/form-state.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { refusalToLead } from '#server/cohorts/cohort/managed.ts';
+import { database } from '#server/database.ts';
+import { missing } from '#server/refusal.ts';
+import { answerForm } from '#server/requests/request/form-action.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+
+const answer = (data: FormData, kind: 'grades-resent' | 'course-unlinked', change: (id: string) => Promise<unknown>) =>
+  answerForm(
+    {
+      schema: z.object({ course: z.uuid(missing.cohort) }),
+      who: requireActor,
+      find: {
+        subject: (_actor, { course }) => database().platformCourse.findUnique({ where: { id: course } }),
+        orSay: missing.cohort,
+      },
+      async act(actor, _input, { id, cohortId, title }) {
+        const refusal = await refusalToLead(actor, cohortId);
+        if (refusal) return refusal;
+        await change(id);
+        await keepChange(database(), { kind, detail: { title }, by: actor.id, cohort: cohortId });
+        return { kind: 'done', message: 'Done.' };
+      },
+    },
+    data,
+  );
+
+/** Sends the refused and overridden scores again, as after either side has restored a backup. */
+export async function resendGradesByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answer(data, 'grades-resent', async (id) => {
+    await database().score.updateMany({
+      where: { column: { courseId: id }, state: { not: 'sent' } },
+      data: { state: 'waiting', tries: 0, dueAt: now(), problem: null, shown: null },
+    });
+    await database().platformCourse.updateMany({ where: { id }, data: { listedAt: null } });
+  });
+}
+
+export async function unlinkCourseByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answer(data, 'course-unlinked', (id) => database().platformCourse.deleteMany({ where: { id } }));
+}

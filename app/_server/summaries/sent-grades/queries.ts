@@ -1,0 +1,53 @@
+/** How far a cohort's grades have got to its platforms. The caller must have checked that the actor manages it. */
+import { readCourse } from '#domain/grade/read-course.ts';
+import type { Score, ScoreState } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+
+export type SentCourse = Record<ScoreState, number> & {
+  id: string;
+  title: string;
+  platform: string;
+  problem: string | null;
+};
+
+export const listSentCourses = (cohortId: string): Promise<SentCourse[]> => database().$select<SentCourse[]>`
+  select course.id, course.title, platform.name as platform, course.problem,
+    count(*) filter (where state = 'sent' and points is not null)::int as sent,
+    count(*) filter (where state = 'waiting')::int as waiting,
+    count(*) filter (where state = 'refused')::int as refused,
+    count(*) filter (where state = 'overridden')::int as overridden
+  from "PlatformCourse" course join "Platform" platform on platform.id = "platformId"
+  left join "PlatformColumn" listed on "courseId" = course.id left join "Score" on "columnId" = listed.id
+  where "cohortId" = ${cohortId}::uuid group by course.id, platform.id order by course.id`;
+
+export type UnsettledScore = Pick<Score, 'points' | 'outOf' | 'state' | 'problem' | 'shown'> & {
+  name: string;
+  title: string;
+};
+
+/** The first 200 in each state, so that an unpublished column cannot hide an override. */
+export const listUnsettled = (courseId: string): Promise<UnsettledScore[]> => database().$select<UnsettledScore[]>`
+  select * from (
+    select name, listed.title, points, "outOf", state::text, problem, shown,
+      row_number() over (partition by state order by name, listed.title)::int as place
+    from "Score" join "PlatformColumn" listed on listed.id = "columnId"
+    join "PlatformLearner" learner on learner.id = "learnerId" join "Account" on "Account".id = "accountId"
+    where listed."courseId" = ${courseId}::uuid and state <> 'sent') as ranked
+  where place <= 200 order by state, place`;
+
+/** The learners who have never clicked a link, and the assignments with points but no column. */
+export async function listLeftOut(cohortId: string): Promise<{ names: string[]; titles: string[] }> {
+  const linked = { course: { cohortId } };
+  const memberships = { some: { cohortId, role: 'learner', leftAt: null } } as const;
+  const [learners, columns, { assignments }] = await Promise.all([
+    database().account.findMany({
+      where: { removedAt: null, memberships, platformLearners: { none: linked } },
+      select: { name: true },
+      orderBy: { name: 'asc' },
+    }),
+    database().platformColumn.findMany({ where: linked }),
+    readCourse(database(), cohortId),
+  ]);
+  const unlinked = assignments.filter(({ id, points }) => points > 0 && !columns.some((one) => one.assignment === id));
+  return { names: learners.map(({ name }) => name), titles: unlinked.map(({ title }) => title) };
+}
