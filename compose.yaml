@@ -27,7 +27,7 @@ services:
   site:
     <<: *dojo
     command: [web]
-    # Only the site gets this file. The mail worker runs here too, so the judging workers need no way out.
+    # Only the site gets this file. The mail and grade workers run here too, so the judging workers need no way out.
     env_file: .env
     # These override the file, because the port, the volume and the database below depend on them.
     environment:

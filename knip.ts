@@ -7,7 +7,7 @@ export default {
     // ops/build/editor-bundle.ts substitutes it for one of Monaco's modules.
     'app/_ui/editor/monaco/create-worker.ts',
     'worker/main.ts',
-    'worker/mail/main.ts',
+    'worker/{mail,grades}/main.ts',
     'ops/benchmarks/judge/fresh-process.ts',
     // Started or bundled by their paths.
     'domain/publication/reading/reader.ts',

@@ -22,3 +22,7 @@ export function examWords({ state, sitting }: ExamBasis, { pending }: Pick<Grade
       return 'absent';
   }
 }
+
+/** Whether an assignment's title gives its kata away. */
+export const namesKata = (title: string, kata: { title: string; shortTitle: string }): boolean =>
+  [kata.title, kata.shortTitle].some((name) => title.toLowerCase().includes(name.toLowerCase()));

@@ -1,9 +1,10 @@
 /** Finds the addresses under which a person appears in rows that do not point at their account. */
 import { Prisma } from '#prisma/generated/client.ts';
+import { issuerOf } from '../platform/identity.ts';
 
 export interface Person {
   id: string;
-  /** Of their account, invitations, identities and recent confirmed mail, unless another account now has the address. */
+  /** Of their account, invitations, sign-ons and recent confirmed mail, unless another account now has the address. */
   addresses: string[];
   /** Those, and what a roster had before it changed. That may be a stranger's, so only the change log loses it. */
   spellings: string[];
@@ -21,6 +22,7 @@ export async function selectPerson(reading: Prisma.TransactionClient, id: string
       union select email from "Invitation"
         where "accountId" = ${id}::uuid or ("accountId" is null and id = any(${known ?? []}::uuid[]))
       union select lower(email) from "Identity" where "accountId" = ${id}::uuid and email is not null
+        and not starts_with(issuer, ${issuerOf('')})
       union select email from "Mail" where "accountId" = ${id}::uuid and kind not in ('confirmation', 'test')
       except select email from "Account" where id <> ${id}::uuid
     ), spelling as (

@@ -31,7 +31,9 @@ export async function askPlatform(platform: Platform, step: Step, url: string, i
   if (bytes === null) throw new PlatformProblem(step, 'The platform’s answer is larger than 2 MiB.');
   const text = new TextDecoder().decode(bytes).trim();
   const { ok, status, headers } = response;
-  if (!ok) throw new PlatformProblem(step, causeOf(status, text), { status, waitMs: waitMsOf(headers) });
+  // A broken Moodle answers 404 or 500 with a page, and a busy Canvas 403. Neither has judged the request.
+  const meant = status !== 401 && /^<|rate limit/i.test(text) ? 503 : status;
+  if (!ok) throw new PlatformProblem(step, causeOf(status, text), { status: meant, waitMs: waitMsOf(headers) });
   // A page about maintenance must not pass for an accepted score.
   if (text.startsWith('<')) throw new PlatformProblem(step, 'The platform answered with a web page instead of data.');
   return { json: await new Response(text).json().catch(() => undefined), headers };

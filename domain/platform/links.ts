@@ -1,6 +1,7 @@
 /** How a platform's links and columns name an assignment. Learners can read both, so neither reveals a kata. Pure. */
 import { createHmac } from 'node:crypto';
 import type { Assignment, Course } from '#content/course/course.ts';
+import { namesKata } from '#content/course/exam-words.ts';
 
 export interface AssignmentLink {
   assignment: Assignment;
@@ -32,5 +33,5 @@ export function linksOf({ assignments }: Course, { linkSecret }: { linkSecret: s
 /** It ignores today's date, because next term's copy of the link has the same title. */
 function revealsKata({ title, definition, supervised, examNamed, opensMs }: Assignment): boolean {
   const isHidden = supervised ? !examNamed : definition.own !== undefined && opensMs !== null;
-  return isHidden && title.toLowerCase().includes(definition.title.toLowerCase());
+  return isHidden && namesKata(title, definition);
 }

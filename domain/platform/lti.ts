@@ -2,6 +2,7 @@
 import { Configuration, allowInsecureRequests, type ClientAuth } from 'openid-client';
 import { z } from 'zod';
 import { nameSchema } from '#contract/account/fields.ts';
+import { hourMs } from '#contract/time-units.ts';
 import type { Platform } from '#prisma/generated/client.ts';
 
 export const spec = 'https://purl.imsglobal.org/spec';
@@ -13,6 +14,9 @@ export const gradeScopes = ['lineitem.readonly', 'result.readonly', 'score']
 
 /** How far a platform's clock may be from ours. */
 export const clockToleranceSeconds = 60;
+
+/** An instructor may set up a course between their click and their choice of assignments. */
+export const launchLifeMs = hourMs;
 
 export const idSchema = z.string().regex(/^\P{C}{1,255}$/u, 'Enter 1 to 255 characters.');
 

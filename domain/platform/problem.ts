@@ -5,7 +5,7 @@ export type Step = 'registration' | 'login' | 'keys' | 'launch' | 'token' | 'col
 
 export class PlatformProblem extends Error {
   /** The platform's HTTP status, if it refused, and how long it asked us to wait. */
-  readonly answer: { status: number; waitMs: number } | undefined;
+  readonly answer?: { status: number; waitMs: number };
 
   constructor(step: Step, cause: string, answer?: PlatformProblem['answer']) {
     super(`The ${step} step failed. ${cause}`);

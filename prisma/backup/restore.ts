@@ -58,6 +58,10 @@ export async function restoreBackup(
       await client.query(`
         update "Mail" set state = 'failed', problem = 'It was waiting in a restored backup, and may have been sent.'
         where state = 'waiting'`);
+    // The platform has newer grades, and a trial copy must send it none at all.
+    if (manifest.tables.some(({ name }) => name === 'PlatformCourse'))
+      await client.query(`update "PlatformCourse" set "dueAt" = null, problem =
+        'A restore has paused sending. An instructor must check the grades, then press Send again.'`);
     // Without statistics, the first pages after a restore would get poor plans.
     await client.query(`analyze ${manifest.tables.map(qualified).join(', ')}`);
     await lastStep?.(client);

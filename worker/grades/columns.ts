@@ -18,7 +18,7 @@ export const isOutdated = (readAt: Date | null): boolean =>
 
 const columnSchema = z.object({ id: urlSchema, label: titleSchema, resourceId: z.string().nullish() });
 
-/** A column that has lost our key, as in some copies, stays with the assignment that a launch gave it. */
+/** A known column keeps its assignment. Only a launch changes that, because a column's key may outlive its link's. */
 export async function listColumns(round: Round): Promise<void> {
   const { database, course } = round;
   if (course.columnsUrl === null) return;
@@ -26,13 +26,11 @@ export async function listColumns(round: Round): Promise<void> {
   const known = await database.platformColumn.findMany({ where: { courseId } });
   const listed = await readList(round, 'columns', course.columnsUrl, columnSchema);
   const links = linksOf(await readCourse(database, course.cohortId), course.cohort);
-  for (const { id: url, label: title, resourceId } of listed) {
-    const assignment = links.find(({ key }) => key === resourceId)?.assignment.id;
-    if (assignment === undefined) continue;
-    const update = { assignment, title };
-    const where = { courseId_url: { courseId, url } };
-    await database.platformColumn.upsert({ where, create: { courseId, url, ...update }, update });
-  }
+  const data = listed.flatMap(({ id: url, label: title, resourceId }) => {
+    const link = links.find(({ key }) => key === resourceId);
+    return link ? { courseId, url, title, assignment: link.assignment.id } : [];
+  });
+  await database.platformColumn.createMany({ data, skipDuplicates: true });
   const gone = known.filter(({ url }) => !listed.some(({ id }) => id === url));
   await database.platformColumn.deleteMany({ where: { id: { in: gone.map(({ id }) => id) } } });
   await database.platformCourse.updateMany({ where: { id: courseId }, data: { listedAt: now() } });
@@ -41,7 +39,7 @@ export async function listColumns(round: Round): Promise<void> {
 /** Moodle accepts a score for an overridden cell and keeps the override, so only reading shows one. */
 export async function compareColumns(round: Round): Promise<void> {
   const columns = await round.database.platformColumn.findMany({
-    where: { courseId: round.course.id, scores: { some: { posted: true } } },
+    where: { courseId: round.course.id, scores: { some: {} } },
     orderBy: { comparedAt: { sort: 'asc', nulls: 'first' } },
   });
   const errors: unknown[] = [];
@@ -57,26 +55,35 @@ const resultSchema = z.object({
   resultMaximum: z.number().nullish(),
 });
 
-async function compare(round: Round, { id: columnId, url }: PlatformColumn): Promise<void> {
+/** By subject: how much of its maximum each filled cell shows, and how far rounding to two places may have moved that. */
+export type Results = Map<string, { share: number; rounding: number }>;
+
+export async function readResults(round: Round, { url }: PlatformColumn): Promise<Results> {
+  const listed = await readList(round, 'results', below(url, 'results'), resultSchema);
+  const results: Results = new Map();
+  for (const { userId, resultScore = null, resultMaximum } of listed) {
+    const maximum = resultMaximum || 1;
+    if (resultScore !== null) results.set(userId, { share: resultScore / maximum, rounding: 0.006 / maximum });
+  }
+  return results;
+}
+
+async function compare(round: Round, column: PlatformColumn): Promise<void> {
   const { database } = round;
-  const results = await readList(round, 'results', below(url, 'results'), resultSchema);
-  const bySubject = new Map(results.map((result) => [result.userId, result]));
+  const columnId = column.id;
+  const results = await readResults(round, column);
   const scores = await database.score.findMany({
     where: { columnId, state: { in: ['sent', 'overridden'] } },
     include: { learner: true },
   });
-  for (const { learnerId, learner, points, outOf, state, shown } of scores) {
-    const { resultScore = null, resultMaximum } = bySubject.get(learner.subject) ?? {};
-    const scale = outOf / (resultMaximum || 1);
-    const theirs = resultScore === null ? null : resultScore * scale;
-    // A platform may round to two places on its own scale.
-    const agrees = theirs === null || points === null ? theirs === points : Math.abs(theirs - points) < 0.006 * scale;
-    const data = {
-      state: agrees ? 'sent' : 'overridden',
-      shown: agrees ? null : theirs && roundPoints(theirs),
-    } as const;
-    if (data.state !== state || data.shown !== shown)
-      await database.score.updateMany({ where: { columnId, learnerId, state }, data });
+  for (const { learnerId, learner, points, outOf, posted, ...was } of scores) {
+    const theirs = results.get(learner.subject);
+    const agrees = points === null ? !theirs : theirs && Math.abs(theirs.share - points / outOf) < theirs.rounding;
+    // A 0 that was held back goes out once its cell is empty.
+    const state = agrees ? 'sent' : posted || theirs ? 'overridden' : 'waiting';
+    const shown = theirs && !agrees ? roundPoints(theirs.share * outOf) : null;
+    if (state !== was.state || shown !== was.shown)
+      await database.score.updateMany({ where: { columnId, learnerId, state: was.state }, data: { state, shown } });
   }
   await database.platformColumn.updateMany({ where: { id: columnId }, data: { comparedAt: now() } });
 }

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { gradesOf, type Grade } from '#content/course/grade.ts';
 import { runningScoreOf, scoreOf, scoreTurnsOf } from '#content/course/score.ts';
 import { now } from '#domain/clock.ts';
+import { offRoster } from '#domain/cohort/off-roster.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { readEnrolments } from '#domain/grade/read-enrolments.ts';
@@ -32,7 +33,9 @@ export async function planScores(round: Round): Promise<boolean> {
   });
   const ids = learners.map(({ accountId }) => accountId);
   const source = cohort.archivedAt ? finalSource(round, ids, cohort.archivedAt) : await runningSource(round, ids, at);
-  const inputs = hash('sha256', JSON.stringify([learners, columns, source.inputs]));
+  const strangers = await database.account.findMany({ where: offRoster(course.cohortId), select: { id: true } });
+  const unlisted = strangers.map(({ id }) => id).toSorted();
+  const inputs = hash('sha256', JSON.stringify([learners, unlisted, columns, source.inputs]));
   if (inputs === gradedFrom && (regradeAt === null || at < regradeAt)) return false;
 
   const grades = await source.grade();
@@ -40,8 +43,10 @@ export async function planScores(round: Round): Promise<boolean> {
   const cells = learners.flatMap((learner) =>
     columns.flatMap((column) => {
       const grade = grades.get(learner.accountId)?.find(({ assignment }) => assignment === column.assignment);
-      if (grade === undefined) return [];
-      const points = grade.outOf === 0 ? null : source.score(grade);
+      if (grade === undefined || grade.hidden) return [];
+      const score = source.score(grade);
+      // The files give no 0 to somebody off the roster, whose section may have later dates.
+      const points = score === 0 && (grade.outOf === 0 || unlisted.includes(learner.accountId)) ? null : score;
       return { columnId: column.id, learnerId: learner.id, points, outOf: grade.outOf };
     }),
   );

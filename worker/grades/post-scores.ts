@@ -1,8 +1,9 @@
 /** Posts a course's due scores. One stays due until the platform's answer is stored, so a lost answer only repeats it. */
-import { hourMs } from '#contract/time-units.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { asProblem } from '#domain/platform/problem.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { readResults, type Results } from './columns.ts';
 import type { Round } from './round.ts';
 import { askService, below } from './services.ts';
 import { tokenFor } from './token.ts';
@@ -12,6 +13,7 @@ type Due = Prisma.ScoreGetPayload<{ include: { column: true; learner: true } }>;
 /** A due time changes a whole class's scores at once, and Moodle takes up to half a second for each. */
 const atOnce = 4;
 const firstRetryMs = 10_000;
+const lastRetryMs = 10 * minuteMs;
 
 /** The statuses that concern one score, with what they mean. Any other failure concerns the whole course. */
 const refusals = new Map([
@@ -28,41 +30,48 @@ export async function postScores(round: Round): Promise<void> {
   const due = await database.score.findMany({
     where: { column: { courseId: course.id }, state: { in: ['waiting', 'refused'] }, dueAt: { lte: now() } },
     include: { column: true, learner: true },
-    // A score that keeps failing must not hold up the others.
-    orderBy: [{ tries: 'asc' }, { dueAt: 'asc' }],
+    // Neither a score that keeps failing nor a due time's zeros may hold up a pass.
+    orderBy: [{ tries: 'asc' }, { points: { sort: 'desc', nulls: 'last' } }],
     take: 2000,
   });
-  if (due.length === 0) return;
-  const token = await tokenFor(database, course.platform);
+  const results = new Map<string, Promise<Results>>();
+  /** A first 0 may only mean that we lack the work, as after a restore or an erasure, so it replaces no grade. */
+  async function isHeld({ points, posted, column, learner }: Due): Promise<boolean> {
+    if (points !== 0 || posted) return false;
+    if (!results.has(column.id)) results.set(column.id, readResults(round, column));
+    return Boolean((await results.get(column.id)!).get(learner.subject)?.share);
+  }
   const errors: unknown[] = [];
   const postInTurn = async (): Promise<void> => {
     while (due.length > 0 && errors.length === 0 && round.hasTime())
-      await post(round, token, due.shift()!).catch((error: unknown) => errors.push(error));
+      await post(round, due.shift()!, isHeld).catch((error: unknown) => errors.push(error));
   };
   await Promise.all(Array.from({ length: atOnce }, postInTurn));
   if (errors.length > 0) throw errors[0];
 }
 
-async function post({ database, course }: Round, token: string, score: Due): Promise<void> {
+async function post({ database, course }: Round, score: Due, isHeld: (score: Due) => Promise<boolean>): Promise<void> {
   const { columnId, learnerId, points, outOf, tries, column } = score;
   const keep = (data: Prisma.ScoreUpdateManyMutationInput) =>
     database.score.updateMany({ where: { columnId, learnerId, points, outOf }, data });
+  const token = await tokenFor(database, course.platform);
   // The learner may have been erased meanwhile.
-  if ((await keep({ posted: true, tries: tries + 1 })).count === 0) return;
+  if ((await keep({ tries: tries + 1 })).count === 0) return;
+  await database.platformColumn.updateMany({ where: { id: columnId }, data: { comparedAt: null } });
+  if (await isHeld(score)) return void (await keep({ state: 'overridden' }));
   try {
+    await keep({ posted: true });
     await askService(course.platform, token, 'score', below(column.url, 'scores'), messageOf(score));
+    await keep({ state: 'sent', tries: 0, problem: null });
   } catch (error) {
     const { message, answer } = asProblem(error);
     const meaning = answer && refusals.get(answer.status);
     if (!meaning) throw error;
-    const dueAt = new Date(now().getTime() + Math.min(firstRetryMs * 2 ** tries, hourMs));
+    const dueAt = new Date(now().getTime() + Math.min(firstRetryMs * 2 ** tries, lastRetryMs));
     // Moodle answers 409 to a repeat within a second, which a later try mends.
     const state = answer.status === 409 && tries < 3 ? 'waiting' : 'refused';
     await keep({ state, dueAt, problem: `${message} ${meaning}`, posted: score.posted || answer.status === 500 });
-    return;
   }
-  await database.platformColumn.updateMany({ where: { id: columnId }, data: { comparedAt: null } });
-  await keep({ state: 'sent', tries: 0, problem: null });
 }
 
 const messageOf = ({ points, outOf, learner }: Due): object => ({

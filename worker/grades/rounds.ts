@@ -4,8 +4,8 @@
  */
 import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
-import { launchLifeMs } from '#domain/platform/launch-life.ts';
-import { asProblem, type PlatformProblem } from '#domain/platform/problem.ts';
+import { launchLifeMs } from '#domain/platform/lti.ts';
+import { asProblem, PlatformProblem } from '#domain/platform/problem.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { compareColumns, isOutdated, listColumns } from './columns.ts';
 import { planScores } from './plan-scores.ts';
@@ -20,14 +20,15 @@ const leaseMs = 1.5 * minuteMs;
 
 const inMs = (ms: number): Date => new Date(now().getTime() + ms);
 
-/** A course rests once its cohort has been archived for 30 days, if the platform has answered since then. */
+/** A course rests once its cohort has been archived for 30 days, unless a score still waits. */
 export async function runDueRounds(database: PrismaClient, warn: (line: string) => void): Promise<void> {
   await database.launch.deleteMany({ where: { createdAt: { lt: inMs(-launchLifeMs) } } });
   const platforms = await database.platform.findMany({ where: { clientId: { not: null } } });
   const leased = await database.$queryRaw<{ id: string }[]>`
     update "PlatformCourse" course set "dueAt" = ${inMs(leaseMs)}::timestamptz from "Cohort" cohort
     where cohort.id = "cohortId" and "dueAt" <= ${now()}::timestamptz
-      and ("listedAt" > "closedAt" + interval '30 days') is not true
+      and ("closedAt" is null or "dueAt" < "closedAt" + interval '30 days' or course.id in (
+        select "courseId" from "PlatformColumn" join "Score" on "columnId" = id where state = 'waiting'))
     returning course.id`;
   await Promise.all([
     // This shows the operator whether grades would flow, even before any course is linked.
@@ -37,18 +38,22 @@ export async function runDueRounds(database: PrismaClient, warn: (line: string) 
 }
 
 async function runRound(database: PrismaClient, id: string, warn: (line: string) => void): Promise<void> {
-  const [nextAt, endsAt] = [inMs(everyMs), inMs(lengthMs)];
+  const nextAt = inMs(everyMs);
+  const endsAt = inMs(lengthMs);
   const include = { platform: true, cohort: true };
   const course = await database.platformCourse.findUniqueOrThrow({ where: { id }, include });
-  const problems: PlatformProblem[] = [];
+  const problems: Pick<PlatformProblem, 'message' | 'answer'>[] = [];
   const waitMs = (): number => Math.max(0, ...problems.map(({ answer }) => answer?.waitMs ?? 0));
   const round: Round = { database, course, hasTime: () => now() < endsAt && waitMs() === 0 };
-  const note = (error: unknown): void => void problems.push(asProblem(error));
+  function note(error: unknown): void {
+    if (!(error instanceof PlatformProblem)) warn(`lti: ${String(error)}`);
+    problems.push(error instanceof PlatformProblem ? error : { message: 'This site had an error. Its log says why.' });
+  }
 
   // Planning needs no platform, so instructors see what waits during an outage. A change may concern a new column.
-  if ((await planScores(round)) || isOutdated(course.listedAt)) {
+  if ((await planScores(round).catch(note)) || isOutdated(course.listedAt)) {
     await listColumns(round).catch(note);
-    await planScores(round);
+    await planScores(round).catch(note);
   }
   await postScores(round).catch(note);
   if (problems.length === 0) await compareColumns(round).catch(note);

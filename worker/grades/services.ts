@@ -15,6 +15,7 @@ type Service = keyof typeof headersOf;
 
 const itemsMax = 10_000;
 const pagesMax = 250;
+const listTimeoutMs = 40_000;
 
 /** A column's address may end in a query, as Moodle's does. */
 export const below = (column: string, part: string): string => column.replace(/\/?(\?|$)/, `/${part}$1`);
@@ -39,8 +40,10 @@ export async function readList<Item>(round: Round, service: Service, first: stri
   const { platform } = round.course;
   const token = await tokenFor(round.database, platform);
   const items: Item[] = [];
-  let url = first;
-  for (let page = 0; page < pagesMax && items.length < itemsMax && round.hasTime(); page++) {
+  const deadline = AbortSignal.timeout(listTimeoutMs);
+  // Canvas's pages are tiny by default. The standard's `limit` would break Moodle's answer.
+  let url = /\/api\/lti\/courses\/[^?]+$/.test(first) ? `${first}?per_page=100` : first;
+  for (let page = 0; page < pagesMax && items.length < itemsMax && !deadline.aborted; page++) {
     const { json, headers } = await askService(platform, token, service, url);
     items.push(...parseAt(service, z.array(z.unknown()).max(itemsMax).pipe(z.array(schema)), json));
     const next = /<([^<>]+)>[^<]*\brel="?next\b/i.exec(headers.get('link') ?? '')?.[1];

@@ -102,6 +102,8 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
     const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment, path);
     // In development, Next serves the runner's frame.
     if (!isDevelopment || runnerPolicy(path ?? '') === null) response.setHeader('Content-Security-Policy', policy);
+    // Brightspace registers a tool in a new tab, which must report back to its opener.
+    if (path === '/lti' || path?.startsWith('/api/lti/register/')) response.removeHeader('Cross-Origin-Opener-Policy');
     prepareForPage(request, { policy, requestId: String(response.getHeader('X-Request-Id')) });
     await passOn(pages, exchange);
   };

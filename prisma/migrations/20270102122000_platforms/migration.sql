@@ -53,7 +53,7 @@ CREATE TABLE "PlatformCourse" (
     "cohortId" UUID NOT NULL,
     "columnsUrl" TEXT,
     "listedAt" TIMESTAMPTZ(3),
-    "dueAt" TIMESTAMPTZ(3) NOT NULL,
+    "dueAt" TIMESTAMPTZ(3),
     "gradedFrom" TEXT,
     "regradeAt" TIMESTAMPTZ(3),
     "problem" TEXT,

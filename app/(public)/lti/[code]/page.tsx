@@ -46,7 +46,7 @@ function show(step: LaunchStep, launch: Launch, actor: Actor | null) {
     case 'link-account':
       return <LinkAccount launch={launch} actor={step.actor} />;
     case 'sign-in':
-      return <SignInFirst launch={launch} actor={actor} operator={step.operator} />;
+      return <SignInFirst launch={launch} actor={actor} why={step.why} />;
     case 'join':
       return <Join launch={launch} actor={step.actor} />;
     case 'link-course':

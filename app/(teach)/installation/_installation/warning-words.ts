@@ -109,8 +109,8 @@ export function warningWords(warning: Warning): WarningWords {
       };
     case 'platform-fails':
       return {
-        title: `${warning.platform.name} isn’t taking grades`,
-        detail: `${warning.platform.problem} Grades wait until it does.`,
+        title: `${warning.platform.name} isn’t getting grades`,
+        detail: `${warning.platform.problem} None will be lost.`,
         link: 'Open platform',
         href: `/platforms/${warning.platform.id}`,
       };

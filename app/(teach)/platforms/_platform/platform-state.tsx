@@ -7,8 +7,8 @@ const words: Record<ListedPlatform['state'], string> = {
   invited: 'Waiting for its administrator.',
   expired: 'Its registration address has expired. Remove it and add it again.',
   registered: 'Registered, but nobody has come from it yet.',
-  launched: 'Working.',
-  failing: 'Not taking grades.',
+  launched: 'In use.',
+  failing: 'Not getting grades.',
 };
 
 export const PlatformState = ({

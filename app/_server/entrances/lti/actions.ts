@@ -9,13 +9,15 @@ import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
 import { enrol } from '#server/cohorts/cohort/members.ts';
 import { newCohortSchema } from '#server/cohorts/cohort/new-cohort.ts';
 import { withTerms } from '#server/cohorts/cohort/with-terms.ts';
+import { database } from '#server/database.ts';
+import { refusalOfProof } from '#server/people/account/proof.ts';
+import { insertLinkedAccount, isLinked, linkAccount } from '#server/people/sign-on/identities.ts';
 import { missing, refused } from '#server/refusal.ts';
 import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
 import { anybody, optionalActor } from '#server/requests/session/session.ts';
 import { advance } from './advance.ts';
 import { keepChoice } from './deep-link.ts';
-import { createAccountFor, linkOwnAccount } from './first-account.ts';
-import { type Launch, staleLaunch, thisLaunch } from './launches.ts';
+import { type Launch, signedInSince, staleLaunch, thisLaunch } from './launches.ts';
 import { linkCourse, listChoices } from './link-course.ts';
 import { type LaunchStep, nextStep } from './steps.ts';
 
@@ -49,18 +51,24 @@ async function enrolLearner({ message, course }: Launch, id: string): Promise<vo
   if (message.role === 'learner') await enrol(course!.cohortId, { id });
 }
 
+/** Like a personal invitation, it works while sign-up is closed. */
 export async function signUpByLaunch(_state: FormState, data: FormData): Promise<FormState> {
   const schema = withTerms(about.extend({ name: nameSchema, email: emailSchema }));
   return answerStep('create-account', schema, data, async (launch, typed) => {
-    const linking = await createAccountFor(launch, typed);
-    return linking.kind === 'linked' ? enrolLearner(launch, linking.accountId) : linking;
+    const person = { ...launch.message.person, name: typed.name, email: launch.message.person.email ?? typed.email };
+    const account = await database().$transaction((transaction) => insertLinkedAccount(transaction, person));
+    return account ? enrolLearner(launch, account.id) : refused('An account already has this email. Sign in to it.');
   });
 }
 
 export async function linkAccountByLaunch(_state: FormState, data: FormData): Promise<FormState> {
   const schema = withTerms(about.extend({ current: proofSchema }));
   return answerStep('link-account', schema, data, async (launch, { current }, { actor }) => {
-    const linking = await linkOwnAccount(launch, actor, current);
+    const { person } = launch.message;
+    if (await isLinked(actor.id, person.issuer))
+      return refused(`This account is linked to someone else in ${launch.platform.name}. The operator can undo that.`);
+    const refusal = (await signedInSince(launch, actor)) ? null : await refusalOfProof(actor.id, current);
+    const linking = refusal ?? (await linkAccount(actor.id, person));
     return linking.kind === 'linked' ? enrolLearner(launch, actor.id) : linking;
   });
 }

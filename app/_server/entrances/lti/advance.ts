@@ -1,8 +1,10 @@
 /** Takes a launch as far as it goes without its person. */
+import { examOf } from '#content/course/exam.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { PlatformProblem } from '#domain/platform/problem.ts';
 import { isKnown, listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
+import { isStartable } from '#server/cohorts/assignment/own-exams.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { database } from '#server/database.ts';
 import { ownWaysIn } from '#server/people/account/proof.ts';
@@ -52,19 +54,13 @@ const addAssistant = (cohortId: string, accountId: string): Promise<void> =>
 async function arrive(launch: Launch, step: Arriving): Promise<string> {
   const { message } = launch;
   const courseId = step.course.id;
-  const { title, columnsUrl } = message.course;
-  await database().platformCourse.update({
-    where: { id: courseId },
-    data: { title, ...(columnsUrl && { columnsUrl }) },
-  });
-  if (step.link && message.link.columnUrl) {
-    const data = {
-      courseId,
-      url: message.link.columnUrl,
-      title: message.link.title,
-      assignment: step.link.assignment.id,
-    };
-    await database().platformColumn.createMany({ data, skipDuplicates: true });
+  const latest = { title: message.course.title, columnsUrl: message.course.columnsUrl ?? undefined };
+  await database().platformCourse.update({ where: { id: courseId }, data: latest });
+  const url = message.link.columnUrl;
+  if (step.link && url) {
+    const update = { title: message.link.title, assignment: step.link.assignment.id };
+    const create = { courseId, url, ...update };
+    await database().platformColumn.upsert({ where: { courseId_url: { courseId, url } }, create, update });
   }
   // Platforms refuse scores for their staff.
   if (step.learns && message.role === 'learner') {
@@ -81,7 +77,8 @@ async function destinationOf({ actor, course: { cohort }, learns, link }: Arrivi
   if (actor.seat) return '/exam';
   if (assignment === undefined) return learns ? '/' : `/cohorts/${cohort.id}`;
   if (!learns) return (assignment.supervised ? roomAddress : resultsAddress)(cohort.id, assignment.id);
-  if (assignment.supervised) return '/exam';
   const course = (await listOwnCourses(actor.id)).find(({ enrolment }) => enrolment.cohortId === cohort.id);
+  if (course && assignment.supervised)
+    return isStartable(examOf(assignment, course.enrolment, now().getTime())) ? '/exam' : '/';
   return course && isKnown({ course, assignment }) ? `/katas/${assignment.kata}` : '/';
 }

@@ -6,10 +6,11 @@ import { hash, randomUUID } from 'node:crypto';
 import { cookies } from 'next/headers';
 import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
-import { launchLifeMs } from '#domain/platform/launch-life.ts';
+import { launchLifeMs } from '#domain/platform/lti.ts';
 import { PlatformProblem } from '#domain/platform/problem.ts';
 import type { Cohort, Launch as Row, Platform, PlatformCourse } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionCookie } from '#server/requests/session/session-cookie.ts';
 import { signOnCookieName } from '#server/requests/session/shared-computer.ts';
 import { isUuid } from '#server/uuid.ts';
@@ -65,3 +66,7 @@ export async function thisLaunch(id: string): Promise<Launch | null> {
   const where = { platformId: row.platformId, deployment: message.deployment, context: message.course.context };
   return { ...row, message, course: await database().platformCourse.findFirst({ where, include: { cohort: true } }) };
 }
+
+/** An older session may be one that somebody else left open. */
+export const signedInSince = async ({ createdAt }: Launch, { sessionId }: Actor): Promise<boolean> =>
+  (await database().session.count({ where: { id: sessionId, startedAt: { gte: createdAt } } })) > 0;

@@ -1,6 +1,8 @@
 /** Links a platform's course to a cohort, at its instructor's first launch. */
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import { linksOf } from '#domain/platform/links.ts';
 import { type CopySource, listCopySources } from '#server/cohorts/cohort/copy-course.ts';
 import { leading } from '#server/cohorts/cohort/roles.ts';
 import { database } from '#server/database.ts';
@@ -11,28 +13,31 @@ export interface CohortChoices {
   /** The cohorts that may be linked as they are, with the titles of the courses that each already has. */
   existing: { id: string; name: string; courses: string[] }[];
   sources: CopySource[];
-  /** Whether the course is a copy, whose links work only in a copy of their cohort. */
-  isCopy: boolean;
-  /** That cohort's id, if the platform tells and the actor leads it. */
+  /** The id of the cohort from which a copied course's links came, if the actor leads it. */
   original: string | undefined;
 }
 
-/** A copied course may share no other course's cohort, so it can never point at last term's. */
+/** Only a course that is known to be no copy may share another's cohort, so none can point at last term's. */
 export async function listChoices({ message, platformId }: Launch, actor: Actor): Promise<CohortChoices> {
   const cohorts = await database().cohort.findMany({
     where: actor.operator ? {} : { memberships: { some: { accountId: actor.id, ...leading } } },
     include: { platformCourses: true },
     orderBy: { id: 'desc' },
   });
-  const original = cohorts.find(({ platformCourses }) =>
-    platformCourses.some((one) => one.platformId === platformId && message.course.ancestors.includes(one.context)),
-  );
-  // Not every platform names a copy's origin, but a course that has our links and no cohort got them somewhere.
-  const isCopy = original !== undefined || message.link.key !== null;
+  const { ancestors } = message.course;
+  const { key } = message.link;
+  let original: string | undefined;
+  for (const { platformCourses, ...cohort } of cohorts) {
+    const own = platformCourses.filter((one) => one.platformId === platformId);
+    const links = own.length > 0 && key ? linksOf(await readCourse(database(), cohort.id), cohort) : [];
+    if (links.some((link) => link.key === key) || own.some((one) => ancestors?.includes(one.context)))
+      original ??= cohort.id;
+  }
+  const isNew = key === null && ancestors?.length === 0;
   const existing = cohorts
-    .filter(({ archivedAt, platformCourses }) => archivedAt === null && !(isCopy && platformCourses.length > 0))
+    .filter(({ archivedAt, platformCourses }) => archivedAt === null && (isNew || platformCourses.length === 0))
     .map(({ id, name, platformCourses }) => ({ id, name, courses: platformCourses.map(({ title }) => title) }));
-  return { existing, sources: await listCopySources(cohorts.map(({ id }) => id)), isCopy, original: original?.id };
+  return { existing, sources: await listCopySources(cohorts.map(({ id }) => id)), original };
 }
 
 /** Does nothing if a colleague was faster. Checks no policy. */

@@ -46,10 +46,10 @@ async function askForToken(request: Request): Promise<string> {
   const { iss: issuer, client_id: clientId, frame, ...hints } = login;
   const [platform, second] = await database().platform.findMany({ where: { issuer, clientId } });
   if (platform === undefined || second) {
-    const sibling = await database().platform.findFirst({ where: { issuer } });
+    const sibling = await database().platform.findFirst({ where: { OR: [{ issuer }, { clientId: clientId ?? '' }] } });
     const cause = second
       ? 'Several platforms have this issuer, and the login names no client ID.'
-      : `No platform with this ${sibling ? 'client ID' : 'issuer'} is registered here.`;
+      : `No platform with this ${sibling?.issuer === issuer ? 'client ID' : 'issuer'} is registered here.`;
     return refuse(sibling, new PlatformProblem('login', cause), printable(`(${issuer}, ${clientId})`, 600));
   }
   // Browsers keep our cookies out of another site's frame, so nothing could bind a launch there.
@@ -79,11 +79,8 @@ export async function receiveToken(request: Request): Promise<string> {
     platform = state && (await database().platform.findUnique({ where: { id: state.platformId } }));
     if (state === null || platform === null)
       throw new PlatformProblem('launch', 'Its state is missing, expired or not from this site.');
-    if (token === undefined)
-      throw new PlatformProblem(
-        'login',
-        `The platform sent no token (${/^[a-z_]{1,40}$/.exec(error)?.[0] ?? 'no reason'}).`,
-      );
+    const reason = /^[a-z_]{1,40}$/.test(error) ? error : 'no reason';
+    if (token === undefined) throw new PlatformProblem('login', `The platform sent no token (${reason}).`);
     return `/api/lti/launch/${await keepLaunch(state, await verifyToken(platform, token, state.nonce))}`;
   } catch (error) {
     return refuse(platform, error);

@@ -42,8 +42,8 @@ export type Message = {
   person: Person;
   role: 'learner' | 'assistant' | 'instructor';
   deployment: string;
-  /** `ancestors` are the ids of the courses from which it was copied. */
-  course: { context: string; title: string; ancestors: string[]; columnsUrl: string | null };
+  /** `ancestors` are the ids of the courses from which it was copied. Null if the platform does not tell. */
+  course: { context: string; title: string; ancestors: string[] | null; columnsUrl: string | null };
   /** The link that was clicked. Its `key` is null if it names no assignment. */
   link: { key: string | null; title: string; columnUrl: string | null };
   /** Set if the platform asks for new links instead. */
@@ -55,7 +55,9 @@ export function messageOf(platformId: string, token: Record<string, unknown>): M
   const { context, custom, ...said } = parseAt('launch', claimsSchema, Object.fromEntries(short));
   const { sub, [grades]: endpoint } = parseAt('launch', othersSchema, token);
   const { name, given_name, family_name, email, [`${spec}/lti-dl/claim/deep_linking_settings`]: settings } = token;
-  const ancestors = custom.context_id_history?.split(',') ?? [];
+  // A variable that the platform does not know comes back as its own name.
+  const history = custom.context_id_history ?? '$';
+  const ancestors = history.startsWith('$') ? null : history.split(',').filter(Boolean);
   return {
     // Without `email_verified`: students can often edit their own address.
     person: personOf(issuerOf(platformId), { sub, name, given_name, family_name, email }),
@@ -77,8 +79,5 @@ function roleOf(roles: string[]): Message['role'] {
   if (own.some((role) => /^Learner\b/.test(role))) return 'learner';
   if (own.some((role) => /^Instructor#(TeachingAssistant|Grader)/.test(role))) return 'assistant';
   if (own.some((role) => /^Instructor\b/.test(role))) return 'instructor';
-  throw new PlatformProblem(
-    'launch',
-    'The platform calls this person neither a learner nor an instructor in the course.',
-  );
+  throw new PlatformProblem('launch', 'Only the course’s learners and instructors can use its links.');
 }

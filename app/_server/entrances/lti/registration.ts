@@ -35,10 +35,7 @@ export async function register(code: string, { url }: Request): Promise<string> 
   try {
     if (platform === null || !isInvited(platform)) throw new PlatformProblem(step, spent);
     if (searchParams.size === 0)
-      throw new PlatformProblem(
-        step,
-        'Paste this address into the platform’s form for a new tool, not into a browser.',
-      );
+      throw new PlatformProblem(step, 'Paste this address into the platform’s form for a new tool.');
     await exchange(platform, parseAt(step, askedSchema, Object.fromEntries(searchParams)));
     return await noticePath({ kind: 'registered' });
   } catch (error) {
@@ -59,11 +56,15 @@ async function exchange(platform: Platform, asked: z.infer<typeof askedSchema>):
     authorization_server: idSchema.nullish(),
   });
   const headers = { accept: 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
-  const metadata = parseAt(step, metadataSchema, (await askPlatform(platform, step, source, { headers })).json);
+  const offer = (await askPlatform(platform, step, source, { headers })).json;
+  const metadata = parseAt(step, metadataSchema, offer);
+  // Canvas needs a placement of its own to offer a tool for assignments.
+  const isCanvas = JSON.stringify(offer).includes('"product_family_code":"canvas"');
+  const placements = ['ContentArea', ...(isCanvas ? ['https://canvas.instructure.com/lti/assignment_selection'] : [])];
   const { json } = await askPlatform(platform, step, metadata.registration_endpoint, {
     method: 'POST',
     headers: { ...headers, 'content-type': 'application/json' },
-    body: JSON.stringify(ourDetails()),
+    body: JSON.stringify(ourDetails(placements)),
   });
   const { client_id: clientId, [tool]: details } = parseAt(step, answerSchema, json);
   if (await isRegisteredTwice(platform.id, metadata.issuer, clientId)) throw new PlatformProblem(step, registeredTwice);
@@ -82,7 +83,7 @@ async function exchange(platform: Platform, asked: z.infer<typeof askedSchema>):
   if (count === 0) throw new PlatformProblem(step, spent);
 }
 
-const ourDetails = (): object => ({
+const ourDetails = (placements: string[]): object => ({
   application_type: 'web',
   client_name: 'Quorum Dojo',
   logo_uri: `${publicUrl()}/icon.svg`,
@@ -100,6 +101,6 @@ const ourDetails = (): object => ({
     description: 'Timed katas in distributed systems',
     claims: ['iss', 'sub', 'name', 'email'],
     custom_parameters: { context_id_history: '$Context.id.history' },
-    messages: [{ type: 'LtiDeepLinkingRequest', target_link_uri: ltiUrl('launch'), placements: ['ContentArea'] }],
+    messages: [{ type: 'LtiDeepLinkingRequest', target_link_uri: ltiUrl('launch'), placements }],
   },
 });

@@ -22,7 +22,7 @@ export type LaunchStep =
   // The rest need the person.
   | { kind: 'create-account' }
   | { kind: 'link-account'; actor: Actor }
-  | { kind: 'sign-in'; operator: boolean }
+  | { kind: 'sign-in'; why: string }
   | { kind: 'link-course'; actor: Actor }
   | (Inside & { kind: 'join' })
   | (Inside & { kind: 'choose'; links: AssignmentLink[] });
@@ -40,18 +40,25 @@ export async function nextStep(launch: Launch, actor: Actor | null): Promise<Lau
 
 /** Only the platform and the subject find an account. */
 async function stepToAccount({ message, course }: Launch, actor: Actor | null): Promise<LaunchStep> {
-  const { issuer, subject } = message.person;
+  const { issuer, subject, email } = message.person;
   const identity = await database().identity.findFirst({ where: { issuer, subject }, include: { account: true } });
   if (identity === null) {
     if (actor?.operator && message.role !== 'learner') return { kind: 'enter', accountId: actor.id };
     if (course?.cohort.archivedAt) return archived;
-    return actor ? { kind: 'link-account', actor } : { kind: 'create-account' };
+    if (actor) return { kind: 'link-account', actor };
+    if (email === null || (await database().account.count({ where: { email } })) === 0)
+      return { kind: 'create-account' };
+    return {
+      kind: 'sign-in',
+      why: `An account here already has the address ${email}. If it isn’t yours, tell the operator.`,
+    };
   }
   const { id, operator, removedAt } = identity.account;
   if (removedAt) return refused('Your account here was removed. Ask the operator to restore it.');
+  if (actor?.id === id || !(operator || identity.suspended)) return { kind: 'enter', accountId: id };
   // A platform's administrator can launch as anybody, and the token does not say so.
-  if (actor?.id !== id && (operator || identity.suspended)) return { kind: 'sign-in', operator };
-  return { kind: 'enter', accountId: id };
+  const why = operator ? 'A platform never signs an operator in.' : 'After a new password, you must sign in once.';
+  return { kind: 'sign-in', why };
 }
 
 /** The platform's role counts only for a newcomer, so a launch neither promotes nor demotes a member. */

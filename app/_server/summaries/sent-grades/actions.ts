@@ -30,14 +30,15 @@ const answer = (data: FormData, kind: 'grades-resent' | 'course-unlinked', chang
     data,
   );
 
-/** Sends the refused and overridden scores again, as after either side has restored a backup. */
+/** Sends the refused and overridden scores again, and ends the pause after a restore. */
 export async function resendGradesByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, 'grades-resent', async (id) => {
-    await database().score.updateMany({
-      where: { column: { courseId: id }, state: { not: 'sent' } },
-      data: { state: 'waiting', tries: 0, dueAt: now(), problem: null, shown: null },
-    });
-    await database().platformCourse.updateMany({ where: { id }, data: { listedAt: null } });
+    const column = { courseId: id };
+    // This releases a first 0 that was held back (worker/grades/post-scores.ts).
+    await database().score.updateMany({ where: { column, state: 'overridden' }, data: { posted: true } });
+    const due = { state: 'waiting', tries: 0, dueAt: now() } as const;
+    await database().score.updateMany({ where: { column, state: { not: 'sent' } }, data: due });
+    await database().platformCourse.updateMany({ where: { id, dueAt: null }, data: { dueAt: now(), problem: null } });
   });
 }
 

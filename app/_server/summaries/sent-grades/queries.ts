@@ -1,6 +1,8 @@
 /** How far a cohort's grades have got to its platforms. The caller must have checked that the actor manages it. */
+import { now } from '#domain/clock.ts';
+import { offRoster } from '#domain/cohort/off-roster.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
-import type { Score, ScoreState } from '#prisma/generated/client.ts';
+import type { Prisma, Score, ScoreState } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 
 export type SentCourse = Record<ScoreState, number> & {
@@ -11,7 +13,11 @@ export type SentCourse = Record<ScoreState, number> & {
 };
 
 export const listSentCourses = (cohortId: string): Promise<SentCourse[]> => database().$select<SentCourse[]>`
-  select course.id, course.title, platform.name as platform, course.problem,
+  select course.id, course.title, platform.name as platform, coalesce(course.problem, case
+      when "columnsUrl" is null then 'The platform offers no grade service. Its administrator must allow one.'
+      when course."dueAt" < ${now()}::timestamptz - interval '5 minutes'
+        and "cohortId" in (select id from "Cohort" where "closedAt" is null)
+        then 'The grade worker isn’t running. Tell the operator.' end) as problem,
     count(*) filter (where state = 'sent' and points is not null)::int as sent,
     count(*) filter (where state = 'waiting')::int as waiting,
     count(*) filter (where state = 'refused')::int as refused,
@@ -35,19 +41,19 @@ export const listUnsettled = (courseId: string): Promise<UnsettledScore[]> => da
     where listed."courseId" = ${courseId}::uuid and state <> 'sent') as ranked
   where place <= 200 order by state, place`;
 
-/** The learners who have never clicked a link, and the assignments with points but no column. */
-export async function listLeftOut(cohortId: string): Promise<{ names: string[]; titles: string[] }> {
+/** The names of the learners, and the titles of the assignments, whose grades do not go out. */
+export async function listLeftOut(cohortId: string): Promise<Record<'absent' | 'unlisted' | 'unlinked', string[]>> {
   const linked = { course: { cohortId } };
-  const memberships = { some: { cohortId, role: 'learner', leftAt: null } } as const;
-  const [learners, columns, { assignments }] = await Promise.all([
-    database().account.findMany({
-      where: { removedAt: null, memberships, platformLearners: { none: linked } },
-      select: { name: true },
-      orderBy: { name: 'asc' },
-    }),
-    database().platformColumn.findMany({ where: linked }),
-    readCourse(database(), cohortId),
-  ]);
-  const unlinked = assignments.filter(({ id, points }) => points > 0 && !columns.some((one) => one.assignment === id));
-  return { names: learners.map(({ name }) => name), titles: unlinked.map(({ title }) => title) };
+  async function namesOf(those: Prisma.AccountWhereInput): Promise<string[]> {
+    const memberships = { some: { cohortId, role: 'learner', leftAt: null } } as const;
+    const where = { removedAt: null, memberships, AND: those };
+    return (await database().account.findMany({ where, orderBy: { name: 'asc' } })).map(({ name }) => name);
+  }
+  const columns = (await database().platformColumn.findMany({ where: linked })).map(({ assignment }) => assignment);
+  const { assignments } = await readCourse(database(), cohortId);
+  return {
+    absent: await namesOf({ platformLearners: { none: linked } }),
+    unlisted: await namesOf(offRoster(cohortId)),
+    unlinked: assignments.filter(({ id, points }) => points > 0 && !columns.includes(id)).map(({ title }) => title),
+  };
 }

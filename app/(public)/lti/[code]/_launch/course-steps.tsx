@@ -25,15 +25,20 @@ const Option = ({ label, note, ...input }: ComponentProps<'input'> & { label: st
 );
 
 export async function LinkCourse({ launch, actor }: { launch: Launch; actor: Actor }) {
-  const { existing, sources, isCopy, original } = await listChoices(launch, actor);
+  const { existing, sources, original } = await listChoices(launch, actor);
   const { title } = launch.message.course;
   return (
     <Narrow title={`Set up ${title}`}>
       <p className="text-ink-2">
-        This course needs a cohort, which holds its assignments, learners and grades. <SignedInAs actor={actor} />
+        This course needs a cohort. Continue only if you lead the course, because colleagues who come later will be
+        assistants.
       </p>
-      {isCopy && (
-        <p className="note">The course already has links. They work in a copy of the cohort that they came from.</p>
+      <SignedInAs actor={actor} />
+      {(original ?? launch.message.link.key) && (
+        <p className="note note-ochre">
+          The course’s links work only in a copy of the cohort that they came from.
+          {!original && ' Its instructors or the operator can make one.'}
+        </p>
       )}
       {existing.length > 0 && (
         <Fold title="Use a cohort that you already teach" aside={existing.length}>

@@ -7,7 +7,7 @@ import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { sentWords } from '../../_cohort/sent-words.ts';
 
 function wordsOf({ state, problem, shown, outOf }: UnsettledScore): string {
-  if (state === 'overridden') return `Overridden: it shows ${shown === null ? 'no grade' : `${shown} of ${outOf}`}.`;
+  if (state === 'overridden') return `Overridden with ${shown === null ? 'no grade' : `${shown} of ${outOf}`}.`;
   return state === 'refused' ? `Refused. ${problem}` : 'Waiting.';
 }
 
@@ -24,15 +24,15 @@ export async function LinkedCourse({ course, leads }: { course: SentCourse; lead
           </h2>
           <p className="text-ink-2">Grades: {sentWords(course)}.</p>
         </div>
-        {leads && scores.length > 0 && (
+        {leads && (scores.length > 0 || course.problem) && (
           <AskFirst
             label="Send again"
-            question="Send these grades again?"
+            question="Send the grades from here?"
             yes="Send again"
             action={resendGradesByForm}
             fields={fields}
           >
-            Moodle keeps an override until you remove it there. Other platforms may replace it with the grade from here.
+            They replace those on the platform, except that Moodle keeps a teacher’s override until you remove it there.
           </AskFirst>
         )}
         {leads && (
@@ -49,7 +49,7 @@ export async function LinkedCourse({ course, leads }: { course: SentCourse; lead
           </AskFirst>
         )}
       </div>
-      {course.problem && <p className="note note-ochre mt-3 wrap-anywhere">{course.problem} The site keeps trying.</p>}
+      {course.problem && <p className="note note-ochre mt-3 wrap-anywhere">{course.problem}</p>}
       {scores.length > 0 && (
         <table className="ledger mt-3">
           <LedgerHead columns={['Learner and column', ['Points here', 'num'], 'On the platform']} />

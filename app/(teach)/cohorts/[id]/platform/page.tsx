@@ -23,17 +23,16 @@ export default async function SentGradesPage({ params }: CohortPageProps) {
     <Subpage actor={actor} cohort={cohort} title={title}>
       <KeepFresh />
       <p className="mt-1 max-w-[68ch] text-ink-2">
-        {leftOut
-          ? 'A changed grade arrives within two minutes. Correct grades here, not on the platform.'
-          : 'No course is linked to this cohort.'}
+        {leftOut ? 'Changes go out by themselves, so correct grades here.' : 'No course is linked to this cohort.'}
       </p>
       {courses.map((course) => (
         <LinkedCourse key={course.id} course={course} leads={cohort.leads} />
       ))}
       {leftOut && (
         <div className="mt-8">
-          <LeftOut title="Learners who get no grade until they click a link" names={leftOut.names} />
-          <LeftOut title="Assignments without a column" names={leftOut.titles} />
+          <LeftOut title="Learners who get no grade until they click a link" names={leftOut.absent} />
+          <LeftOut title="Learners who get no 0 until you match them to the roster" names={leftOut.unlisted} />
+          <LeftOut title="Assignments without a column" names={leftOut.unlinked} />
         </div>
       )}
     </Subpage>

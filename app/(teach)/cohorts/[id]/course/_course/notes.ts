@@ -1,4 +1,5 @@
 /** What an instructor should know about an assignment's terms before saving them. Pure. Code is in backticks. */
+import { namesKata } from '#content/course/exam-words.ts';
 import { dateNames, type DateName, type Terms } from '#content/course/terms.ts';
 import { momentOf, oddHourOf, wallAt } from '#contract/teaching/moment-of.ts';
 import { ranOutWords } from '#contract/teaching/reopening.ts';
@@ -72,9 +73,8 @@ function oddHourNote(wall: string | null, name: DateName, zone: string): Note {
 
 function secrecyNotes({ title, examNamed }: Terms, { kata, entry }: Editing): Note[] {
   if (examNamed) return [];
-  const isTelling = [kata.title, kata.shortTitle].some((name) => title.toLowerCase().includes(name.toLowerCase()));
   return [
-    isTelling && 'Learners see the title, and this one gives the kata away.',
+    namesKata(title, kata) && 'Learners see the title, and this one gives the kata away.',
     entry &&
       (!entry.terms.supervised || entry.terms.examNamed) &&
       'Learners may have seen this assignment with its kata already. To keep the kata secret, add a new assignment instead.',
