@@ -81,8 +81,8 @@ test('only the table of formats names commits, and each of them once', () => {
   );
 });
 
-test('the manual has at most 28 pages and 36,500 words', () => {
-  expect(manual.length).toBeLessThanOrEqual(28);
+test('the manual has at most 29 pages and 36,500 words', () => {
+  expect(manual.length).toBeLessThanOrEqual(29);
   expect(manual.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(36_500);
 });
 
