@@ -9,6 +9,8 @@ const policies = policiesFor({ id: randomUUID(), addresses: [], spellings: [], i
 
 /** Columns that look as if they could lead to a person, and need no policy. */
 const harmless = [
+  'Cohort.linkSecret',
+  'Launch.frame',
   'Draft.tab',
   'LeisureDraft.tab',
   'Run.workerId',

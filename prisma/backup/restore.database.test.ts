@@ -190,7 +190,7 @@ test('a table or column that the operator added comes back as text', async () =>
   expect(await allRows(copy)).toEqual(await allRows(original));
 });
 
-test('a restore sends no mail that was waiting in the backup', async () => {
+test('a restore sends no mail that was waiting in the backup, and no grades', async () => {
   const original = await scratchDatabase('migrated');
   const copy = await scratchDatabase('empty');
   const file = newFile();
@@ -198,7 +198,11 @@ test('a restore sends no mail that was waiting in the backup', async () => {
     original,
     `with account as (insert into "Account" (id, email, name) values (gen_random_uuid(), 'a@example.org', 'A') returning *)
     insert into "Mail" (kind, email, "accountId", state, "createdAt", "dueAt")
-    select 'confirmation', email, id, state, now(), now() from account, unnest('{waiting,sent}'::"MailState"[]) as state`,
+    select 'confirmation', email, id, state, now(), now() from account, unnest('{waiting,sent}'::"MailState"[]) as state;
+    insert into "Cohort" (id, name, "joinCode") values (gen_random_uuid(), 'Autumn', 'code');
+    insert into "Platform" (id, name, code, "createdAt") select id, 'Moodle', 'code', now() from "Cohort";
+    insert into "PlatformCourse" (id, "platformId", "cohortId", deployment, context, title, "dueAt")
+    select id, id, id, '1', '2', 'Systems', now() from "Cohort"`,
   );
   await backUp(original, file);
   await restoreBackup(copy, file);
@@ -206,4 +210,5 @@ test('a restore sends no mail that was waiting in the backup', async () => {
     { state: 'failed' },
     { state: 'sent' },
   ]);
+  expect(await query(copy, 'select title, "dueAt" from "PlatformCourse"')).toEqual([{ title: 'Systems', dueAt: null }]);
 });

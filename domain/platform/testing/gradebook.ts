@@ -1,0 +1,79 @@
+/**
+ * A stand-in's gradebook. Moodle's rules were observed on version 5.0, and Canvas's and Brightspace's come from their
+ * documentation. It demands a well-formed score even where they do not.
+ */
+import { z } from 'zod';
+
+export type Dialect = 'moodle' | 'canvas' | 'brightspace';
+
+interface Cell {
+  /** What the tool sent, on the column's scale, and what a teacher has entered over it. */
+  raw: number | null;
+  override?: number | null;
+  locked?: boolean;
+  writtenMs: number;
+  attempts: number;
+}
+
+export interface Column {
+  course: string;
+  label: string;
+  resourceId: string | null;
+  scoreMaximum: number;
+  /** Why it takes no scores. */
+  closed?: 'unpublished' | 'ended' | 'deleting' | 'deleted';
+  cells: Map<string, Cell>;
+}
+
+const canvas = 'https://canvas.instructure.com/lti/submission';
+
+const scoreSchema = z
+  .strictObject({
+    userId: z.string(),
+    timestamp: z.iso.datetime({ offset: true, precision: 3 }),
+    activityProgress: z.enum(['Initialized', 'Started', 'InProgress', 'Submitted', 'Completed']),
+    gradingProgress: z.enum(['FullyGraded', 'Pending', 'PendingManual', 'Failed', 'NotReady']),
+    scoreGiven: z.number().min(0).optional(),
+    scoreMaximum: z.number().positive().optional(),
+    [canvas]: z.strictObject({ new_submission: z.boolean() }).optional(),
+  })
+  .refine(({ scoreGiven, scoreMaximum = -1 }) => scoreGiven === undefined || scoreGiven <= scoreMaximum);
+
+export interface Rules {
+  dialect: Dialect;
+  nowMs: number;
+  isLearner(userId: string): boolean;
+}
+
+/** Returns the HTTP status. Canvas's assignments allow one attempt here. */
+export function takeScore(column: Column, message: unknown, { dialect, nowMs, isLearner }: Rules): number {
+  const score = scoreSchema.safeParse(message).data;
+  if (score === undefined) return 400;
+  if (!isLearner(score.userId)) return dialect === 'moodle' ? 400 : 422;
+  const cell = column.cells.get(score.userId) ?? { raw: null, writtenMs: 0, attempts: 0 };
+  if (cell.locked || column.closed === 'deleting') return 500;
+  if (column.closed) return 422;
+  const sentMs = Date.parse(score.timestamp);
+  if (dialect === 'canvas') {
+    if (sentMs < cell.writtenMs) return 400;
+    if (score[canvas]?.new_submission !== false && ++cell.attempts > 1) return 422;
+    delete cell.override;
+  } else if (Math.floor(sentMs / 1000) <= Math.floor(cell.writtenMs / 1000)) return 409;
+  const isTextColumn = dialect === 'moodle' && column.scoreMaximum > 100;
+  const isGraded = score.scoreGiven !== undefined && score.gradingProgress === 'FullyGraded' && !isTextColumn;
+  const raw = isGraded ? Number(((score.scoreGiven! / score.scoreMaximum!) * column.scoreMaximum).toFixed(2)) : null;
+  column.cells.set(score.userId, Object.assign(cell, { raw, writtenMs: nowMs }));
+  return dialect === 'brightspace' ? 204 : 200;
+}
+
+/** What people see in a cell. */
+export function shownIn(column: Column, userId: string): number | null {
+  const { raw = null, override = raw } = column.cells.get(userId) ?? {};
+  return override;
+}
+
+export const resultsOf = (column: Column): object[] =>
+  [...column.cells.keys()].map((userId) => {
+    const resultScore = shownIn(column, userId);
+    return resultScore === null ? { userId } : { userId, resultScore, resultMaximum: column.scoreMaximum };
+  });

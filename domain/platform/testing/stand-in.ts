@@ -1,0 +1,227 @@
+/** A learning platform on 127.0.0.1 that is stricter than Moodle. A message that breaks a demand gets a 400. */
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { type JSONWebKeySet, SignJWT } from 'jose';
+import { checkDeepLink, checkLogin, checkTokenRequest, type Expected, ims, type Item } from './demands.ts';
+import { type Registration, registrationSchema } from './demands.ts';
+import { type Column, type Dialect, resultsOf, takeScore } from './gradebook.ts';
+import { claimsOf, type Click, type Course, type User } from './launch-claims.ts';
+
+export const newKey = (kid: string) => ({ kid, ...generateKeyPairSync('rsa', { modulusLength: 2048 }) });
+const usualKey = newKey('first');
+
+const status = (code: number, body: string | null = null): Response => new Response(body, { status: code });
+const html = (body: string): Response => new Response(body, { headers: { 'content-type': 'text/html' } });
+
+const postingPage = (action: string, fields: Record<string, string>): Response => {
+  const inputs = Object.entries(fields).map(([name, value]) => `<input type="hidden" name="${name}" value="${value}">`);
+  return html(
+    `<form method="post" action="${action}">${inputs.join('')}</form><script>document.forms[0].submit()</script>`,
+  );
+};
+
+export class StandIn {
+  readonly dialect: Dialect;
+  readonly clientId = randomUUID();
+  origin = '';
+  key = usualKey;
+  tool!: Registration;
+  clock = (): number => Date.now();
+  toolKeys = async (): Promise<JSONWebKeySet> => (await fetch(this.tool.jwks_uri)).json() as Promise<JSONWebKeySet>;
+  /** A test may replace, delay or repeat any answer. Null drops the connection. */
+  meddle = (_path: string, answer: () => Promise<Response>): Promise<Response | null> => answer();
+  /** The path of each request so far. */
+  readonly asked: string[] = [];
+  readonly tokens = new Map<string, { scopes: string[]; untilMs: number }>();
+  readonly #users = new Map<string, User>();
+  readonly #courses: Course[] = [];
+  readonly #columns: Column[] = [];
+  readonly #clicks: Click[] = [];
+  readonly #used = new Set<string>();
+  readonly #server = createServer(async (incoming, outgoing) => {
+    const { method, url, headers } = incoming;
+    const init = { method, headers: headers as Record<string, string>, body: (await text(incoming)) || null };
+    const path = url!.split('?')[0]!;
+    this.asked.push(path);
+    const honest = () =>
+      this.#answer(new Request(this.origin + url, init)).catch((error) => status(400, String(error)));
+    const answer = await this.meddle(path, honest);
+    if (answer === null) incoming.socket.destroy();
+    else outgoing.writeHead(answer.status, Object.fromEntries(answer.headers)).end(await answer.text());
+  });
+
+  constructor(dialect: Dialect = 'moodle') {
+    this.dialect = dialect;
+  }
+
+  /** Browsers take `localhost` for another site than 127.0.0.1. */
+  async start(host: '127.0.0.1' | 'localhost' = '127.0.0.1'): Promise<this> {
+    await once(this.#server.listen(0, '127.0.0.1'), 'listening');
+    this.origin = `http://${host}:${(this.#server.address() as AddressInfo).port}`;
+    return this;
+  }
+
+  stop = (): void => this.#server.close().closeAllConnections();
+
+  get expected(): Expected {
+    const issuer = this.dialect === 'canvas' ? 'https://canvas.invalid' : this.origin;
+    const audience = this.dialect === 'brightspace' ? 'https://audience.invalid' : `${this.origin}/token`;
+    return {
+      issuer,
+      audience,
+      clientId: this.clientId,
+      tool: this.tool,
+      keys: this.toolKeys,
+      nowMs: this.clock(),
+      used: this.#used,
+    };
+  }
+
+  addUser(role: User['role'], over: Partial<User> = {}): User {
+    const sub = String(this.#users.size + 1);
+    const user = { sub, role, name: `${role} ${sub}`, email: `${randomUUID()}@example.test`, ...over };
+    this.#users.set(sub, user);
+    return user;
+  }
+
+  /** A copy keeps the links' parameters, and gets new columns. */
+  addCourse(original?: Course): Course {
+    const course: Course = { id: String(this.#courses.length), history: original?.id ?? '', links: [] };
+    this.#courses.push(course);
+    for (const link of original?.links ?? []) this.#addLink(course, link);
+    return course;
+  }
+
+  /** What its administrator's browser opens after they paste the tool's address. */
+  registrationUrl = (pasted: string): string =>
+    `${pasted}?openid_configuration=${this.origin}/configuration&registration_token=once`;
+
+  /** The page that begins a launch. */
+  clickUrl = (click: Click): string => `${this.origin}/click?${this.#clicks.push(click) - 1}`;
+
+  framed = (url: string): string => `${this.origin}/frame?${encodeURIComponent(url)}`;
+
+  #addLink(course: Course, item: Item): void {
+    const column = item.lineItem && { ...item.lineItem, course: course.id, label: item.title, cells: new Map() };
+    if (column) this.#columns.push(column);
+    course.links.push({ ...item, column });
+  }
+
+  #urlOf = (column: Column): string =>
+    `${this.origin}/columns/${this.#columns.indexOf(column)}${this.dialect === 'moodle' ? '?type_id=1' : ''}`;
+
+  async #answer(request: Request): Promise<Response> {
+    const { pathname, search, searchParams } = new URL(request.url);
+    const { origin, expected, clientId, dialect } = this;
+    const form = async () => Object.fromEntries(new URLSearchParams(await request.text()));
+    const query = decodeURIComponent(search.slice(1));
+    switch (`${request.method} ${pathname}`) {
+      case 'GET /frame':
+        return html(`<iframe width="700" height="500" src="${query}"></iframe>
+          <script>onmessage = ({ data }) => (document.title = data.subject)</script>`);
+      case 'GET /configuration':
+        return Response.json({
+          issuer: expected.issuer,
+          authorization_endpoint: `${origin}/auth`,
+          token_endpoint: `${origin}/token`,
+          jwks_uri: `${origin}/keys`,
+          registration_endpoint: `${origin}/register`,
+          ...(dialect === 'brightspace' && { authorization_server: expected.audience }),
+        });
+      case 'POST /register': {
+        if (this.tool || request.headers.get('authorization') !== 'Bearer once')
+          return status(401, 'token_already_used');
+        this.tool = registrationSchema.parse(await request.json());
+        const deployed = dialect === 'brightspace' ? {} : { deployment_id: '1' };
+        return Response.json({ client_id: clientId, [`${ims}/lti-tool-configuration`]: deployed });
+      }
+      case 'GET /keys':
+        return Response.json({ keys: [{ ...this.key.publicKey.export({ format: 'jwk' }), kid: this.key.kid }] });
+      case 'GET /click': {
+        const hints = { login_hint: this.#clicks[Number(query)]!.user.sub, lti_message_hint: query };
+        const { initiate_login_uri, redirect_uris } = this.tool;
+        return postingPage(initiate_login_uri, {
+          iss: expected.issuer,
+          client_id: clientId,
+          target_link_uri: redirect_uris[0]!,
+          ...hints,
+        });
+      }
+      case 'GET /auth':
+        return this.#authorise(Object.fromEntries(searchParams));
+      case 'POST /back':
+        for (const item of await checkDeepLink((await form())['JWT']!, query, expected))
+          this.#addLink(this.#courses[Number(query)]!, item);
+        return html('<p>Added.</p>');
+      case 'POST /token': {
+        const token = randomUUID();
+        this.tokens.set(`Bearer ${token}`, {
+          scopes: await checkTokenRequest(await form(), expected),
+          untilMs: this.clock() + 3_600_000,
+        });
+        return html(JSON.stringify({ access_token: token, token_type: 'Bearer', expires_in: 3600 }));
+      }
+      default:
+        return this.#serveGrades(request);
+    }
+  }
+
+  async #authorise(query: Record<string, string>): Promise<Response> {
+    const click = this.#clicks[Number(query['lti_message_hint'])]!;
+    const { nonce, state, redirect_uri } = checkLogin(query, click.user.sub, this.expected);
+    const { course, link } = click;
+    const urls = {
+      lineitems: `${this.origin}/courses/${course.id}`,
+      lineitem: link?.column && this.#urlOf(link.column),
+      back: `${this.origin}/back?${course.id}`,
+    };
+    const iat = Math.floor(this.clock() / 1000);
+    const claims = { iss: this.expected.issuer, aud: this.clientId, iat, exp: iat + 60, nonce };
+    const token = await new SignJWT({ ...claims, ...claimsOf(click, this.dialect, urls), ...click.claims })
+      .setProtectedHeader({ alg: 'RS256', typ: 'JWT', kid: this.key.kid, ...click.header })
+      .sign(
+        click.header?.alg === 'HS256'
+          ? this.key.publicKey.export({ format: 'der', type: 'spki' })
+          : this.key.privateKey,
+      );
+    return postingPage(redirect_uri, { id_token: token, state });
+  }
+
+  /** It lets nobody create or change a column. */
+  async #serveGrades(request: Request): Promise<Response> {
+    const url = new URL(request.url);
+    const [, kind, id, part = kind] = url.pathname.split('/');
+    const services: Record<string, string[]> = {
+      'GET courses': ['lineitem.readonly', 'accept', 'v2.lineitemcontainer'],
+      'GET results': ['result.readonly', 'accept', 'v2.resultcontainer'],
+      'POST scores': ['score', 'content-type', 'v1.score'],
+    };
+    const [scope, header, type] = services[`${request.method} ${part}`]!;
+    const token = this.tokens.get(request.headers.get('authorization') ?? '');
+    if (!token?.scopes.includes(`${ims}/lti-ags/scope/${scope}`) || token.untilMs < this.clock()) return status(401);
+    if (request.headers.get(header!) !== `application/vnd.ims.lis.${type}+json`) return status(400);
+    if (part === 'courses') {
+      const own = this.#columns.filter(({ course, closed }) => course === id && closed !== 'deleted');
+      return this.#page(
+        url,
+        own.map((one) => ({ id: this.#urlOf(one), label: one.label, resourceId: one.resourceId })),
+      );
+    }
+    const column = this.#columns[Number(id)];
+    if (column === undefined || column.closed === 'deleted') return status(404);
+    if (part === 'results') return this.#page(url, resultsOf(column));
+    const isLearner = (sub: string) => this.#users.get(sub)?.role === 'Learner';
+    return status(takeScore(column, await request.json(), { dialect: this.dialect, nowMs: this.clock(), isLearner }));
+  }
+
+  /** Moodle breaks if it is asked for pages. The others give one item a page here. */
+  #page(url: URL, items: object[]): Response {
+    if (this.dialect === 'moodle') return url.searchParams.has('limit') ? status(404) : Response.json(items);
+    const page = Number(url.searchParams.get('page'));
+    const next = page + 1 < items.length ? `,<${url.origin}${url.pathname}?page=${page + 1}>; rel="next"` : '';
+    return Response.json(items.slice(page, page + 1), { headers: { link: `<${url.href}>; rel="current"${next}` } });
+  }
+}
