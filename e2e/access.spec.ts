@@ -46,6 +46,7 @@ const subjects: [string, string][] = [
   ['/password/', 'New password'],
   // A name would outlive its erasure in the browser's history.
   ['/people/', 'Erasure'],
+  ['/platforms/', 'Moodle'],
   ['/records/', 'Record'],
   ['/submissions/', clocks],
 ];

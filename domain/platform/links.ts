@@ -2,6 +2,7 @@
 import { createHmac } from 'node:crypto';
 import type { Assignment, Course } from '#content/course/course.ts';
 import { namesKata } from '#content/course/exam-words.ts';
+import type { Cohort, OtherWindow } from '#prisma/generated/client.ts';
 
 export interface AssignmentLink {
   assignment: Assignment;
@@ -12,26 +13,23 @@ export interface AssignmentLink {
   points: number;
 }
 
-/** By date, because the course's own order follows its katas. */
-export function linksOf({ assignments }: Course, { linkSecret }: { linkSecret: string }): AssignmentLink[] {
+/** By date, because the course's own order follows its katas. Titles need the other windows that have `openings`. */
+export function linksOf(course: Course, cohort: Cohort, openings: OtherWindow[] = []): AssignmentLink[] {
   const dateOf = ({ opensMs, dueMs, closesMs }: Assignment): number => opensMs ?? dueMs ?? closesMs ?? 0;
-  const sorted = assignments.toSorted((one, other) => dateOf(one) - dateOf(other));
+  const sorted = course.assignments.toSorted((one, other) => dateOf(one) - dateOf(other));
   return sorted.map((assignment) => {
     const { id, kata, definition, supervised, title } = assignment;
     // An own kata gets a new slug in a copy, but keeps its name.
     const lasting = definition.own ? `own ${definition.own.name} ${id.slice(kata.length)}` : id;
+    // Today's date does not count, because next term's copy of the link has the same title.
+    const opens = assignment.opensMs !== null || openings.some((one) => one.assignment === id);
+    const isHidden = supervised ? !assignment.examNamed : definition.own && opens;
     const place = sorted.filter((one) => one.supervised === supervised).indexOf(assignment) + 1;
     return {
       assignment,
       points: Math.min(assignment.points, 100),
-      key: createHmac('sha256', linkSecret).update(lasting).digest('hex').slice(0, 24),
-      title: revealsKata(assignment) ? `${supervised ? 'Exam' : 'Homework'} ${place}` : title,
+      key: createHmac('sha256', cohort.linkSecret).update(lasting).digest('hex').slice(0, 24),
+      title: isHidden && namesKata(title, definition) ? `${supervised ? 'Exam' : 'Homework'} ${place}` : title,
     };
   });
-}
-
-/** It ignores today's date, because next term's copy of the link has the same title. */
-function revealsKata({ title, definition, supervised, examNamed, opensMs }: Assignment): boolean {
-  const isHidden = supervised ? !examNamed : definition.own !== undefined && opensMs !== null;
-  return isHidden && namesKata(title, definition);
 }

@@ -1,7 +1,16 @@
 /** Why an exchange with a platform failed. The message is fit for a page: it holds no token, and names nobody. */
 import type { z } from 'zod';
 
-export type Step = 'registration' | 'login' | 'keys' | 'launch' | 'token' | 'columns' | 'score' | 'results';
+export type Step =
+  | 'registration'
+  | 'login'
+  | 'keys'
+  | 'launch'
+  | 'admission'
+  | 'token'
+  | 'columns'
+  | 'score'
+  | 'results';
 
 export class PlatformProblem extends Error {
   /** The platform's HTTP status, if it refused, and how long it asked us to wait. */

@@ -61,7 +61,7 @@ export async function restoreBackup(
     // The platform has newer grades, and a trial copy must send it none at all.
     if (manifest.tables.some(({ name }) => name === 'PlatformCourse'))
       await client.query(`update "PlatformCourse" set "dueAt" = null, problem =
-        'A restore has paused sending. An instructor must check the grades, then press Send again.'`);
+        'A restore has paused sending. An instructor must check the grades, then press Resume.'`);
     // Without statistics, the first pages after a restore would get poor plans.
     await client.query(`analyze ${manifest.tables.map(qualified).join(', ')}`);
     await lastStep?.(client);

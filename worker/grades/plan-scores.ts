@@ -45,8 +45,9 @@ export async function planScores(round: Round): Promise<boolean> {
       const grade = grades.get(learner.accountId)?.find(({ assignment }) => assignment === column.assignment);
       if (grade === undefined || grade.hidden) return [];
       const score = source.score(grade);
-      // The files give no 0 to somebody off the roster, whose section may have later dates.
-      const points = score === 0 && (grade.outOf === 0 || unlisted.includes(learner.accountId)) ? null : score;
+      // The files leave out somebody off the roster. Their section may have later dates, so missing work is no 0 yet.
+      const isUnsure = unlisted.includes(learner.accountId) && grade.adjusted === 'no' && !grade.exam?.sitting;
+      const points = score === 0 && (grade.outOf === 0 || isUnsure) ? null : score;
       return { columnId: column.id, learnerId: learner.id, points, outOf: grade.outOf };
     }),
   );
@@ -59,7 +60,8 @@ export async function planScores(round: Round): Promise<boolean> {
       left join "Score" using ("columnId", "learnerId") where cell.points is not null or posted
     ), dropped as (
       delete from "Score" where "columnId" in (select id from "PlatformColumn" where "courseId" = ${course.id}::uuid)
-        and not posted and ("columnId", "learnerId") not in (select "columnId", "learnerId" from wanted)
+        and (not posted or state in ('waiting', 'refused'))
+        and ("columnId", "learnerId") not in (select "columnId", "learnerId" from wanted)
     ), noted as (
       update "PlatformCourse" set "gradedFrom" = ${inputs},
         "regradeAt" = ${nextMs === Infinity ? null : new Date(nextMs)}::timestamptz where id = ${course.id}::uuid)

@@ -10,7 +10,7 @@ import { tokenFor } from './token.ts';
 
 type Due = Prisma.ScoreGetPayload<{ include: { column: true; learner: true } }>;
 
-/** A due time changes a whole class's scores at once, and Moodle takes up to half a second for each. */
+/** A due time changes a whole class's scores at once, and a platform may take half a second for each. */
 const atOnce = 4;
 const firstRetryMs = 10_000;
 const lastRetryMs = 10 * minuteMs;
@@ -65,12 +65,13 @@ async function post({ database, course }: Round, score: Due, isHeld: (score: Due
     await keep({ state: 'sent', tries: 0, problem: null });
   } catch (error) {
     const { message, answer } = asProblem(error);
+    if (answer && answer.status < 500) await keep({ posted: score.posted });
     const meaning = answer && refusals.get(answer.status);
     if (!meaning) throw error;
     const dueAt = new Date(now().getTime() + Math.min(firstRetryMs * 2 ** tries, lastRetryMs));
     // Moodle answers 409 to a repeat within a second, which a later try mends.
     const state = answer.status === 409 && tries < 3 ? 'waiting' : 'refused';
-    await keep({ state, dueAt, problem: `${message} ${meaning}`, posted: score.posted || answer.status === 500 });
+    await keep({ state, dueAt, problem: `${message} ${meaning}` });
   }
 }
 

@@ -142,7 +142,7 @@ test('an exam’s 0 waits for the close, and a resit replaces a failure', async 
   expect(await shownAfter()).toBe(20);
 });
 
-test('somebody off the roster gets their points, but no 0', async () => {
+test('somebody off the roster gets their points, but no 0 for missing work', async () => {
   const { cohort, learner, shownAfter, adjust, undo, page } = await someClass(overdue);
   const row = { cohortId: cohort, email: learner.email, name: 'Listed', code: cohort, invitedAt: examMinute(0) };
   const { id } = await database().invitation.create({ data: row });
@@ -150,7 +150,10 @@ test('somebody off the roster gets their points, but no 0', async () => {
   expect(await page()).toMatch(/match them to the roster.*Somebody/);
   await adjust(5);
   expect(await shownAfter()).toBe(5);
+  await adjust(0);
+  expect(await shownAfter()).toBe(0);
   await undo();
+  expect(await shownAfter()).toBeNull();
   await database().invitation.update({ where: { id }, data: { accountId: learner.id } });
   expect(await shownAfter()).toBe(0);
 });
@@ -164,6 +167,16 @@ test.each(['sends again', 'empties the cell'])('a first 0 replaces no grade unti
   else column.cells.clear();
   await round(5 * minuteMs);
   expect(await shownAfter()).toBe(0);
+});
+
+test('a 0 that waits through an outage stays unsent once its assignment is removed', async () => {
+  const { cohort, platform, shownAfter, round } = await someClass(overdue);
+  const { meddle } = platform;
+  platform.meddle = async (path, answer) => (path.endsWith('/scores') ? null : answer());
+  await round();
+  platform.meddle = meddle;
+  await database().assignment.updateMany({ where: { cohortId: cohort }, data: { isSet: false } });
+  expect([await shownAfter(), postsTo(platform)]).toEqual([null, 1]);
 });
 
 test('the platform keeps a grade that the cohort may no longer see', async () => {

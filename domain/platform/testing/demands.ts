@@ -16,7 +16,13 @@ export const registrationSchema = z
     redirect_uris: z.array(z.url()).min(1),
     jwks_uri: z.url(),
     scope: z.string(),
-    [tool]: z.object({ domain: z.string(), target_link_uri: z.url(), claims: z.array(z.string()) }),
+    [tool]: z.object({
+      domain: z.string(),
+      target_link_uri: z.url(),
+      claims: z.array(z.string()),
+      custom_parameters: z.object({ context_id_history: z.literal('$Context.id.history') }),
+      messages: z.tuple([z.object({ type: z.literal('LtiDeepLinkingRequest'), placements: z.array(z.string()) })]),
+    }),
   })
   .refine(({ [tool]: { domain, target_link_uri } }) => new URL(target_link_uri).host === domain);
 export type Registration = z.infer<typeof registrationSchema>;

@@ -129,6 +129,7 @@ export class StandIn {
           token_endpoint: `${origin}/token`,
           jwks_uri: `${origin}/keys`,
           registration_endpoint: `${origin}/register`,
+          [`${ims}/lti-platform-configuration`]: { product_family_code: dialect },
           ...(dialect === 'brightspace' && { authorization_server: expected.audience }),
         });
       case 'POST /register': {
@@ -174,7 +175,7 @@ export class StandIn {
     const { nonce, state, redirect_uri } = checkLogin(query, click.user.sub, this.expected);
     const { course, link } = click;
     const urls = {
-      lineitems: `${this.origin}/courses/${course.id}`,
+      lineitems: `${this.origin}${this.dialect === 'canvas' ? '/api/lti' : ''}/courses/${course.id}`,
       lineitem: link?.column && this.#urlOf(link.column),
       back: `${this.origin}/back?${course.id}`,
     };
@@ -193,7 +194,7 @@ export class StandIn {
   /** It lets nobody create or change a column. */
   async #serveGrades(request: Request): Promise<Response> {
     const url = new URL(request.url);
-    const [, kind, id, part = kind] = url.pathname.split('/');
+    const [, kind, id, part = kind] = url.pathname.replace('/api/lti', '').split('/');
     const services: Record<string, string[]> = {
       'GET courses': ['lineitem.readonly', 'accept', 'v2.lineitemcontainer'],
       'GET results': ['result.readonly', 'accept', 'v2.resultcontainer'],
@@ -217,9 +218,10 @@ export class StandIn {
     return status(takeScore(column, await request.json(), { dialect: this.dialect, nowMs: this.clock(), isLearner }));
   }
 
-  /** Moodle breaks if it is asked for pages. The others give one item a page here. */
+  /** Moodle breaks if it is asked for pages. The others give one item a page here, unless Canvas is asked for more. */
   #page(url: URL, items: object[]): Response {
     if (this.dialect === 'moodle') return url.searchParams.has('limit') ? status(404) : Response.json(items);
+    if (url.searchParams.has('per_page')) return Response.json(items);
     const page = Number(url.searchParams.get('page'));
     const next = page + 1 < items.length ? `,<${url.origin}${url.pathname}?page=${page + 1}>; rel="next"` : '';
     return Response.json(items.slice(page, page + 1), { headers: { link: `<${url.href}>; rel="current"${next}` } });

@@ -9,7 +9,7 @@ import { CreateAccount, Join, LinkAccount, SignInFirst } from './_launch/account
 import { Choose, LinkCourse } from './_launch/course-steps.tsx';
 import { Narrow } from './_launch/layouts.tsx';
 
-export const metadata: Metadata = { title: 'From your course' };
+export const metadata: Metadata = { title: 'Continue from your course' };
 
 export default async function LaunchPage({ params }: { params: Promise<{ code: string }> }) {
   const [actor, launch] = await Promise.all([optionalActor(), thisLaunch((await params).code)]);

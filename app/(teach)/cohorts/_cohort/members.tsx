@@ -143,7 +143,7 @@ function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDo
               : 'Their grades stay with the cohort, and you’ll still see what they submitted for the course as a member. You won’t see later work.'}
           </p>
           <p>Any exam that they have started here stays with the cohort, and so does its grade.</p>
-          <p>They can rejoin with the join code until you replace it, or from any linked course that still has them.</p>
+          <p>They can rejoin with the join code. To prevent that, replace the code.</p>
         </>
       ) : (
         <p>They’ll lose access to the cohort and its learners’ work. Their reviews are kept.</p>

@@ -1,5 +1,4 @@
 /** A learning platform: its state, and the two ways to register it. */
-import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { removePlatformByForm, savePlatformByForm, unlinkPersonByForm } from '#server/people/platform/actions.ts';
 import { ltiUrl } from '#server/people/platform/addresses.ts';
@@ -9,17 +8,24 @@ import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { titled } from '#ui/shell/titled.ts';
 import { Page } from '../../cohorts/_cohort/subpage.tsx';
 import { OurAddress } from '../_platform/our-address.tsx';
 import { PlatformForm } from '../_platform/platform-form.tsx';
 import { PlatformState } from '../_platform/platform-state.tsx';
 
-export const metadata: Metadata = { title: 'Learning platform' };
+type Props = { params: Promise<{ id: string }> };
 
-export default async function PlatformPage({ params }: { params: Promise<{ id: string }> }) {
+async function select({ params }: Props) {
   const [actor, { id }] = await Promise.all([requireOperator(), params]);
-  const platform = (await listPlatforms()).find((one) => one.id === id) ?? notFound();
-  const { name, origins, issuer, clientId, deployments, authorisationUrl, tokenUrl, keysUrl, audience } = platform;
+  return { actor, platform: (await listPlatforms()).find((one) => one.id === id) ?? notFound() };
+}
+
+export const generateMetadata = async (props: Props) => titled('Platform', (await select(props)).platform.name);
+
+export default async function PlatformPage(props: Props) {
+  const { actor, platform } = await select(props);
+  const { id, name, origins, issuer, clientId, deployments, authorisationUrl, tokenUrl, keysUrl, audience } = platform;
   const ids = {
     name,
     origins: origins.join(' '),

@@ -80,6 +80,8 @@ export async function joinByLaunch(_state: FormState, data: FormData): Promise<F
 export async function makeCohortByLaunch(_state: FormState, data: FormData): Promise<FormState> {
   return answerStep('link-course', newCohortSchema.extend(about.shape), data, async (launch, given, { actor }) => {
     const { name, source, firstDay, timeZone } = given;
+    if (launch.message.link.key && !(await listChoices(launch, actor)).sources.some(({ id }) => id === source))
+      return refused('Choose a copy, or the course’s links won’t work.');
     const made = source
       ? await copyCohort(actor, { source, name, firstDay })
       : await makeCohort({ ...actor, teachesOnPlatform: true }, name, timeZone);

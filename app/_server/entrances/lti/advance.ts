@@ -12,17 +12,16 @@ import { enter, newFixedEnd } from '#server/people/sign-on/enter.ts';
 import { currentSession, optionalActor } from '#server/requests/session/session.ts';
 import { resultsAddress } from '#server/summaries/board/results-address.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
-import { type Launch, thisLaunch, unmarkBrowser } from './launches.ts';
+import { type Launch, openLaunch, unmarkBrowser } from './launches.ts';
 import { refuse } from './notice.ts';
 import { type Arriving, nextStep } from './steps.ts';
 
-const notBound = 'This browser has no cookie for it: it has ended, began in another browser, or cookies are blocked.';
-
 /** Returns where the browser goes next. */
 export async function advance(id: string): Promise<string> {
-  const launch = await thisLaunch(id);
-  if (launch === null) return refuse(null, new PlatformProblem('launch', notBound));
+  const launch = await openLaunch(id);
+  if ('cause' in launch) return refuse(launch.platform, new PlatformProblem('launch', launch.cause));
   const step = await nextStep(launch, await optionalActor('open'));
+  if (step.kind === 'refused') await refuse(launch.platform, new PlatformProblem('admission', step.message));
   if (step.kind === 'arrive') return arrive(launch, step);
   if (step.kind === 'enter') await signIn(launch, step.accountId);
   else if (step.kind === 'assist') await addAssistant(step.course.cohortId, step.actor.id);

@@ -57,11 +57,18 @@ export async function keepLaunch(state: Pick<Row, 'platformId' | 'nonce'>, messa
   return data.id;
 }
 
+type Closed = { platform: Platform | null; cause: string };
+
 /** Null unless it is this browser's, and unexpired. */
-export async function thisLaunch(id: string): Promise<Launch | null> {
-  const row = isUuid(id) && (await database().launch.findUnique({ where: { id }, include: { platform: true } }));
-  if (!row || nonceOf((await cookies()).get(cookieOf(row.nonce))?.value ?? '') !== row.nonce) return null;
-  if (now().getTime() - row.createdAt.getTime() > (row.accountId ? launchLifeMs : unclaimedLifeMs)) return null;
+export const thisLaunch = (id: string): Promise<Launch | null> =>
+  openLaunch(id).then((found) => ('cause' in found ? null : found));
+
+export async function openLaunch(id: string): Promise<Launch | Closed> {
+  const row = isUuid(id) ? await database().launch.findUnique({ where: { id }, include: { platform: true } }) : null;
+  if (!row || now().getTime() - row.createdAt.getTime() > (row.accountId ? launchLifeMs : unclaimedLifeMs))
+    return { platform: row?.platform ?? null, cause: 'It has expired.' };
+  if (nonceOf((await cookies()).get(cookieOf(row.nonce))?.value ?? '') !== row.nonce)
+    return { platform: row.platform, cause: 'This browser has no cookie for it: it is over, or cookies are blocked.' };
   const message = row.message as Message;
   const where = { platformId: row.platformId, deployment: message.deployment, context: message.course.context };
   return { ...row, message, course: await database().platformCourse.findFirst({ where, include: { cohort: true } }) };

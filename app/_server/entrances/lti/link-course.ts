@@ -3,6 +3,7 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { linksOf } from '#domain/platform/links.ts';
+import type { PlatformCourse } from '#prisma/generated/client.ts';
 import { type CopySource, listCopySources } from '#server/cohorts/cohort/copy-course.ts';
 import { leading } from '#server/cohorts/cohort/roles.ts';
 import { database } from '#server/database.ts';
@@ -19,20 +20,20 @@ export interface CohortChoices {
 
 /** Only a course that is known to be no copy may share another's cohort, so none can point at last term's. */
 export async function listChoices({ message, platformId }: Launch, actor: Actor): Promise<CohortChoices> {
-  const cohorts = await database().cohort.findMany({
+  const led = await database().cohort.findMany({
     where: actor.operator ? {} : { memberships: { some: { accountId: actor.id, ...leading } } },
     include: { platformCourses: true },
     orderBy: { id: 'desc' },
   });
   const { ancestors } = message.course;
   const { key } = message.link;
-  let original: string | undefined;
-  for (const { platformCourses, ...cohort } of cohorts) {
-    const own = platformCourses.filter((one) => one.platformId === platformId);
-    const links = own.length > 0 && key ? linksOf(await readCourse(database(), cohort.id), cohort) : [];
-    if (links.some((link) => link.key === key) || own.some((one) => ancestors?.includes(one.context)))
-      original ??= cohort.id;
-  }
+  // After a click on a copied link, any other cohort would leave all of the course's links dead.
+  const cohorts: typeof led = [];
+  for (const cohort of led)
+    if (key === null || linksOf(await readCourse(database(), cohort.id), cohort).some((link) => link.key === key))
+      cohorts.push(cohort);
+  const isAncestor = (one: PlatformCourse) => one.platformId === platformId && ancestors?.includes(one.context);
+  const original = (cohorts.find((one) => one.platformCourses.some(isAncestor)) ?? (key ? cohorts[0] : null))?.id;
   const isNew = key === null && ancestors?.length === 0;
   const existing = cohorts
     .filter(({ archivedAt, platformCourses }) => archivedAt === null && (isNew || platformCourses.length === 0))

@@ -36,6 +36,7 @@ describe('registration', () => {
       expect(await stateOf()).toBe('invited');
       expect(await later(15 * dayMs, () => paste(platform, platform))).toContain('has expired');
       expect(await paste(platform, platform)).toBe('registered');
+      expect(JSON.stringify(platform.tool).includes('assignment_selection')).toBe(dialect === 'canvas');
       expect(await stateOf()).toBe('registered');
       expect(await paste(platform, platform)).toContain('already used');
       expect(await click(platform, byTeacher(platform))).toBe('link-course');
@@ -174,11 +175,12 @@ describe('a launch', () => {
     jar.clear();
     const path = await receiveToken(posted(token));
     expect(await follow(path)).toContain('no cookie');
+    expect((await listPlatforms())[0]!.refusal).toContain('no cookie');
     jar.set(name, 'a guess');
     expect(await goOn()).toContain('no cookie');
     jar.set(name, secret);
     expect(await goOn()).toBe('create-account');
-    expect(await later(16 * minuteMs, goOn)).toContain('has ended');
+    expect(await later(16 * minuteMs, goOn)).toContain('has expired');
     expect(await bring(token)).toContain('already used');
   });
 

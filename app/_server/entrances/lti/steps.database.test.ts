@@ -241,6 +241,11 @@ describe('links', () => {
     expect(JSON.stringify(links)).not.toMatch(/zebra|own-|redis|raft/i);
     await firstClick(platform, learner);
     for (const link of links) expect(await click(platform, { ...learner, link })).toBe('/');
+    await database().assignment.updateMany({ where: { kata }, data: { opens: null } });
+    await database().otherWindow.create({
+      data: { cohortId: cohort, assignment: kata, section: 'Thursday', ...ahead },
+    });
+    expect((await add(kata)).at(-1)!.title).toBe('Homework 5');
     expect((await someClass()).learner.link.custom).not.toEqual(learner.link.custom);
     await database().assignment.updateMany({ where: { cohortId: cohort }, data: { isSet: false } });
     expect(await click(platform, { ...learner, link: links[1] })).toContain('isn’t in the cohort’s course');
@@ -257,11 +262,15 @@ describe('links', () => {
       const course = platform.addCourse(teacher.course);
       const link = course.links[1];
       expect(await click(platform, { ...learner, course, link })).toContain('Come back');
+      expect(await firstClick(platform, { user: platform.addUser('Instructor'), course, link })).toContain(
+        'don’t lead',
+      );
       for (const first of [undefined, link]) {
         await click(platform, { ...teacher, course, link: first });
         expect(await post(pickCohortByLaunch, { cohort })).toBe('Cohort not found.');
       }
       expect(await listChoices(await latestLaunch(), instructor)).toMatchObject({ original: cohort });
+      expect(await post(makeCohortByLaunch, { name: 'Standard' })).toContain('Choose a copy');
       const [, , copy] = (await post(makeCohortByLaunch, { name: 'Next term', source: cohort })).split('/');
       const { slug } = await database().ownKata.findFirstOrThrow({ where: { cohortId: copy, slug: { not: kata } } });
       expect(await click(platform, { ...learner, course, link })).toBe('join');

@@ -5,6 +5,7 @@ import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { type Launch, type LinkedCourse, staleLaunch } from './launches.ts';
+import { listChoices } from './link-course.ts';
 
 interface Inside {
   actor: Actor;
@@ -28,6 +29,9 @@ export type LaunchStep =
   | (Inside & { kind: 'choose'; links: AssignmentLink[] });
 
 const archived = refused('This course’s cohort is archived.');
+const foreignLink = refused(
+  'This link is from a cohort that you don’t lead. Ask its instructor to click first, or add a new link to start afresh.',
+);
 
 export async function nextStep(launch: Launch, actor: Actor | null): Promise<LaunchStep> {
   const { course, message, accountId } = launch;
@@ -35,7 +39,10 @@ export async function nextStep(launch: Launch, actor: Actor | null): Promise<Lau
     return refused('An instructor hasn’t set this course up here yet. Come back later.');
   if (accountId === null) return stepToAccount(launch, actor);
   if (actor?.id !== accountId) return refused(staleLaunch);
-  return course === null ? { kind: 'link-course', actor } : stepIntoCohort(launch, { actor, course });
+  if (course) return stepIntoCohort(launch, { actor, course });
+  return message.link.key && !(await listChoices(launch, actor)).original
+    ? foreignLink
+    : { kind: 'link-course', actor };
 }
 
 /** Only the platform and the subject find an account. */
@@ -75,7 +82,8 @@ async function stepIntoCohort({ message }: Launch, inside: Inside): Promise<Laun
       ? refused('You’re no longer in this cohort. Ask an instructor to appoint you.')
       : { kind: 'assist', ...inside };
   }
-  const links = linksOf(await readCourse(database(), cohort.id), cohort);
+  const openings = await database().otherWindow.findMany({ where: { cohortId: cohort.id, opens: { not: null } } });
+  const links = linksOf(await readCourse(database(), cohort.id), cohort, openings);
   if (message.choosing) {
     if (!teaches) return refused('Only the cohort’s staff can add its assignments. Ask an instructor to appoint you.');
     return cohort.archivedAt ? archived : { kind: 'choose', links, ...inside };

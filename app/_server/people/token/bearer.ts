@@ -29,8 +29,8 @@ export async function bearerOf(authorization: string | null): Promise<Bearer | R
   const { id, usedAt, works, inExam, actor, ...token } = row;
   const at = now();
   if (token.expiresAt <= at) return refused('This token has expired. Create a new one in Settings.');
-  if (!works)
-    return refused('Sign in to the site with single sign-on or from your course, and this token will work again.');
+  const way = signOnSettings() ? 'with single sign-on' : 'once';
+  if (!works) return refused(`Sign in to the site ${way}, and this token will work again.`);
   if (inExam) return { kind: 'in-exam' };
   if (usedAt === null || at.getTime() - usedAt.getTime() >= noteUseEveryMs)
     await database().personalToken.updateMany({ where: { id }, data: { usedAt: at } });

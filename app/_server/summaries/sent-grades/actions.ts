@@ -30,15 +30,16 @@ const answer = (data: FormData, kind: 'grades-resent' | 'course-unlinked', chang
     data,
   );
 
-/** Sends the refused and overridden scores again, and ends the pause after a restore. */
+/** Ends the pause after a restore, or else sends the refused and overridden scores again. */
 export async function resendGradesByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, 'grades-resent', async (id) => {
+    const resume = { where: { id, dueAt: null }, data: { dueAt: now(), problem: null } };
+    if ((await database().platformCourse.updateMany(resume)).count > 0) return;
     const column = { courseId: id };
     // This releases a first 0 that was held back (worker/grades/post-scores.ts).
     await database().score.updateMany({ where: { column, state: 'overridden' }, data: { posted: true } });
     const due = { state: 'waiting', tries: 0, dueAt: now() } as const;
     await database().score.updateMany({ where: { column, state: { not: 'sent' } }, data: due });
-    await database().platformCourse.updateMany({ where: { id, dueAt: null }, data: { dueAt: now(), problem: null } });
   });
 }
 

@@ -9,11 +9,13 @@ export type SentCourse = Record<ScoreState, number> & {
   id: string;
   title: string;
   platform: string;
+  paused: boolean;
   problem: string | null;
 };
 
 export const listSentCourses = (cohortId: string): Promise<SentCourse[]> => database().$select<SentCourse[]>`
-  select course.id, course.title, platform.name as platform, coalesce(course.problem, case
+  select course.id, course.title, platform.name as platform, course."dueAt" is null as paused,
+    coalesce(course.problem, case
       when "columnsUrl" is null then 'The platform offers no grade service. Its administrator must allow one.'
       when course."dueAt" < ${now()}::timestamptz - interval '5 minutes'
         and "cohortId" in (select id from "Cohort" where "closedAt" is null)

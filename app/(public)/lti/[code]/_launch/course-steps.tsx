@@ -34,11 +34,8 @@ export async function LinkCourse({ launch, actor }: { launch: Launch; actor: Act
         assistants.
       </p>
       <SignedInAs actor={actor} />
-      {(original ?? launch.message.link.key) && (
-        <p className="note note-ochre">
-          The course’s links work only in a copy of the cohort that they came from.
-          {!original && ' Its instructors or the operator can make one.'}
-        </p>
+      {original && (
+        <p className="note">The course’s links work in the cohort that they came from, and in its copies.</p>
       )}
       {existing.length > 0 && (
         <Fold title="Use a cohort that you already teach" aside={existing.length}>

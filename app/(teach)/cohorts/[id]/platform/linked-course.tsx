@@ -14,6 +14,7 @@ function wordsOf({ state, problem, shown, outOf }: UnsettledScore): string {
 export async function LinkedCourse({ course, leads }: { course: SentCourse; leads: boolean }) {
   const scores = await listUnsettled(course.id);
   const unlisted = course.waiting + course.refused + course.overridden - scores.length;
+  const act = course.paused ? 'Resume' : 'Send again';
   const fields = { course: course.id };
   return (
     <section className="mt-8">
@@ -24,15 +25,9 @@ export async function LinkedCourse({ course, leads }: { course: SentCourse; lead
           </h2>
           <p className="text-ink-2">Grades: {sentWords(course)}.</p>
         </div>
-        {leads && (scores.length > 0 || course.problem) && (
-          <AskFirst
-            label="Send again"
-            question="Send the grades from here?"
-            yes="Send again"
-            action={resendGradesByForm}
-            fields={fields}
-          >
-            They replace those on the platform, except that Moodle keeps a teacher’s override until you remove it there.
+        {leads && (scores.length > 0 || course.paused) && (
+          <AskFirst label={act} question="Send grades?" yes={act} action={resendGradesByForm} fields={fields}>
+            A grade that is sent replaces the platform’s. Only Moodle keeps a teacher’s override.
           </AskFirst>
         )}
         {leads && (
