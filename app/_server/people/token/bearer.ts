@@ -3,6 +3,7 @@ import { isToken, type Scope } from '#contract/api/token.ts';
 import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { hashToken } from '#domain/hash-token.ts';
+import { onAPlatform } from '#domain/platform/identity.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
@@ -29,8 +30,11 @@ export async function bearerOf(authorization: string | null): Promise<Bearer | R
   const { id, usedAt, works, inExam, actor, ...token } = row;
   const at = now();
   if (token.expiresAt <= at) return refused('This token has expired. Create a new one in Settings.');
-  const way = signOnSettings() ? 'with single sign-on' : 'once';
-  if (!works) return refused(`Sign in to the site ${way}, and this token will work again.`);
+  if (!works) {
+    const launches = (await database().identity.count({ where: { accountId: actor.id, ...onAPlatform } })) > 0;
+    const way = launches ? 'from your course' : 'with single sign-on';
+    return refused(`Sign in to the site ${way}, and this token will work again.`);
+  }
   if (inExam) return { kind: 'in-exam' };
   if (usedAt === null || at.getTime() - usedAt.getTime() >= noteUseEveryMs)
     await database().personalToken.updateMany({ where: { id }, data: { usedAt: at } });
