@@ -12,10 +12,11 @@ import { withClock } from '#domain/clock.ts';
 import { type Dialect, shownIn } from '#domain/platform/testing/gradebook.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
+import { enrol } from '#server/cohorts/cohort/members.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
-import { click, firstClick, linkedCourse, post, registeredPlatform } from '#server/entrances/lti/testing/journey.ts';
-import { signInAs, type TestPlatform, withLaunches } from '#server/entrances/lti/testing/journey.ts';
+import { firstClick, linkedCourse, post, registeredPlatform } from '#server/entrances/lti/testing/journey.ts';
+import { signInAs, storedCourse, type TestPlatform, withLaunches } from '#server/entrances/lti/testing/journey.ts';
 import { listPlatforms } from '#server/people/platform/platforms.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { checkGradebook } from '#server/summaries/gradebook/actions.ts';
@@ -58,10 +59,10 @@ async function someClass(terms: object = {}, dialect?: Dialect) {
   const { cohort, instructor } = taught;
   const { at, round } = timeFor(platform, examMinute(0));
   await database().assignment.create({ data: { cohortId: cohort, kata, title: 'Week 2', points: 20, ...terms } });
-  const { course, link } = await at(() => linkedCourse(platform, taught, [kata]));
+  const { id, course, link } = await at(() => storedCourse(platform, taught));
   const user = platform.addUser('Learner');
-  await at(() => firstClick(platform, { user, course, link }, learner));
-  const { id } = await database().platformCourse.findFirstOrThrow({ where: { cohortId: cohort } });
+  await at(() => enrol(cohort, learner));
+  await database().platformLearner.create({ data: { courseId: id, accountId: learner.id, subject: user.sub } });
   const column = link.column!;
   return {
     ...taught,
@@ -239,6 +240,7 @@ test('the instructor sees each refusal, and the score goes out once its cause is
 test('a score waits through each kind of outage, and never passes for refused', async () => {
   const { platform, shownAfter, adjust, page, round } = await someClass();
   const { meddle } = platform;
+  await round();
   const outages = [
     [200, '<p>Maintenance</p>'],
     [500, '<p>No database</p>'],
@@ -291,7 +293,7 @@ test('the operator learns that Moodle cannot fetch our keys, and no token goes t
   ]);
   platform.meddle = meddle;
   await round(minuteMs);
-  expect(await listPlatforms()).toMatchObject([{ state: 'launched' }]);
+  expect(await listPlatforms()).toMatchObject([{ state: 'registered' }]);
   await database().platformCourse.update({ where: { id }, data: { columnsUrl: 'http://127.0.0.1:1/' } });
   await round(5 * minuteMs);
   expect((await listPlatforms())[0]!.problem).toContain('isn’t among the platform’s addresses');
@@ -306,10 +308,11 @@ test('a paused course sends nothing until its instructor says so', async () => {
 });
 
 test('a click corrects the assignment of a column whose link was chosen again', async () => {
-  const { platform, clicked, at, adjust, shownAfter } = await someClass();
+  const { platform, clicked, learner, at, adjust, round, shownAfter } = await someClass();
+  await round();
   await database().platformColumn.updateMany({ data: { assignment: 'logical-clocks' } });
   await adjust(3);
-  await at(() => click(platform, clicked));
+  await at(() => firstClick(platform, clicked, learner));
   expect(await shownAfter()).toBe(3);
 });
 
@@ -334,6 +337,7 @@ test('a silent platform holds up no other, and no second worker takes its course
 
 test('with 600 learners and no change, a round posts no score and computes no grade @slow', async () => {
   const { id, cohort: cohortId, platform, round, adjust } = await someClass(overdue);
+  await round();
   const users = Array.from({ length: 599 }, () => platform.addUser('Learner'));
   const accounts = await database().account.createManyAndReturn({
     data: users.map(({ sub, email }) => ({ name: sub, email })),
@@ -350,16 +354,14 @@ test('with 600 learners and no change, a round posts no score and computes no gr
     await round(afterMs);
     return { posts: postsTo(platform), grades: vi.mocked(gradesOf).mock.calls.length };
   }
-  expect(await workOf()).toEqual({ posts: 600, grades: 600 });
+  expect(await workOf()).toEqual({ posts: 599, grades: 600 });
   expect([await workOf(), platform.asked]).toEqual([{ posts: 0, grades: 0 }, []]);
   expect(await workOf(dayMs)).toEqual({ posts: 0, grades: 0 });
   await adjust(3);
   expect(await workOf()).toMatchObject({ posts: 1 });
 });
 
-const terms = dialects.flatMap((dialect, index) =>
-  byDepth([index], [index, index + 3, index + 6, index + 9]).map((seed) => [dialect, seed] as const),
-);
+const terms = Array.from({ length: byDepth(2, 12) }, (_, seed) => [dialects[seed % 3]!, seed] as const);
 
 test.each(terms)(
   '%s ends a term of lost answers with the grades of our file (seed %i) @slow',

@@ -91,7 +91,7 @@ export class StandIn {
   addCourse(original?: Course): Course {
     const course: Course = { id: String(this.#courses.length), history: original?.id ?? '', links: [] };
     this.#courses.push(course);
-    for (const link of original?.links ?? []) this.#addLink(course, link);
+    for (const link of original?.links ?? []) this.addLink(course, link);
     return course;
   }
 
@@ -104,11 +104,13 @@ export class StandIn {
 
   framed = (url: string): string => `${this.origin}/frame?${encodeURIComponent(url)}`;
 
-  #addLink(course: Course, item: Item): void {
+  addLink(course: Course, item: Item): void {
     const column = item.lineItem && { ...item.lineItem, course: course.id, label: item.title, cells: new Map() };
     if (column) this.#columns.push(column);
     course.links.push({ ...item, column });
   }
+
+  columnsUrl = ({ id }: Course): string => `${this.origin}${this.dialect === 'canvas' ? '/api/lti' : ''}/courses/${id}`;
 
   #urlOf = (column: Column): string =>
     `${this.origin}/columns/${this.#columns.indexOf(column)}${this.dialect === 'moodle' ? '?type_id=1' : ''}`;
@@ -155,7 +157,7 @@ export class StandIn {
         return this.#authorise(Object.fromEntries(searchParams));
       case 'POST /back':
         for (const item of await checkDeepLink((await form())['JWT']!, query, expected))
-          this.#addLink(this.#courses[Number(query)]!, item);
+          this.addLink(this.#courses[Number(query)]!, item);
         return html('<p>Added.</p>');
       case 'POST /token': {
         const token = randomUUID();
@@ -175,7 +177,7 @@ export class StandIn {
     const { nonce, state, redirect_uri } = checkLogin(query, click.user.sub, this.expected);
     const { course, link } = click;
     const urls = {
-      lineitems: `${this.origin}${this.dialect === 'canvas' ? '/api/lti' : ''}/courses/${course.id}`,
+      lineitems: this.columnsUrl(course),
       lineitem: link?.column && this.#urlOf(link.column),
       back: `${this.origin}/back?${course.id}`,
     };

@@ -24,7 +24,7 @@ import { examKata, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { chooseByLaunch, joinByLaunch, linkAccountByLaunch, makeCohortByLaunch } from './actions.ts';
 import { pickCohortByLaunch, signUpByLaunch } from './actions.ts';
 import { listChoices } from './link-course.ts';
-import { addLinks, click, firstClick, goOn, latestLaunch, linkedCourse, post } from './testing/journey.ts';
+import { addLinks, click, firstClick, goOn, latestLaunch, post, storedCourse } from './testing/journey.ts';
 import { registeredPlatform, signInAs, whoIsIn, withLaunches } from './testing/journey.ts';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -37,7 +37,7 @@ const me = async () => (await whoIsIn())!;
 async function someClass(dialect?: Dialect) {
   const platform = await registeredPlatform(dialect);
   const taught = await someCohort();
-  const { teacher, course, link } = await linkedCourse(platform, taught, ['raft-election']);
+  const { teacher, course, link } = await storedCourse(platform, taught);
   const learner = { user: platform.addUser('Learner'), course, link };
   async function add(...assignments: string[]) {
     await addLinks(platform, teacher, course, assignments);

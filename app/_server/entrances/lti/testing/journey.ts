@@ -5,6 +5,10 @@
 import { afterEach, beforeEach, expect, onTestFinished, vi } from 'vitest';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { currentTerms } from '#contract/teaching/terms.ts';
+import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import { issuerOf } from '#domain/platform/identity.ts';
+import { linksOf } from '#domain/platform/links.ts';
 import { readSiteKey } from '#domain/platform/site-key.ts';
 import type { Dialect } from '#domain/platform/testing/gradebook.ts';
 import type { Click, Course, User } from '#domain/platform/testing/launch-claims.ts';
@@ -153,4 +157,26 @@ export async function linkedCourse(
   await addLinks(platform, teacher, course, assignments);
   jar.clear();
   return { teacher, course, link: course.links[0]! };
+}
+
+async function storeIdentity({ id }: TestPlatform, { sub }: User, { id: accountId }: Actor): Promise<void> {
+  const data = { issuer: issuerOf(id), subject: sub, accountId, linkedAt: now(), signedOnAt: now() };
+  await database().identity.create({ data });
+}
+
+/** Stores what `linkedCourse` would for Raft, in a fraction of its time. */
+export async function storedCourse(platform: TestPlatform, taught: { cohort: string; instructor: Actor }) {
+  const teacher = platform.addUser('Instructor');
+  const course = platform.addCourse();
+  await storeIdentity(platform, teacher, taught.instructor);
+  const theirs = { deployment: '1', context: course.id, title: 'Systems', columnsUrl: platform.columnsUrl(course) };
+  const { id, cohort } = await database().platformCourse.create({
+    data: { ...theirs, platformId: platform.id, cohortId: taught.cohort, dueAt: now() },
+    include: { cohort: true },
+  });
+  const links = linksOf(await readCourse(database(), cohort.id), cohort);
+  const { key, title, points } = links.find(({ assignment }) => assignment.id === 'raft-election')!;
+  const lineItem = { resourceId: key, scoreMaximum: points };
+  platform.addLink(course, { type: 'ltiResourceLink', title, custom: { assignment: key }, lineItem });
+  return { id, teacher, course, link: course.links[0]! };
 }
