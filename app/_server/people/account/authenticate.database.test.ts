@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { database } from '#server/database.ts';
 import { openBrowser, sealBrowser, type KnownBrowser } from '#server/requests/session/known-browser.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -9,7 +9,7 @@ import { createAccount } from './create-account.ts';
 withServerDatabase();
 
 const password = 'correct horse battery';
-const secret = 'a secret of these tests';
+vi.stubEnv('NEXTAUTH_SECRET', 'a secret of these tests');
 
 async function signedUp(): Promise<{ id: string; email: string }> {
   const email = `${randomUUID()}@example.test`;
@@ -63,7 +63,7 @@ describe('a stranger’s guesses', () => {
   let browser: KnownBrowser | null;
   beforeAll(async () => {
     owner = await signedUp();
-    browser = await openBrowser(await sealBrowser(null, owner.id, secret), secret);
+    browser = await openBrowser(await sealBrowser(null, owner.id));
     expect((await guess(owner.email, 6, 'stranger')).at(-1)).toContain('Too many tries');
   });
 
@@ -86,10 +86,12 @@ describe('a stranger’s guesses', () => {
 it('only a cookie that the site sealed marks a browser as known', async () => {
   const one = randomUUID();
   const two = randomUUID();
-  const first = await openBrowser(await sealBrowser(null, one, secret), secret);
-  const both = await openBrowser(await sealBrowser(first, two, secret), secret);
+  const first = await openBrowser(await sealBrowser(null, one));
+  const both = await openBrowser(await sealBrowser(first, two));
   expect(both).toEqual({ id: first!.id, accounts: [two, one] });
-  expect(await openBrowser(await sealBrowser(null, one, 'another secret'), secret)).toBeNull();
-  expect(await openBrowser('nonsense', secret)).toBeNull();
-  expect(await openBrowser(undefined, secret)).toBeNull();
+  const sealed = await sealBrowser(null, one);
+  vi.stubEnv('NEXTAUTH_SECRET', 'another secret');
+  expect(await openBrowser(sealed)).toBeNull();
+  expect(await openBrowser('nonsense')).toBeNull();
+  expect(await openBrowser(undefined)).toBeNull();
 });

@@ -3,11 +3,11 @@
  * guesses never count against a known browser, so nobody can lock an account's owner out.
  */
 import { randomUUID } from 'node:crypto';
-import { decode, encode } from 'next-auth/jwt';
 import { z } from 'zod';
 import { cookies } from 'next/headers';
 import { daySeconds } from '#contract/time-units.ts';
-import { sessionCookie, sessionSecret } from './session-cookie.ts';
+import { seal, unseal } from './sealed.ts';
+import { sessionCookie } from './session-cookie.ts';
 
 export interface KnownBrowser {
   /** The key under which this browser's tries are counted. */
@@ -25,32 +25,30 @@ const browserMaxAgeSeconds = 365 * daySeconds;
 /** A family or lab computer has several accounts. The cap keeps the cookie small. */
 const accountsMax = 10;
 
-/** Differs from the session's salt, so that neither cookie can pass for the other. */
-const salt = 'known browser';
+const purpose = 'known browser';
 
 const payloadSchema = z.object({ browser: z.uuid(), accounts: z.array(z.uuid()).max(accountsMax) });
 
 /** Decodes the cookie. Returns null unless it was sealed with our secret. */
-export async function openBrowser(cookie: string | undefined, secret: string): Promise<KnownBrowser | null> {
-  if (cookie === undefined) return null;
-  const payload = payloadSchema.safeParse(await decode({ token: cookie, secret, salt }).catch(() => null)).data;
+export async function openBrowser(cookie: string | undefined): Promise<KnownBrowser | null> {
+  const payload = await unseal(purpose, cookie, payloadSchema);
   return payload ? { id: payload.browser, accounts: payload.accounts } : null;
 }
 
 /** Builds the cookie for a browser from which this account has just signed in. */
-export function sealBrowser(before: KnownBrowser | null, accountId: string, secret: string): Promise<string> {
+export function sealBrowser(before: KnownBrowser | null, accountId: string): Promise<string> {
   const others = before?.accounts.filter((other) => other !== accountId) ?? [];
   const token = { browser: before?.id ?? randomUUID(), accounts: [accountId, ...others].slice(0, accountsMax) };
-  return encode({ token, secret, salt, maxAge: browserMaxAgeSeconds });
+  return seal(purpose, token, browserMaxAgeSeconds);
 }
 
 /** Returns null if the request has no valid known-browser cookie. */
 export const thisBrowser = async (): Promise<KnownBrowser | null> =>
-  openBrowser((await cookies()).get(browserCookieName)?.value, sessionSecret());
+  openBrowser((await cookies()).get(browserCookieName)?.value);
 
 /** Adds the account to the cookie. Call it after a successful sign-in. */
 export async function rememberBrowser(accountId: string): Promise<void> {
-  (await cookies()).set(browserCookieName, await sealBrowser(await thisBrowser(), accountId, sessionSecret()), {
+  (await cookies()).set(browserCookieName, await sealBrowser(await thisBrowser(), accountId), {
     ...sessionCookie().options,
     maxAge: browserMaxAgeSeconds,
   });
