@@ -64,7 +64,7 @@ export function CohortHead({ cohort, notice, waiting, linked, hasFinalGrades }: 
         </>
       )}
       {hasGradebook && !archived && <AdjustButton cohort={id} />}
-      {hasGradebook && <ExportMenu cohort={id} archived={archived} />}
+      {hasGradebook && <ExportMenu cohort={id} archived={archived} linked={linked.length > 0} />}
       {waiting > 0 && (
         <Link href={queueAddress({ cohort: id })} className={buttonClass({ look: 'primary' })}>
           Review {waiting}

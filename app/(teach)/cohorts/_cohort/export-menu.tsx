@@ -21,11 +21,11 @@ const rawFiles = { attempts: 'Attempts', submissions: 'Submissions' };
 const unchecked: Checked = { kind: 'refused', message: 'Couldn’t check the grades. Reload the page and try again.' };
 
 /** An archived cohort shows no work, so it has no raw data. */
-export function ExportMenu({ cohort, archived }: { cohort: string; archived: boolean }) {
+export function ExportMenu({ cohort, archived, linked }: { cohort: string; archived: boolean; linked?: boolean }) {
   const [checked, setChecked] = useState<Checked | null>(null);
   // In Moodle, one import would override every grade that we send later.
-  const isOffered = (name: string) => name === 'gradebook.csv' || !(checked?.kind === 'found' && checked.sendsGrades);
-  const layouts = Object.entries(otherLayouts).filter(([name]) => isOffered(name));
+  const sendsGrades = checked?.kind === 'found' ? checked.sendsGrades : linked;
+  const layouts = Object.entries(otherLayouts).filter(([name]) => name === 'gradebook.csv' || !sendsGrades);
   const file = (name: string) => ({ href: `/cohorts/${cohort}/export/${name}`, download: true });
   return (
     <Disclosure

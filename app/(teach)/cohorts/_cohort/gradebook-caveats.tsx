@@ -14,7 +14,7 @@ export function GradebookCaveats({ checked }: { checked: Checked | null }) {
   const sentence = checked?.kind === 'found' ? ungradedWords(checked.caveats) : checked?.message;
   return (
     <div aria-live="polite" className="grid gap-2 not-empty:mt-2">
-      {checked?.kind === 'found' && <Named caveats={checked.caveats} />}
+      {checked?.kind === 'found' && <Named {...checked} />}
       {sentence && <p className="note note-ochre px-2! py-2!">{sentence}</p>}
     </div>
   );
@@ -25,11 +25,12 @@ const sharing = ({ name, identifier, rival }: Caveats['clashes'][number]): Affec
   titles: [`shares ${identifier} with ${rival}`],
 });
 
-function Named({ caveats }: { caveats: Caveats }) {
+function Named({ caveats, sendsGrades }: Extract<Checked, { kind: 'found' }>) {
+  const effect = sendsGrades ? 'the platform gets no 0 for their missing work' : 'the platforms’ files leave them out';
   return (
     <>
       <AffectedNote people={caveats.offRoster}>
-        They aren’t on the roster, so the platforms’ files leave them out. Add or match them under Invite people:
+        They aren’t on the roster, so {effect}. Add or match them under Invite people:
       </AffectedNote>
       <AffectedNote people={caveats.formulaLike}>
         Their address, ID or username looks like a formula, so the platforms’ files leave them out. Correct it, or enter
@@ -53,7 +54,7 @@ function Named({ caveats }: { caveats: Caveats }) {
         They’re writing an exam or can still start it, so its points are empty or may change:
       </AffectedNote>
       <AffectedNote people={caveats.lateInFull}>
-        They were late, but the platforms’ files deduct nothing for that. Adjust their points if lateness costs any:
+        They were late, but lost nothing for it. Adjust their points if lateness costs any:
       </AffectedNote>
       <AffectedNote people={caveats.absent}>They were absent from an exam, and get 0 for it:</AffectedNote>
       <AffectedNote people={caveats.examsOnly}>

@@ -17,7 +17,7 @@ export async function checkGradebook(given: { cohort: string }): Promise<Checked
     const found = await selectGradebook(actor, cohort);
     if (found.kind === 'refused') return found;
     const sendsGrades = (await database().platformColumn.count({ where: { course: { cohortId: cohort } } })) > 0;
-    return { kind: 'found', caveats: caveatsOf(found.gradebook), ...(sendsGrades && { sendsGrades }) };
+    return { kind: 'found', caveats: caveatsOf(found.gradebook, sendsGrades), ...(sendsGrades && { sendsGrades }) };
   };
   return answerJson({ schema: z.object({ cohort: z.uuid(missing.cohort) }), act }, await currentCaller(), given);
 }

@@ -22,7 +22,7 @@ export interface Caveats {
   lackingWriting: Affected[];
   /** Their later work would earn more than their adjusted points. */
   overtaken: Affected[];
-  /** The platforms' files give them full points, or all of its marks, for late work, and cannot show that it was late. */
+  /** A platform gets full points, or all of its marks, for late work, and cannot show that it was late. */
   lateInFull: Affected[];
   /** Former members in the platforms' files, whom a platform may no longer know. */
   left: Affected[];
@@ -35,10 +35,12 @@ export interface Caveats {
   clashes: Clash[];
 }
 
-export function caveatsOf({ rows }: Gradebook): Caveats {
-  const { included, offRoster, formulaLike, clashes } = platformRowsOf(rows);
+/** If the cohort `sendsGrades`, nobody uses the platforms' files, so what they would lack does not matter. */
+export function caveatsOf({ rows }: Gradebook, sendsGrades = false): Caveats {
+  const { included, formulaLike, clashes } = platformRowsOf(sendsGrades ? [] : rows);
   const usesIds = rows.some(({ studentId }) => studentId !== null);
   const graded = rows.filter(isGraded);
+  const handedIn = sendsGrades ? graded : included;
   return {
     awaitingVerdict: affectedAmong(graded, ({ pending }) => pending === 'verdict'),
     hitByError: affectedAmong(graded, ({ pending }) => pending === 'our-error'),
@@ -49,14 +51,14 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
     lackingWriting: affectedAmong(graded, lacksOnlyWriting),
     overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),
     lateInFull: affectedAmong(
-      included,
+      handedIn,
       ({ lateness, points, outOf, marked, earned }) =>
         lateness === 'late' && points >= (marked ? earned : outOf) && points > 0,
     ),
-    left: included.filter(({ left }) => left).map(onlyNamed),
+    left: handedIn.filter(({ left }) => left).map(onlyNamed),
     ungraded: rows.length - graded.length,
     withoutId: included.filter(({ studentId }) => usesIds && studentId === null).map(onlyNamed),
-    offRoster: offRoster.map(onlyNamed),
+    offRoster: graded.filter(({ offRoster }) => offRoster).map(onlyNamed),
     formulaLike: formulaLike.map(onlyNamed),
     clashes,
   };
