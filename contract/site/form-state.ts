@@ -1,15 +1,17 @@
 /** What a form shows after it was sent. */
-export type FormField = 'name' | 'email' | 'password' | 'current' | 'token' | 'title' | 'url';
-
 export type FormState =
   | { kind: 'idle' }
   /**
    * `values` refills the form with what the user typed. It never holds a password or a token. `resembles` names an
    * existing item that the user may have meant.
    */
-  | { kind: 'refused'; message: string; field?: FormField; values: Record<string, string>; resembles?: string }
+  | { kind: 'refused'; message: string; field?: string; values: Record<string, string>; resembles?: string }
   /** `link` is a new one-time link to pass on, `token` a new personal token, and `next` a page to load afresh. */
   | { kind: 'done'; message: string; link?: { path: string; expiresAtMs: number }; token?: string; next?: string };
+
+export type FormDone = Extract<FormState, { kind: 'done' }>;
+
+export type FormAction = (before: FormState, data: FormData) => Promise<FormState>;
 
 export const idle: FormState = { kind: 'idle' };
 

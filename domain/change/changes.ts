@@ -75,6 +75,7 @@ export const changeDetails = {
   'person-unlinked': z.object({ name: z.string() }),
   'course-linked': z.object({ title: z.string() }),
   'course-unlinked': z.object({ title: z.string() }),
+  'grades-resumed': z.object({ title: z.string() }),
   'grades-resent': z.object({ title: z.string() }),
   'assistant-arrived': nothing,
 

@@ -1,17 +1,16 @@
 'use client';
 /** Asks for a password link. The answer is the same whether or not the account exists. */
-import { useActionState, useEffect, useRef } from 'react';
-import { idle } from '#contract/site/form-state.ts';
+import { useEffect, useRef } from 'react';
 import { requestPasswordByForm } from '#server/people/account/password-actions.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { EmailField } from '#ui/controls/field.tsx';
-import { Refusal } from './refusal.tsx';
+import { Form } from '#ui/controls/form.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 import { keepWayBack } from './way-back.ts';
 
 export function RequestPasswordForm({ to }: { to: string }) {
   const answer = useRef<HTMLParagraphElement>(null);
-  const [state, send, pending] = useActionState(requestPasswordByForm, idle);
-  const refused = state.kind === 'refused' ? state : null;
+  const form = useForm(requestPasswordByForm);
+  const { state } = form;
   useEffect(() => {
     if (state.kind !== 'done') return;
     keepWayBack(to);
@@ -24,21 +23,8 @@ export function RequestPasswordForm({ to }: { to: string }) {
       </p>
     );
   return (
-    <form className="flex flex-col gap-4" action={send}>
-      <Refusal message={refused && !refused.field ? refused.message : null} />
-      <EmailField
-        key={refused?.values['email']}
-        label="Email"
-        name="email"
-        autoComplete="username"
-        required
-        autoFocus
-        defaultValue={refused?.values['email']}
-        refusal={refused?.field === 'email' ? refused.message : undefined}
-      />
-      <Button type="submit" look="primary" size="big" aria-disabled={pending}>
-        Request reset link
-      </Button>
-    </form>
+    <Form form={form} act="Request reset link" look="primary" size="big" typed={['email']}>
+      <EmailField label="Email" name="email" autoComplete="username" required autoFocus />
+    </Form>
   );
 }

@@ -4,9 +4,9 @@ import { type FormEvent, useRef, useState } from 'react';
 import { useAwake } from '#ui/browser/use-awake.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { EmailField, PasswordField } from '#ui/controls/field.tsx';
+import { Refusal } from '#ui/controls/refusal.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
-import { Refusal } from './refusal.tsx';
 
 export function SignInForm({ to }: { to: string }) {
   const [state, setState] = useState<{ kind: 'idle' } | { kind: 'sending' } | { kind: 'refused'; message: string }>({

@@ -1,13 +1,15 @@
 /**
  * One of the user's cohorts in the settings: its instructors, what they see and since when, and the available actions.
  */
+import { useRouter } from 'next/navigation';
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { leaveCohortByForm } from '#server/cohorts/cohort/actions.ts';
+import { answerSharingByForm, leaveCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import type { Place } from '#server/cohorts/cohort/agreement.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
-import { Button } from '#ui/controls/button.tsx';
+import { Form } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
 import { TermsField } from '#ui/sharing/terms-field.tsx';
 import {
@@ -20,17 +22,14 @@ import {
 } from '#ui/sharing/what-instructors-see.ts';
 import { Moment } from '#ui/time/moment.tsx';
 
-interface CohortPlaceProps {
-  place: Place;
-  /** Submits the form that accepts today's terms. */
-  send: (data: FormData) => void;
-  pending: boolean;
-  onLeft: (message: string) => void;
-}
-
 const listed = new Intl.ListFormat('en-GB');
 
-export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) {
+export function CohortPlace({ place, onDone }: { place: Place; onDone: (message: string) => void }) {
+  const router = useRouter();
+  const agreeing = useForm(answerSharingByForm, ({ message }) => {
+    onDone(message);
+    router.refresh();
+  });
   const { id, name, instructors, kind, gradesStay } = place;
   return (
     <section aria-label={name} className="mb-5 border-b border-line pb-5 text-13">
@@ -56,10 +55,9 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
               </>
             }
             yes="Leave cohort"
-
             action={leaveCohortByForm}
             fields={{ cohort: id }}
-            onDone={onLeft}
+            onDone={onDone}
           >
             <p>You keep your account and all your work. {gradesStay ? whatStays : whatStaysOnEarlierTerms}</p>
             <p>To rejoin, you’ll need the join code or a link from an instructor.</p>
@@ -71,7 +69,7 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
         <FinalGrade grades={place.finalGrades} />
       </div>
       {(kind === 'keeps' || kind === 'shares') && !gradesStay && (
-        <form action={send} className="mt-4 grid justify-items-start gap-2">
+        <Form form={agreeing} act="Agree" hidden={{ cohort: id, shares: 'yes' }} className="mt-4 gap-2!">
           <p className="font-medium">
             {kind === 'shares' ? 'Let' : 'Share this too, and let'} your grades stay with the cohort?
           </p>
@@ -83,12 +81,7 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
             </p>
           )}
           <TermsField />
-          <input type="hidden" name="cohort" value={id} />
-          <input type="hidden" name="shares" value="yes" />
-          <Button type="submit" aria-disabled={pending}>
-            Agree
-          </Button>
-        </form>
+        </Form>
       )}
     </section>
   );

@@ -1,30 +1,25 @@
 'use client';
 /** One account detail. "Change" replaces it with a form, and the focus returns when the form closes. */
 import { useRouter } from 'next/navigation';
-import { type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
-import { type FormField, type FormState, idle } from '#contract/site/form-state.ts';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { FormAction } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Told } from '#ui/controls/told.tsx';
-import { Refusal } from '../_enter/refusal.tsx';
-import { useRefusal } from '../_enter/use-refusal.ts';
-
-type Action = (state: FormState, data: FormData) => Promise<FormState>;
+import { useForm } from '#ui/controls/use-form.ts';
+import { InlineForm } from './inline-form.tsx';
 
 interface DetailProps {
   term: string;
   value: string;
   /** The submit button's label. */
   act: string;
-  action: Action;
+  action: FormAction;
   startsOpen?: boolean;
-  /** Renders the form's fields, given the values and errors of a refused submit. */
-  children: (
-    typed: (name: string) => string | undefined,
-    refusalOf: (field: FormField) => string | undefined,
-  ) => ReactNode;
+  /** The form's fields. */
+  children: ReactNode;
 }
 
-export function Detail({ term, value, act, action, startsOpen, children }: DetailProps) {
+export function Detail({ term, value, startsOpen, ...form }: DetailProps) {
   const [shown, setShown] = useState<{ kind: 'value' | 'form' | 'left' } | { kind: 'told'; message: string }>({
     kind: startsOpen ? 'form' : 'value',
   });
@@ -39,9 +34,7 @@ export function Detail({ term, value, act, action, startsOpen, children }: Detai
         {shown.kind === 'told' && <Told outcome={shown} />}
         {shown.kind === 'form' && (
           <ChangeForm
-            act={act}
-            action={action}
-            children={children}
+            {...form}
             onLeave={() => setShown({ kind: 'left' })}
             onDone={(message) => setShown({ kind: 'told', message })}
           />
@@ -49,7 +42,7 @@ export function Detail({ term, value, act, action, startsOpen, children }: Detai
       </dd>
       {shown.kind !== 'form' && (
         <dd>
-          <Button ref={change} aria-label={act} onClick={() => setShown({ kind: 'form' })}>
+          <Button ref={change} aria-label={form.act} onClick={() => setShown({ kind: 'form' })}>
             Change
           </Button>
         </dd>
@@ -72,33 +65,11 @@ type ChangeFormProps = Pick<DetailProps, 'act' | 'action' | 'children'> & {
   onDone: (message: string) => void;
 };
 
-function ChangeForm({ act, action, children, onLeave, onDone }: ChangeFormProps) {
+function ChangeForm({ action, onDone, ...props }: ChangeFormProps) {
   const router = useRouter();
-  const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
-    const after = await action(before, data);
-    if (after.kind === 'done') {
-      onDone(after.message);
-      router.refresh();
-    }
-    return after;
-  }, idle);
-  const { form, refused, refusalOf, general } = useRefusal(state);
-  return (
-    <form ref={form} action={send} className="mt-3 mb-2 flex max-w-96 flex-col gap-4">
-      <Refusal message={general} />
-      {children((name) => refused?.values[name], refusalOf)}
-      <SendOrCancel act={act} pending={pending} onLeave={onLeave} />
-    </form>
-  );
+  const form = useForm(action, ({ message }) => {
+    onDone(message);
+    router.refresh();
+  });
+  return <InlineForm form={form} className="mt-3 mb-2 max-w-96" {...props} />;
 }
-
-export const SendOrCancel = ({ act, pending, onLeave }: { act: string; pending: boolean; onLeave: () => void }) => (
-  <div className="flex flex-wrap gap-2">
-    <Button type="submit" aria-disabled={pending}>
-      {act}
-    </Button>
-    <Button look="ghost" onClick={onLeave}>
-      Cancel
-    </Button>
-  </div>
-);

@@ -1,13 +1,11 @@
 'use client';
 /** Asks for erasure, shows how the request stands, and withdraws it. */
-import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { type FormState, idle } from '#contract/site/form-state.ts';
 import { askForErasureByForm, withdrawErasureByForm } from '#server/people/erasure/actions.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { Form } from '#ui/controls/form.tsx';
 import { Told } from '#ui/controls/told.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 import { Moment } from '#ui/time/moment.tsx';
-import { Refusal } from '../_enter/refusal.tsx';
 import { ProofField } from './proof-field.tsx';
 
 interface ErasureRequestProps {
@@ -16,30 +14,24 @@ interface ErasureRequestProps {
   obstacle: string | null;
 }
 
-const formRefusal = (state: FormState) => (state.kind === 'refused' && !state.field ? state.message : null);
-
 export function ErasureRequest({ request, obstacle }: ErasureRequestProps) {
-  const [asked, ask, asking] = useActionState(askForErasureByForm, idle);
-  const [withdrawn, withdraw, withdrawing] = useActionState(withdrawErasureByForm, idle);
+  const asking = useForm(askForErasureByForm);
+  const withdrawing = useForm(withdrawErasureByForm);
   if (request?.declinedAt === null)
     return (
-      <form action={withdraw} className="flex flex-col items-start gap-3">
-        {asked.kind === 'done' && <Told outcome={asked} />}
+      <Form form={withdrawing} act="Withdraw request">
+        {asking.state.kind === 'done' && <Told outcome={asking.state} />}
         <p className="note note-ochre">
           <span>
             Your request (<Moment ms={request.askedAt.getTime()} />) is waiting for an operator. Once they agree, you’ll
             be signed out for good, so download your data now.
           </span>
         </p>
-        <Refusal message={formRefusal(withdrawn)} />
-        <Button type="submit" aria-disabled={withdrawing}>
-          Withdraw request
-        </Button>
-      </form>
+      </Form>
     );
   return (
     <>
-      {request === null && withdrawn.kind === 'done' && <Told outcome={withdrawn} />}
+      {request === null && withdrawing.state.kind === 'done' && <Told outcome={withdrawing.state} />}
       {request && (
         <p className="note">
           <span className="min-w-0 wrap-anywhere">
@@ -51,19 +43,12 @@ export function ErasureRequest({ request, obstacle }: ErasureRequestProps) {
       {obstacle ? (
         <p className="note">{obstacle}</p>
       ) : (
-        <details className="w-full" open={asked.kind === 'refused'}>
+        <details className="w-full" open={asking.state.kind === 'refused'}>
           <summary className="cursor-pointer py-1 text-ink">Request erasure</summary>
           {/* A browser that comes back to this id opens the details. */}
-          <form id="erasure" action={ask} className="mt-3 flex max-w-96 flex-col gap-4">
-            <Refusal message={formRefusal(asked)} />
-            <ProofField
-              back="/settings#erasure"
-              refusal={asked.kind === 'refused' && asked.field ? asked.message : undefined}
-            />
-            <Button type="submit" className="self-start" aria-disabled={asking}>
-              Send request
-            </Button>
-          </form>
+          <Form id="erasure" form={asking} act="Send request" typed={['current']} className="mt-3 max-w-96">
+            <ProofField back="/settings#erasure" />
+          </Form>
         </details>
       )}
     </>

@@ -2,7 +2,7 @@
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { requestConfirmationByForm, setNoticesByForm } from '#server/people/mail/actions.ts';
 import type { OwnMail } from '#server/people/mail/queries.ts';
-import { ButtonForm } from '#ui/mail/button-form.tsx';
+import { ActionForm } from '#ui/controls/form.tsx';
 import { DeliveryStatus, FollowDeliveries } from '#ui/mail/delivery.tsx';
 
 export function MailChoice({ mail }: { mail: OwnMail }) {
@@ -13,9 +13,11 @@ export function MailChoice({ mail }: { mail: OwnMail }) {
           Your address is confirmed. You get {mail.notices ? 'a' : 'no'} notice by email when an instructor reviews your
           work or comments on it.
         </p>
-        <ButtonForm action={setNoticesByForm} field={{ name: 'notices', value: mail.notices ? 'off' : 'on' }}>
-          {mail.notices ? 'Turn notices off' : 'Turn notices on'}
-        </ButtonForm>
+        <ActionForm
+          action={setNoticesByForm}
+          hidden={{ notices: mail.notices ? 'off' : 'on' }}
+          act={mail.notices ? 'Turn notices off' : 'Turn notices on'}
+        />
       </div>
     );
   return (
@@ -30,9 +32,7 @@ export function MailChoice({ mail }: { mail: OwnMail }) {
           <FollowDeliveries deliveries={[mail.link]} />
         </p>
       )}
-      <ButtonForm action={requestConfirmationByForm}>
-        {mail.link ? 'Send another link' : 'Send confirmation link'}
-      </ButtonForm>
+      <ActionForm action={requestConfirmationByForm} act={mail.link ? 'Send another link' : 'Send confirmation link'} />
     </div>
   );
 }

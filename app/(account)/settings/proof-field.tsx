@@ -4,8 +4,9 @@ import { createContext, use, type ReactNode } from 'react';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import type { WaysIn } from '#server/people/account/proof.ts';
 import { PasswordField } from '#ui/controls/field.tsx';
+import { Refusal } from '#ui/controls/refusal.tsx';
+import { RefusedFields } from '#ui/controls/use-form.ts';
 import { Held } from '#ui/signs/status.tsx';
-import { Refusal } from '../_enter/refusal.tsx';
 
 const Ways = createContext<WaysIn>({ password: 'set', provider: null });
 
@@ -16,7 +17,8 @@ export function WithWaysIn({ ways, children }: { ways: WaysIn; children: ReactNo
 export const useWaysIn = (): WaysIn => use(Ways);
 
 /** `back` is where the provider sends the user afterwards. */
-export function ProofField({ refusal, back = '/settings' }: { refusal?: string; back?: string }) {
+export function ProofField({ back }: { back: string }) {
+  const refusal = use(RefusedFields)['current']?.refusal;
   const { password, provider, platform } = useWaysIn();
   // A refusal means that the proof has run out since the page loaded.
   if ((provider ?? platform)?.proved && refusal === undefined)
@@ -28,13 +30,7 @@ export function ProofField({ refusal, back = '/settings' }: { refusal?: string; 
   return (
     <div className="flex flex-col gap-2">
       {password === 'set' ? (
-        <PasswordField
-          label="Current password"
-          name="current"
-          autoComplete="current-password"
-          required
-          refusal={refusal}
-        />
+        <PasswordField label="Current password" name="current" autoComplete="current-password" required />
       ) : (
         <Refusal message={refusal ?? null} />
       )}

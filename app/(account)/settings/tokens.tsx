@@ -2,7 +2,7 @@
 /** Lists the account's personal tokens, and shows a new one once. */
 import { useEffect, useRef, useState } from 'react';
 import type { Scope } from '#contract/api/token.ts';
-import type { FormState } from '#contract/site/form-state.ts';
+import type { FormDone } from '#contract/site/form-state.ts';
 import { revokeTokenByForm } from '#server/people/token/actions.ts';
 import type { OwnToken } from '#server/people/token/tokens.ts';
 import { copyText } from '#ui/browser/copy-text.ts';
@@ -13,7 +13,7 @@ import { Told } from '#ui/controls/told.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { formAnchor, scopeWords, TokenForm } from './token-form.tsx';
 
-type Shown = { kind: 'list' | 'form' | 'left' } | Extract<FormState, { kind: 'done' }>;
+type Shown = { kind: 'list' | 'form' | 'left' } | FormDone;
 
 export function Tokens({ tokens, scopes }: { tokens: readonly OwnToken[]; scopes: readonly Scope[] }) {
   const [shown, setShown] = useState<Shown>({ kind: 'list' });
@@ -60,7 +60,7 @@ function TokenLine({ token, onRevoked }: { token: OwnToken; onRevoked: (message:
           <bdi>{name}</bdi>
         </span>
         <span className="block text-12 text-ink-2">
-          {scopeWords[scope].name} · {expired ? <b className="text-shu">expired</b> : 'expires'}{' '}
+          {scopeWords[scope].label} · {expired ? <b className="text-shu">expired</b> : 'expires'}{' '}
           <Moment ms={expiresAt.getTime()} /> · {usedAt ? 'last used ' : 'never used'}
           {usedAt && <Moment ms={usedAt.getTime()} />}
         </span>

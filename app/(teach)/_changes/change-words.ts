@@ -33,6 +33,7 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'person-unlinked': ({ name }) => `Unlinked the account from the platform “${name}”`,
   'course-linked': ({ title }) => `Linked the platform’s course “${title}”`,
   'course-unlinked': ({ title }) => `Unlinked the platform’s course “${title}”`,
+  'grades-resumed': ({ title }) => `Resumed sending grades to “${title}”`,
   'grades-resent': ({ title }) => `Sent grades to “${title}” again`,
   'assistant-arrived': () => 'Joined from the platform as an assistant',
   'cohort-made': ({ name, from }) =>

@@ -1,10 +1,11 @@
 'use client';
 /** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
-import { useId, useState, type ComponentProps, type FormEvent, type ReactNode } from 'react';
+import { use, useId, useState, type ComponentProps, type FormEvent, type ReactNode } from 'react';
 import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { icon } from '../signs/icon.ts';
+import { RefusedFields } from './use-form.ts';
 
 interface FieldProps extends ComponentProps<'input'> {
   label: ReactNode;
@@ -13,8 +14,9 @@ interface FieldProps extends ComponentProps<'input'> {
   refusal?: string;
 }
 
-export function Field({ label, hint, refusal, className = '', children, ...input }: FieldProps) {
+export function Field({ label, hint, refusal: given, className = '', children, ...input }: FieldProps) {
   const id = useId();
+  const { value, refusal = given } = use(RefusedFields)[input.name ?? ''] ?? {};
   const note = refusal ?? hint;
   return (
     <div className="field">
@@ -29,17 +31,21 @@ export function Field({ label, hint, refusal, className = '', children, ...input
           aria-describedby={note ? `${id}-note` : undefined}
           maxLength={fieldLengthMax}
           {...input}
+          defaultValue={value ?? input.defaultValue}
         />
         {children}
       </div>
-      {note && (
-        <p id={`${id}-note`} className={refusal ? 'mt-1 text-12 text-shu' : 'hint'}>
-          {note}
-        </p>
-      )}
+      <p id={`${id}-note`} aria-live="polite" className={`empty:m-0! ${refusal ? 'mt-1 text-12 text-shu' : 'hint'}`}>
+        {note}
+      </p>
     </div>
   );
 }
+
+/** For a name or an identifier that is not the user's own. */
+export const PlainField = (props: FieldProps) => (
+  <Field className="read-only:text-ink-3" autoComplete="off" spellCheck={false} {...props} />
+);
 
 /**
  * An email address. The browser refuses one with an invisible mark or in angle brackets, so the field tidies it and
@@ -76,3 +82,9 @@ export function PasswordField(props: FieldProps) {
     </Field>
   );
 }
+
+const passwordHint = 'At least 12 characters. A passphrase works well.';
+
+export const NewPasswordField = (props: FieldProps) => (
+  <PasswordField name="password" autoComplete="new-password" required hint={passwordHint} {...props} />
+);

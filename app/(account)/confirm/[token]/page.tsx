@@ -5,8 +5,8 @@ import { confirmAddressByForm } from '#server/people/mail/actions.ts';
 import { confirmationWords } from '#server/people/mail/confirmation-words.ts';
 import { linkToken } from '#server/requests/request/link-token.ts';
 import { requireActor } from '#server/requests/session/session.ts';
+import { ActionForm } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { ButtonForm } from '#ui/mail/button-form.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 
 // The URL holds a secret token. With `no-referrer`, a form without scripts would send no origin, and be refused.
@@ -26,9 +26,7 @@ export default async function ConfirmPage({ params }: { params: Promise<{ token:
         </p>
       </div>
       {words === null ? (
-        <ButtonForm primary action={confirmAddressByForm} field={{ name: 'token', value: token }}>
-          Confirm address
-        </ButtonForm>
+        <ActionForm look="primary" size="big" action={confirmAddressByForm} hidden={{ token }} act="Confirm address" />
       ) : (
         <p className="flex gap-4">
           <Link href="/">Home</Link>

@@ -9,14 +9,17 @@ import { type Arrival, thisArrival } from '#server/people/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/people/sign-on/new-account.ts';
 import { problemPath } from '#server/people/sign-on/problems.ts';
 import { optionalActor } from '#server/requests/session/session.ts';
+import { EmailField, PasswordField } from '#ui/controls/field.tsx';
+import { ActionForm } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { ArrivalForm } from '../../_enter/arrival-form.tsx';
 import { ArrivedAs } from '../../_enter/arrived-as.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 
 export const metadata: Metadata = { title: 'Your account' };
 
 type Props = { searchParams: Promise<Record<string, string | string[] | undefined>> };
+
+const formOf = ({ id }: Arrival) => ({ look: 'primary', size: 'big', hidden: { arrival: id } }) as const;
 
 export default async function ArrivalPage({ searchParams }: Props) {
   const [{ link }, arrival, actor] = await Promise.all([searchParams, thisArrival(), optionalActor('open')]);
@@ -27,12 +30,13 @@ export default async function ArrivalPage({ searchParams }: Props) {
       <EnterPage>
         <h1>Create your account</h1>
         <ArrivedAs arrival={arrival} />
-        <ArrivalForm action={signUpBySignOn} act="Create account" fields={{ arrival: arrival.id }} />
+        <ActionForm {...formOf(arrival)} action={signUpBySignOn} act="Create account" />
         <p className="text-13">
           Worked here before? <Link href="/sign-on/account?link=1">Link your account</Link> to keep your work.
         </p>
       </EnterPage>
     );
+  const email = actor?.email ?? arrival.person.email ?? '';
   return (
     <EnterPage>
       <h1>Link your account</h1>
@@ -42,12 +46,16 @@ export default async function ArrivalPage({ searchParams }: Props) {
         <ByResetLink arrival={arrival} token={arrival.reset} />
       ) : (
         <>
-          <ArrivalForm
-            action={linkSignOn}
-            act="Link account"
-            fields={{ arrival: arrival.id }}
-            email={actor?.email ?? arrival.person.email ?? ''}
-          />
+          <ActionForm {...formOf(arrival)} action={linkSignOn} act="Link account" typed={['email']}>
+            <EmailField label="Email" name="email" autoComplete="username" required defaultValue={email} />
+            <PasswordField
+              label="Password"
+              name="password"
+              autoComplete="current-password"
+              required
+              hint="The one that you chose for Quorum Dojo."
+            />
+          </ActionForm>
           <p className="text-13">
             <Link href={`/password?to=${encodeURIComponent(arrival.to)}`}>Forgot your password?</Link>
           </p>
@@ -66,7 +74,7 @@ async function ByResetLink({ arrival, token }: { arrival: Arrival; token: string
         This sign-on will open the account of <bdi className="font-medium">{visibleText(link.name)}</bdi>,{' '}
         <bdi>{link.email}</bdi>. If that isn’t yours, close this page and tell the operator.
       </p>
-      <ArrivalForm action={linkSignOn} act="Link account" fields={{ arrival: arrival.id }} />
+      <ActionForm {...formOf(arrival)} action={linkSignOn} act="Link account" />
     </>
   );
 }

@@ -4,8 +4,8 @@ import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { isProblem, type Problem, problems } from '#server/people/sign-on/problems.ts';
 import { optionalActor } from '#server/requests/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
+import { Refusal } from '#ui/controls/refusal.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
-import { Refusal } from '../../_enter/refusal.tsx';
 
 export const metadata: Metadata = { title: 'Sign-on failed' };
 

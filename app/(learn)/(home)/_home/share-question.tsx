@@ -1,14 +1,13 @@
 'use client';
 /** Asks a learner who joined a cohort on earlier terms whether they accept today's. It asks once, below their next step. */
 import { useRouter } from 'next/navigation';
-import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { idle, type FormState } from '#contract/site/form-state.ts';
 import { answerSharingByForm } from '#server/cohorts/cohort/actions.ts';
 import type { Question } from '#server/cohorts/cohort/agreement.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Told } from '#ui/controls/told.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
 import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { neverSeen, reachOfSharing, seenOfSharedWork, whatStays } from '#ui/sharing/what-instructors-see.ts';
@@ -16,11 +15,7 @@ import { neverSeen, reachOfSharing, seenOfSharedWork, whatStays } from '#ui/shar
 /** `cohort` is the one to ask about, or null if there is nothing left to ask. */
 export function ShareQuestion({ cohort }: { cohort: Question | null }) {
   const router = useRouter();
-  const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
-    const after = await answerSharingByForm(before, data);
-    if (after.kind === 'done') router.refresh();
-    return after;
-  }, idle);
+  const { state, send, pending } = useForm(answerSharingByForm, () => router.refresh());
   if (cohort === null && state.kind === 'idle') return null;
   return (
     <section aria-labelledby="sharing" className="mt-6">

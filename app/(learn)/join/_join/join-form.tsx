@@ -1,10 +1,11 @@
 'use client';
 /** Asks for confirmation before joining, and shows the result. */
-import { type ReactNode, useActionState } from 'react';
-import { idle } from '#contract/site/form-state.ts';
+import type { ReactNode } from 'react';
 import { joinCohortByForm } from '#server/cohorts/cohort/actions.ts';
-import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Form } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { Joined } from './joined.tsx';
 
@@ -16,26 +17,19 @@ interface JoinFormProps {
 }
 
 export function JoinForm({ code, name, children }: JoinFormProps) {
-  const [state, send, pending] = useActionState(joinCohortByForm, idle);
-  if (state.kind === 'done') return <Joined name={name} message={state.message} />;
+  const form = useForm(joinCohortByForm);
+  if (form.state.kind === 'done') return <Joined name={name} message={form.state.message} />;
+  const later = (
+    <Link href="/" className={buttonClass()}>
+      Not now
+    </Link>
+  );
   return (
-    <form action={send}>
+    <>
       {children}
-      <input type="hidden" name="code" value={code} />
-      <TermsField />
-      {state.kind === 'refused' && (
-        <p role="alert" className="note note-ochre mb-4">
-          {state.message}
-        </p>
-      )}
-      <p className="flex gap-2">
-        <Button type="submit" look="primary" aria-disabled={pending}>
-          Join cohort
-        </Button>
-        <Link href="/" className={buttonClass()}>
-          Not now
-        </Link>
-      </p>
-    </form>
+      <Form form={form} act="Join cohort" look="primary" hidden={{ code }} beside={later}>
+        <TermsField />
+      </Form>
+    </>
   );
 }

@@ -87,7 +87,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
         </div>
         <div className="cohort-side">
           {works && <CohortWork cohort={id} board={board} side={side} nowMs={nowMs} />}
-          <CohortDetails cohort={cohort} own={actor.id} />
+          <CohortDetails cohort={cohort} own={actor.id} linked={linked.length > 0} />
         </div>
       </div>
       {!cohort.archived && <LiveCohort cohort={id} pulse={pulse} />}

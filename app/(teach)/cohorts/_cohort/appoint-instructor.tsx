@@ -6,9 +6,9 @@ import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { appointInstructorByForm, findAppointeeByEmail, type Found } from '#server/cohorts/cohort/actions.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { Choice } from '#ui/controls/choice.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { answered } from '../_forms/answered.ts';
-import { Checkbox } from '../_forms/checkbox.tsx';
 
 export const staffRights =
   'Instructors and assistants see and review learners’ work, supervise exams, adjust grades and look after the roster. Only instructors change the course and the staff.';
@@ -17,8 +17,6 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
   const id = useId();
   const [email, setEmail] = useState('');
   const [found, setFound] = useState<Found | null>(null);
-  // A refusal resets the dialog's form, which must not lose the tick.
-  const [assistant, setAssistant] = useState(false);
   const [told, setTold] = useState('');
   const [pending, look] = useTransition();
   const find = () =>
@@ -79,10 +77,7 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
               whether they can sign in with it.
             </p>
           )}
-          <label className="flex items-center gap-2 font-medium text-ink">
-            <Checkbox name="assistant" value="yes" defaultChecked={assistant} onTick={setAssistant} />
-            Assistant
-          </label>
+          <Choice type="checkbox" name="assistant" value="yes" label="Assistant" />
           <p>
             {staffRights}
             {found.appointee.learnsHere &&

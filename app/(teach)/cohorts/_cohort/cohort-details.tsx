@@ -4,9 +4,9 @@ import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { renameCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '#server/cohorts/cohort/actions.ts';
 import type { CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { PlainField } from '#ui/controls/field.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { KeptField } from '../_forms/kept-field.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';
 import { ArchiveCohort } from './archive-cohort.tsx';
 import { JoinCode } from './join-code.tsx';
@@ -16,9 +16,10 @@ interface CohortDetailsProps {
   cohort: CohortDetail;
   /** The viewer's account. */
   own: string;
+  linked: boolean;
 }
 
-export function CohortDetails({ cohort, own }: CohortDetailsProps) {
+export function CohortDetails({ cohort, ...view }: CohortDetailsProps) {
   const { id, name, archived, joinCode, members, role, learners, leads } = cohort;
   const instructors = members.filter((member) => member.role === 'instructor').length;
   const rows = members.map((one): PackedMember => [
@@ -49,7 +50,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
           </div>
         </Details>
       )}
-      <Members cohort={id} count={members.length} members={JSON.stringify(rows)} own={own} leads={leads} />
+      <Members cohort={id} count={members.length} members={JSON.stringify(rows)} leads={leads} {...view} />
       <Details title="Instructors" aside={String(instructors)}>
         {leads ? (
           <AppointInstructor cohort={id} />
@@ -92,7 +93,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
             action={renameCohortByForm}
             fields={{ cohort: id }}
           >
-            <KeptField label="Cohort name" name="name" initial={name} required data-first-focus />
+            <PlainField label="Cohort name" name="name" defaultValue={name} required data-first-focus />
           </AskFirst>
           <ArchiveCohort cohort={id} archived={archived} />
         </div>

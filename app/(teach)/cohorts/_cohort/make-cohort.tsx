@@ -1,13 +1,14 @@
 'use client';
 /** Creates a cohort, with the standard course or a copy of another cohort's. */
-import { type ReactNode, useActionState, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { type FormState, idle } from '#contract/site/form-state.ts';
+import type { FormAction } from '#contract/site/form-state.ts';
 import { dayMs } from '#contract/time-units.ts';
 import type { CopySource } from '#server/cohorts/cohort/copy-course.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { Field } from '#ui/controls/field.tsx';
+import { Form } from '#ui/controls/form.tsx';
 import { Select } from '#ui/controls/select.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */
 function fillInZone(field: HTMLInputElement | null): void {
@@ -15,49 +16,37 @@ function fillInZone(field: HTMLInputElement | null): void {
 }
 
 interface MakeCohortProps {
-  action: (state: FormState, data: FormData) => Promise<FormState>;
+  action: FormAction;
   sources: readonly CopySource[];
   /** The id of the source, and the name, with which the form starts. */
   copy?: string;
   name?: string;
-  children?: ReactNode;
+  hidden?: Record<string, string>;
 }
 
-export function MakeCohort({ action, sources, copy, name, children }: MakeCohortProps) {
+export function MakeCohort({ action, sources, copy, name, hidden }: MakeCohortProps) {
   const id = useId();
-  const [state, send, pending] = useActionState(action, idle);
-  const refused = state.kind === 'refused' ? state : null;
-  const typed = refused?.values ?? {};
-  const [chosen, setChosen] = useState(typed['source'] ?? copy);
+  const form = useForm(action);
+  const [chosen, setChosen] = useState(form.state.kind === 'refused' ? form.state.values['source'] : copy);
   const source = sources.find((one) => one.id === chosen);
+  const act = source ? 'Copy for next term' : 'Create cohort';
   return (
-    <form id="new" action={send} className="grid max-w-[28rem] grid-cols-1 gap-4">
+    <Form id="new" form={form} act={act} look="primary" hidden={hidden} typed={['name']} className="max-w-[28rem]">
       <input type="hidden" name="timeZone" ref={fillInZone} />
-      {children}
       <Field
         label="New cohort name"
         name="name"
         required
         autoComplete="off"
         placeholder="Distributed systems, autumn"
-        defaultValue={typed['name'] ?? name}
-        key={typed['name']}
-        aria-invalid={refused?.field === 'name' || undefined}
-        aria-describedby={refused ? `${id}-refusal` : undefined}
+        defaultValue={name}
       />
       {sources.length > 0 && (
         <div>
           <label htmlFor={id} className="field-label">
             Course
           </label>
-          <Select
-            id={id}
-            name="source"
-            defaultValue={source?.id}
-            key={typed['source']}
-            onChoose={setChosen}
-            aria-describedby={`${id}-hint`}
-          >
+          <Select id={id} name="source" defaultValue={source?.id} onChoose={setChosen} aria-describedby={`${id}-hint`}>
             <option value="">The standard course</option>
             {sources.map((one) => (
               <option key={one.id} value={one.id}>
@@ -71,15 +60,7 @@ export function MakeCohort({ action, sources, copy, name, children }: MakeCohort
         </div>
       )}
       {source?.dates && <FirstDay key={source.id} {...source.dates} />}
-      {refused && (
-        <p id={`${id}-refusal`} role="alert" className="text-12 text-shu">
-          {refused.message}
-        </p>
-      )}
-      <Button type="submit" look="primary" size="big" className="justify-self-start" aria-disabled={pending}>
-        {source ? 'Copy for next term' : 'Create cohort'}
-      </Button>
-    </form>
+    </Form>
   );
 }
 
@@ -101,9 +82,7 @@ function FirstDay({ suggested, days }: NonNullable<CopySource['dates']>) {
       label="First date"
       hint={
         // Browsers punctuate a date differently from the server.
-        <span aria-live="polite" suppressHydrationWarning>
-          {notes.filter(Boolean).join(' ')}
-        </span>
+        <span suppressHydrationWarning>{notes.filter(Boolean).join(' ')}</span>
       }
       type="date"
       name="firstDay"

@@ -41,9 +41,11 @@ interface MembersProps {
   own: string;
   /** Whether the viewer may change the staff. */
   leads: boolean;
+  /** Whether a platform's course leads into the cohort. */
+  linked: boolean;
 }
 
-export function Members({ cohort, count, members, own, leads }: MembersProps) {
+export function Members({ cohort, count, members, own, leads, linked }: MembersProps) {
   const [open, setOpen] = useState(false);
   const [told, setTold] = useState('');
   return (
@@ -76,7 +78,7 @@ export function Members({ cohort, count, members, own, leads }: MembersProps) {
                   {member.role !== 'learner' && !member.removed && (
                     <ChangeRole cohort={cohort} member={member} onDone={setTold} />
                   )}
-                  <Dismiss cohort={cohort} member={member} onDone={setTold} />
+                  <Dismiss linked={linked} cohort={cohort} member={member} onDone={setTold} />
                 </span>
               )}
             </li>
@@ -115,7 +117,8 @@ function ChangeRole({ cohort, member: { name, email, role }, onDone }: ChangePro
   );
 }
 
-function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDone }: ChangeProps) {
+function Dismiss({ cohort, member, linked, onDone }: ChangeProps & Pick<MembersProps, 'linked'>) {
+  const { id, name, email, role, earlierTerms } = member;
   return (
     <AskFirst
       quiet
@@ -144,6 +147,7 @@ function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDo
           </p>
           <p>Any exam that they have started here stays with the cohort, and so does its grade.</p>
           <p>They can rejoin with the join code. To prevent that, replace the code.</p>
+          {linked && <p>They can also rejoin from the platform, until you remove them from the course there.</p>}
         </>
       ) : (
         <p>They’ll lose access to the cohort and its learners’ work. Their reviews are kept.</p>

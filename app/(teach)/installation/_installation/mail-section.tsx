@@ -3,7 +3,7 @@ import { mailDescription } from '#contract/installation/mail-settings.ts';
 import { sendTestByForm } from '#server/people/mail/actions.ts';
 import { type MailFigures, selectLatestDelivery } from '#server/people/mail/queries.ts';
 import { publicUrl } from '#server/settings.ts';
-import { ButtonForm } from '#ui/mail/button-form.tsx';
+import { ActionForm } from '#ui/controls/form.tsx';
 import { DeliveryStatus, FollowDeliveries } from '#ui/mail/delivery.tsx';
 import { Fact, Section } from './section.tsx';
 
@@ -31,7 +31,7 @@ export async function MailSection({ mail }: { mail: MailFigures | null }) {
           <span aria-live="polite">{latest ? <DeliveryStatus delivery={latest} /> : 'nothing yet'}</span>
         </Fact>
       </dl>
-      <ButtonForm action={sendTestByForm}>Send test email</ButtonForm>
+      <ActionForm action={sendTestByForm} act="Send test email" />
       {latest?.problem === null && <FollowDeliveries deliveries={[latest]} />}
     </Section>
   );

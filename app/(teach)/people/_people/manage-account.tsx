@@ -4,9 +4,8 @@
  * account.
  */
 import { useRouter } from 'next/navigation';
-import { useActionState, useId } from 'react';
+import { useId } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { type FormState, idle } from '#contract/site/form-state.ts';
 import {
   dismissOperatorByForm,
   makeOperatorByForm,
@@ -14,7 +13,9 @@ import {
   restoreAccountByForm,
 } from '#server/people/account/people-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Form } from '#ui/controls/form.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 import { Moment } from '#ui/time/moment.tsx';
 import type { ListedAccount } from './listed-account.ts';
 
@@ -53,15 +54,6 @@ function changesFor({ removedMs, demo, operator }: ListedAccount): Change[] {
 
 export function ManageAccount({ account, onClose }: { account: ListedAccount; onClose: () => void }) {
   const heading = useId();
-  const router = useRouter();
-  const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
-    const after = await changes[data.get('change') as Change].action(before, data);
-    if (after.kind === 'done') {
-      onClose();
-      router.refresh();
-    }
-    return after;
-  }, idle);
   const { id, name, email, role, sinceMs, removedMs } = account;
   return (
     <Modal label={{ id: heading }} onClose={onClose} className="w-[32rem] text-left text-14 whitespace-normal">
@@ -79,20 +71,8 @@ export function ManageAccount({ account, onClose }: { account: ListedAccount; on
             </>
           )}
         </p>
-        {state.kind === 'refused' && (
-          <p role="alert" className="note note-shu mt-3">
-            {state.message}
-          </p>
-        )}
         {changesFor(account).map((change) => (
-          <form key={change} action={send} className="mt-4 border-t border-line pt-4">
-            <input type="hidden" name="accountId" value={id} />
-            <input type="hidden" name="change" value={change} />
-            <p className="mb-3 text-13 text-ink-2">{changes[change].follows}</p>
-            <Button type="submit" aria-disabled={pending}>
-              {changes[change].act}
-            </Button>
-          </form>
+          <ChangeForm key={change} change={change} accountId={id} onClose={onClose} />
         ))}
         <p className="mt-4 border-t border-line pt-4">
           <Button data-first-focus look="ghost" className="-ml-3" onClick={onClose}>
@@ -101,5 +81,19 @@ export function ManageAccount({ account, onClose }: { account: ListedAccount; on
         </p>
       </div>
     </Modal>
+  );
+}
+
+function ChangeForm({ change, accountId, onClose }: { change: Change; accountId: string; onClose: () => void }) {
+  const { action, act, follows } = changes[change];
+  const router = useRouter();
+  const form = useForm(action, () => {
+    onClose();
+    router.refresh();
+  });
+  return (
+    <Form form={form} act={act} hidden={{ accountId }} className="mt-4 border-t border-line pt-4">
+      <p className="text-13 text-ink-2">{follows}</p>
+    </Form>
   );
 }

@@ -2,12 +2,12 @@
 /** Creates a password link for an account, shows it once, and copies it. */
 import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { startTransition, useActionState, useState } from 'react';
-import { idle, type FormState } from '#contract/site/form-state.ts';
+import { startTransition, useState } from 'react';
 import { dayMs } from '#contract/time-units.ts';
 import { makePasswordLinkByForm } from '#server/people/account/people-actions.ts';
 import { copyText } from '#ui/browser/copy-text.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
+import { useForm } from '#ui/controls/use-form.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 
 /**
@@ -30,17 +30,13 @@ export type PasswordLink = ReturnType<typeof usePasswordLink>;
 export function usePasswordLink(accountId: string) {
   const router = useRouter();
   const [copied, setCopied] = useState<'yes' | 'refused' | null>(null);
-  const [state, send, pending] = useActionState(async (before: FormState) => {
-    const data = new FormData();
-    data.set('accountId', accountId);
-    const after = await makePasswordLinkByForm(before, data);
-    if (after.kind === 'done') router.refresh();
-    return after;
-  }, idle);
+  const { state, send, pending } = useForm(makePasswordLinkByForm, () => router.refresh());
+  const data = new FormData();
+  data.set('accountId', accountId);
   const made = state.kind === 'done' && state.link ? state.link : null;
   const address = made && new URL(made.path, window.location.href).href;
   const copy = async () => setCopied((await copyText(address!)) ? 'yes' : 'refused');
-  const press = () => (made ? void copy() : startTransition(send));
+  const press = () => (made ? void copy() : startTransition(() => send(data)));
   return { state, pending, address, expiresAtMs: made?.expiresAtMs ?? 0, copied, press };
 }
 

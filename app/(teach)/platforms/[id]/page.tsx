@@ -26,13 +26,7 @@ export const generateMetadata = async (props: Props) => titled('Platform', (awai
 export default async function PlatformPage(props: Props) {
   const { actor, platform } = await select(props);
   const { id, name, origins, issuer, clientId, deployments, authorisationUrl, tokenUrl, keysUrl, audience } = platform;
-  const ids = {
-    name,
-    origins: origins.join(' '),
-    issuer,
-    clientId: clientId ?? '',
-    deployments: deployments.join(' '),
-  };
+  const details = { name, origins, issuer, clientId, deployments, authorisationUrl, tokenUrl, keysUrl, audience };
   return (
     <Page actor={actor}>
       <KeepFresh />
@@ -58,16 +52,11 @@ export default async function PlatformPage(props: Props) {
             <OurAddress name="Login URL" url={ltiUrl('login')} />
             <OurAddress name="Key set URL" url={ltiUrl('keys')} />
             <h2 className="mt-6 text-16">From the platform</h2>
-            <PlatformForm
-              action={savePlatformByForm}
-              id={id}
-              values={{ ...ids, authorisationUrl, tokenUrl, keysUrl, audience }}
-              act="Save"
-            />
+            <PlatformForm action={savePlatformByForm} hidden={{ id }} values={details} act="Save" />
           </Fold>
           {platform.launchedAt && (
             <Fold title="Unlink a person">
-              <PlatformForm action={unlinkPersonByForm} id={id} values={{ email: '' }} act="Unlink" />
+              <PlatformForm action={unlinkPersonByForm} hidden={{ id }} values={{ email: '' }} act="Unlink" />
             </Fold>
           )}
         </div>

@@ -1,10 +1,7 @@
-'use client';
 /** A form of text fields about a platform. */
-import { useActionState } from 'react';
-import { useRefusal } from '#app/(account)/_enter/use-refusal.ts';
-import { type FormState, idle } from '#contract/site/form-state.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { Field } from '#ui/controls/field.tsx';
+import type { ComponentProps } from 'react';
+import { PlainField } from '#ui/controls/field.tsx';
+import { ActionForm } from '#ui/controls/form.tsx';
 
 const fields = {
   name: { label: 'Name', placeholder: 'Moodle', hint: 'What your learners call it.' },
@@ -31,45 +28,15 @@ const fields = {
 };
 type Name = keyof typeof fields;
 
-interface PlatformFormProps {
-  action: (state: FormState, data: FormData) => Promise<FormState>;
-  id?: string;
+interface PlatformFormProps extends ComponentProps<typeof ActionForm> {
   /** The form shows these fields. */
-  values: Partial<Record<Name, string>>;
-  act: string;
+  values: Partial<Record<Name, string | string[] | null>>;
 }
 
-export function PlatformForm({ action, id, values, act }: PlatformFormProps) {
-  const [state, send, pending] = useActionState(action, idle);
-  const { form, refused, general } = useRefusal(state);
-  return (
-    <form
-      ref={form}
-      action={send}
-      onSubmit={(event) => pending && event.preventDefault()}
-      className="grid max-w-[32rem] gap-4 pt-2 pb-4"
-    >
-      {id && <input type="hidden" name="id" value={id} />}
-      {(Object.keys(values) as Name[]).map((name) => (
-        <Field
-          key={name}
-          name={name}
-          required
-          autoComplete="off"
-          spellCheck={false}
-          defaultValue={refused?.values[name] ?? values[name]}
-          refusal={refused?.field === name ? refused.message : undefined}
-          {...fields[name]}
-        />
-      ))}
-      <div className="flex flex-wrap items-center gap-3">
-        <Button type="submit" aria-disabled={pending}>
-          {act}
-        </Button>
-        <p role="status" className={`text-13 ${general ? 'text-shu' : 'text-ink-2'}`}>
-          {state.kind === 'done' ? state.message : general}
-        </p>
-      </div>
-    </form>
-  );
-}
+export const PlatformForm = ({ values, ...form }: PlatformFormProps) => (
+  <ActionForm {...form} typed={Object.keys(values)} className="max-w-[32rem] pt-2 pb-4">
+    {Object.entries(values).map(([name, value]) => (
+      <PlainField key={name} name={name} required defaultValue={[value].flat().join(' ')} {...fields[name as Name]} />
+    ))}
+  </ActionForm>
+);

@@ -4,10 +4,10 @@ import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
-import type { FormState } from '#contract/site/form-state.ts';
+import type { FormAction } from '#contract/site/form-state.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { missing } from '#server/refusal.ts';
-import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
+import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import { requireActor, currentCaller, type Actor } from '#server/requests/session/session.ts';
 import { answerSharing } from './agreement.ts';
@@ -28,132 +28,104 @@ import { withTerms } from './with-terms.ts';
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
 
-/** Answers a signed-in user's form. `act` checks their rights in the cohort, and `message` words its success. */
-const answer = <Input>(
+/** A signed-in user's form. `act` checks their rights in the cohort, and `message` words its success. */
+const cohortAction = <Input>(
   schema: z.ZodType<Input>,
-  data: FormData,
   act: (actor: Actor, input: Input) => Promise<CohortDone>,
   message: (input: Input) => string,
-): Promise<FormState> =>
-  answerForm(
-    {
-      schema,
-      who: requireActor,
-      async act(actor, input): Promise<Outcome> {
-        const done = await act(actor, input);
-        return done.kind === 'done' ? { kind: 'done', message: message(input) } : done;
-      },
+): FormAction =>
+  formAction({
+    schema,
+    who: requireActor,
+    async act(actor, input) {
+      const done = await act(actor, input);
+      return done.kind === 'done' ? { kind: 'done', message: message(input) } : done;
     },
-    data,
-  );
+  });
 
 /** Redirects to the new cohort's page. */
-export async function makeCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: newCohortSchema,
-      who: requireActor,
-      async act(actor, { name, source, firstDay, timeZone }): Promise<Outcome> {
-        const made = await (source ? copyCohort(actor, { source, name, firstDay }) : makeCohort(actor, name, timeZone));
-        // A redirect keeps the layout, whose menu gains Reviews and Cohorts with the first cohort. After a refusal, the
-        // form may need dates that its source has gained.
-        refresh();
-        if (made.kind === 'refused') return made;
-        redirect(`/cohorts/${made.id}`);
-      },
-    },
-    data,
-  );
-}
+export const makeCohortByForm = formAction({
+  schema: newCohortSchema,
+  who: requireActor,
+  async act(actor, { name, source, firstDay, timeZone }): Promise<Outcome> {
+    const made = await (source ? copyCohort(actor, { source, name, firstDay }) : makeCohort(actor, name, timeZone));
+    // A redirect keeps the layout, whose menu gains Reviews and Cohorts with the first cohort. After a refusal, the
+    // form may need dates that its source has gained.
+    refresh();
+    if (made.kind === 'refused') return made;
+    redirect(`/cohorts/${made.id}`);
+  },
+});
 
-/** Fields `cohort` and `name`. */
-export async function renameCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
-  const rename = (actor: Actor, { cohort, name }: { cohort: string; name: string }) =>
-    renameCohort(actor, cohort, name);
-  return answer(z.object({ cohort, name: nameSchema }), data, rename, () => 'Renamed.');
-}
+export const renameCohortByForm = cohortAction(
+  z.object({ cohort, name: nameSchema }),
+  (actor, { cohort, name }) => renameCohort(actor, cohort, name),
+  () => 'Renamed.',
+);
 
-/** Field `cohort`. */
-export async function replaceJoinCodeByForm(_state: FormState, data: FormData): Promise<FormState> {
-  const replace = (actor: Actor, { cohort }: { cohort: string }) => replaceJoinCode(actor, cohort);
-  return answer(z.object({ cohort }), data, replace, () => 'The old code no longer works.');
-}
+export const replaceJoinCodeByForm = cohortAction(
+  z.object({ cohort }),
+  (actor, { cohort }) => replaceJoinCode(actor, cohort),
+  () => 'The old code no longer works.',
+);
 
 /** Fields `cohort` and `archived`, "yes" or "no". */
-export async function archiveCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answer(
-    z.object({ cohort, archived: yesOrNo }),
-    data,
-    (actor, { cohort, archived }) => archiveCohort(actor, cohort, archived === 'yes'),
-    ({ archived }) => (archived === 'yes' ? 'Archived.' : 'Restored.'),
-  );
-}
+export const archiveCohortByForm = cohortAction(
+  z.object({ cohort, archived: yesOrNo }),
+  (actor, { cohort, archived }) => archiveCohort(actor, cohort, archived === 'yes'),
+  ({ archived }) => (archived === 'yes' ? 'Archived.' : 'Restored.'),
+);
 
 /** Field `code`, as it was typed. */
-export async function joinCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: withTerms(z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') })),
-      who: requireActor,
-      limit: 'joining',
-      async act(actor, { code }): Promise<Outcome> {
-        const joined = await joinCohort(actor, code);
-        return joined.kind === 'done' ? { kind: 'done', message: `You’ve joined ${joined.name}.` } : joined;
-      },
-    },
-    data,
-  );
-}
+export const joinCohortByForm = formAction({
+  schema: withTerms(z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') })),
+  who: requireActor,
+  limit: 'joining',
+  async act(actor, { code }): Promise<Outcome> {
+    const joined = await joinCohort(actor, code);
+    return joined.kind === 'done' ? { kind: 'done', message: `You’ve joined ${joined.name}.` } : joined;
+  },
+});
 
 /** Fields `cohort`, `email` and the tick `assistant`. The page first shows who owns the email (`findAppointeeByEmail`). */
-export async function appointInstructorByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answer(
-    z.object({ cohort, email: emailSchema, assistant: yesOrNo.optional() }),
-    data,
-    (actor, { cohort, email, assistant }) => appointInstructor(actor, cohort, email, assistant === 'yes'),
-    ({ email, assistant }) => `${email} is now an ${assistant === 'yes' ? 'assistant' : 'instructor'} in this cohort.`,
-  );
-}
+export const appointInstructorByForm = cohortAction(
+  z.object({ cohort, email: emailSchema, assistant: yesOrNo.optional() }),
+  (actor, { cohort, email, assistant }) => appointInstructor(actor, cohort, email, assistant === 'yes'),
+  ({ email, assistant }) => `${email} is now an ${assistant === 'yes' ? 'assistant' : 'instructor'} in this cohort.`,
+);
 
 /** Fields `cohort` and `account`: a learner or another instructor. */
-export async function dismissMemberByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answer(
-    z.object({ cohort, account: z.uuid('Member not found.') }),
-    data,
-    (actor, { cohort, account }) => dismissMember(actor, cohort, account),
-    () => 'Removed.',
-  );
-}
+export const dismissMemberByForm = cohortAction(
+  z.object({ cohort, account: z.uuid('Member not found.') }),
+  (actor, { cohort, account }) => dismissMember(actor, cohort, account),
+  () => 'Removed.',
+);
 
-/** Field `cohort`. Redirects to the home page. */
-export async function stepDownByForm(_state: FormState, data: FormData): Promise<FormState> {
-  const act = async (actor: Actor, { cohort }: { cohort: string }) => {
+/** Redirects to the home page, because they can no longer open the cohort's. */
+export const stepDownByForm = formAction({
+  schema: z.object({ cohort }),
+  who: requireActor,
+  async act(actor, { cohort }) {
     const done = await stepDown(actor, cohort);
-    // They can no longer open the cohort's page.
-    if (done.kind === 'done') redirect('/');
-    return done;
-  };
-  return answer(z.object({ cohort }), data, act, () => '');
-}
+    return done.kind === 'done' ? redirect('/') : done;
+  },
+});
 
-/** Field `cohort`. */
-export async function leaveCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
-  const leave = (actor: Actor, { cohort }: { cohort: string }) => leaveCohort(actor, cohort);
-  return answer(z.object({ cohort }), data, leave, () => 'You’ve left the cohort.');
-}
+export const leaveCohortByForm = cohortAction(
+  z.object({ cohort }),
+  (actor, { cohort }) => leaveCohort(actor, cohort),
+  () => 'You’ve left the cohort.',
+);
 
 /** Fields `cohort` and `shares`, "yes" or "no": whether the learner accepts today's terms. */
-export async function answerSharingByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answer(
-    withTerms(z.object({ cohort, shares: yesOrNo })),
-    data,
-    (actor, { cohort, shares }) => answerSharing(actor, cohort, shares === 'yes'),
-    ({ shares }) =>
-      shares === 'yes'
-        ? 'Your instructors can see your work, and your grades now stay with the cohort.'
-        : 'Nothing has changed. You can agree later in Settings.',
-  );
-}
+export const answerSharingByForm = cohortAction(
+  withTerms(z.object({ cohort, shares: yesOrNo })),
+  (actor, { cohort, shares }) => answerSharing(actor, cohort, shares === 'yes'),
+  ({ shares }) =>
+    shares === 'yes'
+      ? 'Your instructors can see your work, and your grades now stay with the cohort.'
+      : 'Nothing has changed. You can agree later in Settings.',
+);
 
 export type Found = CohortDone<{ appointee: Appointee }>;
 

@@ -3,9 +3,8 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { personalFieldsSchema } from '#content/course/own-incident-fields.ts';
-import type { FormState } from '#contract/site/form-state.ts';
 import { missing } from '#server/refusal.ts';
-import { answerForm } from '#server/requests/request/form-action.ts';
+import { formAction } from '#server/requests/request/form-action.ts';
 import { currentCaller, requireActor } from '#server/requests/session/session.ts';
 import { choose, type Chosen } from './choose.ts';
 import { saveOwn, type OwnSaved } from './save-own.ts';
@@ -22,33 +21,23 @@ export async function saveOwnIncident(given: unknown): Promise<OwnSaved> {
 
 const withdrawalSchema = z.object({ incident: z.uuid(missing.incident), withdrawn: z.enum(['yes', 'no']) });
 
-export async function withdrawIncidentByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: withdrawalSchema,
-      who: requireActor,
-      act: (actor, { incident, withdrawn }) => setWithdrawn(actor, incident, withdrawn === 'yes'),
-    },
-    data,
-  );
-}
+export const withdrawIncidentByForm = formAction({
+  schema: withdrawalSchema,
+  who: requireActor,
+  act: (actor, { incident, withdrawn }) => setWithdrawn(actor, incident, withdrawn === 'yes'),
+});
 
-export async function savePersonalIncidentByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: personalFieldsSchema.extend({
-        edited: z.uuid(missing.incident).optional(),
-        separate: z.stringbool().optional(),
-      }),
-      who: requireActor,
-      limit: 'writings',
-      async act(actor, fields) {
-        const saved = await savePersonal(actor, fields);
-        if (saved.kind === 'refused') return saved;
-        if (fields.edited === undefined) redirect(`/katas/outage-postmortem/${saved.slug}`);
-        return { kind: 'done', message: 'Saved.' };
-      },
-    },
-    data,
-  );
-}
+export const savePersonalIncidentByForm = formAction({
+  schema: personalFieldsSchema.extend({
+    edited: z.uuid(missing.incident).optional(),
+    separate: z.stringbool().optional(),
+  }),
+  who: requireActor,
+  limit: 'writings',
+  async act(actor, fields) {
+    const saved = await savePersonal(actor, fields);
+    if (saved.kind === 'refused') return saved;
+    if (fields.edited === undefined) redirect(`/katas/outage-postmortem/${saved.slug}`);
+    return { kind: 'done', message: 'Saved.' };
+  },
+});

@@ -2,8 +2,7 @@
 /** How instructors look after an own kata. `manageKata` checks who may call each action. */
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import type { FormState } from '#contract/site/form-state.ts';
-import { answerForm } from '#server/requests/request/form-action.ts';
+import { formAction } from '#server/requests/request/form-action.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import { currentCaller, requireActor } from '#server/requests/session/session.ts';
 import { deleteKata, ownKataSchema, showSolutions, withdrawKata, type Managed, type NamedKata } from './manage.ts';
@@ -23,21 +22,17 @@ export async function applyKataRegrade(given: NamedKata): Promise<Managed> {
 }
 
 /** Withdraws or restores it. */
-export async function withdrawKataByForm(_state: FormState, data: FormData): Promise<FormState> {
-  const schema = ownKataSchema.extend({ withdrawn: z.stringbool() });
-  return answerForm({ schema, who: requireActor, act: withdrawKata }, data);
-}
+export const withdrawKataByForm = formAction({
+  schema: ownKataSchema.extend({ withdrawn: z.stringbool() }),
+  who: requireActor,
+  act: withdrawKata,
+});
 
-export async function deleteKataByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: ownKataSchema,
-      who: requireActor,
-      async act(actor, named) {
-        const deleted = await deleteKata(actor, named);
-        return deleted.kind === 'refused' ? deleted : redirect(`/cohorts/${named.cohort}/course`);
-      },
-    },
-    data,
-  );
-}
+export const deleteKataByForm = formAction({
+  schema: ownKataSchema,
+  who: requireActor,
+  async act(actor, named) {
+    const deleted = await deleteKata(actor, named);
+    return deleted.kind === 'refused' ? deleted : redirect(`/cohorts/${named.cohort}/course`);
+  },
+});

@@ -9,11 +9,11 @@ import {
   rowsMax,
   textTooLarge,
 } from '#contract/roster/row.ts';
-import type { FormState } from '#contract/site/form-state.ts';
+import type { FormAction } from '#contract/site/form-state.ts';
 import { counted } from '#contract/text/counted.ts';
 import { refused, missing } from '#server/refusal.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
-import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
+import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import { currentCaller, requireActor, type Actor } from '#server/requests/session/session.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
@@ -115,80 +115,63 @@ async function selectManagedInvitation(actor: Actor, input: { invitation: string
 }
 
 /** Changes one invitation, if the actor manages its cohort. */
-const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
+const invitationAction = <Input extends z.infer<typeof invitationSchema>>(
   schema: z.ZodType<Input>,
-  data: FormData,
   change: (by: string, invitation: Invitation, input: Input) => Promise<Outcome>,
-) =>
-  answerForm(
-    {
-      schema,
-      who: requireActor,
-      find: { subject: selectManagedInvitation, orSay: missing.invitation },
-      act: (actor, input, invitation) => change(actor.id, invitation, input),
-    },
-    data,
-  );
+): FormAction =>
+  formAction({
+    schema,
+    who: requireActor,
+    find: { subject: selectManagedInvitation, orSay: missing.invitation },
+    act: (actor, input, invitation) => change(actor.id, invitation, input),
+  });
 
 const joined = (name: string) => refused(`${name} has already joined.`);
 
-/** Field `invitation`. The old link stops working. */
-export async function replaceLinkByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return changeInvitation(invitationSchema, data, async (by, invitation) =>
-    (await replaceLink(by, invitation))
-      ? { kind: 'done', message: `${invitation.name} has a new link. The old one no longer works.` }
-      : joined(invitation.name),
-  );
-}
+/** The old link stops working. */
+export const replaceLinkByForm = invitationAction(invitationSchema, async (by, invitation) =>
+  (await replaceLink(by, invitation))
+    ? { kind: 'done', message: `${invitation.name} has a new link. The old one no longer works.` }
+    : joined(invitation.name),
+);
 
-/** Field `invitation`. Refuses if the person has already joined. */
-export async function removeInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return changeInvitation(invitationSchema, data, async (by, invitation) =>
-    (await removeInvitation(by, invitation))
-      ? { kind: 'done', message: `${invitation.name} is no longer invited. Their link no longer works.` }
-      : joined(invitation.name),
-  );
-}
+/** Refuses if the person has already joined. */
+export const removeInvitationByForm = invitationAction(invitationSchema, async (by, invitation) =>
+  (await removeInvitation(by, invitation))
+    ? { kind: 'done', message: `${invitation.name} is no longer invited. Their link no longer works.` }
+    : joined(invitation.name),
+);
 
 /** Fields `invitation`, `name` and `email`, and optionally `studentId`, `username` and `section`. */
-export async function correctInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return changeInvitation(invitationSchema.extend(personFields), data, correctInvitation);
-}
+export const correctInvitationByForm = invitationAction(invitationSchema.extend(personFields), correctInvitation);
 
 /** Fields `invitation` and `learner`, the account of a member who is on no row of the roster. */
-export async function matchLearnerByForm(_state: FormState, data: FormData): Promise<FormState> {
-  const schema = invitationSchema.extend({ learner: z.uuid('Choose a learner.') });
-  return changeInvitation(schema, data, (by, invitation, { learner }) => matchLearner(by, invitation, learner));
-}
+export const matchLearnerByForm = invitationAction(
+  invitationSchema.extend({ learner: z.uuid('Choose a learner.') }),
+  (by, invitation, { learner }) => matchLearner(by, invitation, learner),
+);
 
 const noMail = refused('This site doesn’t send email for this cohort.');
 
-/** Field `cohort`. Emails everyone who has not had their link. */
-export async function mailInvitationsByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: z.object({ cohort: z.string() }),
-      who: requireActor,
-      find: managedCohort,
-      limit: 'mailings',
-      async act(actor, { cohort }) {
-        if (!(await cohortMails(cohort))) return noMail;
-        const count = await mailInvitations(actor.id, cohort);
-        const message = count > 0 ? `Emailing ${counted(count, 'person', 'people')}.` : 'No one is left to email.';
-        return { kind: 'done', message };
-      },
-    },
-    data,
-  );
-}
+/** Emails everyone who has not had their link. */
+export const mailInvitationsByForm = formAction({
+  schema: z.object({ cohort: z.string() }),
+  who: requireActor,
+  find: managedCohort,
+  limit: 'mailings',
+  async act(actor, { cohort }) {
+    if (!(await cohortMails(cohort))) return noMail;
+    const count = await mailInvitations(actor.id, cohort);
+    const message = count > 0 ? `Emailing ${counted(count, 'person', 'people')}.` : 'No one is left to email.';
+    return { kind: 'done', message };
+  },
+});
 
-/** Field `invitation`. Emails the link, even if it has gone before. */
-export async function mailInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return changeInvitation(invitationSchema, data, async (by, { cohortId, name, email }) => {
-    const refusal = (await cohortMails(cohortId)) ? await overLimit('mailings', by) : noMail;
-    if (refusal !== null) return refusal;
-    return (await mailInvitations(by, cohortId, email)) > 0
-      ? { kind: 'done', message: `Emailing ${name}.` }
-      : refused(`${name} has joined, is no longer listed, or already has an email on its way. Reload the page.`);
-  });
-}
+/** Emails the link, even if it has gone before. */
+export const mailInvitationByForm = invitationAction(invitationSchema, async (by, { cohortId, name, email }) => {
+  const refusal = (await cohortMails(cohortId)) ? await overLimit('mailings', by) : noMail;
+  if (refusal !== null) return refusal;
+  return (await mailInvitations(by, cohortId, email)) > 0
+    ? { kind: 'done', message: `Emailing ${name}.` }
+    : refused(`${name} has joined, is no longer listed, or already has an email on its way. Reload the page.`);
+});

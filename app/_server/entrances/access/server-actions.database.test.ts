@@ -39,7 +39,7 @@ async function enterAs(role: Role, unchanged?: Scene): Promise<Scene> {
 const names = Object.keys(serverActions) as (keyof typeof serverActions)[];
 
 // access.test.ts checks that `names` lists every action.
-it.each(names)('%s treats each role as the access table says, through answerForm or answerJson', async (name) => {
+it.each(names)('%s treats each role as the access table says, through formAction or answerJson', async (name) => {
   const found: string[] = [];
   let unchanged: Scene | undefined;
   for (const role of roles) {

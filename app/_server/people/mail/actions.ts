@@ -3,14 +3,13 @@
 import { refresh } from 'next/cache';
 import { z } from 'zod';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
-import type { FormState } from '#contract/site/form-state.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied } from '#domain/decision.ts';
 import { confirmAddress } from '#domain/mail/confirmation.ts';
 import { queueConfirmation } from '#domain/mail/outbox.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
-import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
+import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { confirmationWords } from './confirmation-words.ts';
 import { selectOwnMail } from './queries.ts';
@@ -20,75 +19,53 @@ function done(message: string): Outcome {
   return { kind: 'done', message };
 }
 
-/** No fields. */
-export async function requestConfirmationByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: z.object({}),
-      who: requireActor,
-      find: { subject: selectOwnMail, orSay: 'This site doesn’t send email to your account.' },
-      async act({ id }, _input, own) {
-        if (own.kind === 'confirmed') return done('Your address is already confirmed.');
-        const queued = await database().$transaction(async (transaction) => {
-          await transaction.$queryRaw`select id from "Account" where id = ${id}::uuid for no key update`;
-          return queueConfirmation(transaction, id);
-        });
-        return queued
-          ? done('Look for the link in your inbox.')
-          : refused('Too many links for this address. Check your spam folder, or try again in an hour.');
-      },
-    },
-    data,
-  );
-}
+export const requestConfirmationByForm = formAction({
+  schema: z.object({}),
+  who: requireActor,
+  find: { subject: selectOwnMail, orSay: 'This site doesn’t send email to your account.' },
+  async act({ id }, _input, own) {
+    if (own.kind === 'confirmed') return done('Your address is already confirmed.');
+    const queued = await database().$transaction(async (transaction) => {
+      await transaction.$queryRaw`select id from "Account" where id = ${id}::uuid for no key update`;
+      return queueConfirmation(transaction, id);
+    });
+    return queued
+      ? done('Look for the link in your inbox.')
+      : refused('Too many links for this address. Check your spam folder, or try again in an hour.');
+  },
+});
 
-/** Field `token`. */
-export async function confirmAddressByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: z.object({ token: z.string().max(200, 'This link isn’t valid.') }),
-      who: requireActor,
-      async act(actor, { token }) {
-        const state = await confirmAddress(database(), actor, token);
-        const { what, advice } = confirmationWords[state];
-        return state === 'confirmed' ? done(`${what}.`) : refused(`${what}. ${advice}`);
-      },
-    },
-    data,
-  );
-}
+export const confirmAddressByForm = formAction({
+  schema: z.object({ token: z.string().max(200, 'This link isn’t valid.') }),
+  who: requireActor,
+  async act(actor, { token }) {
+    const state = await confirmAddress(database(), actor, token);
+    const { what, advice } = confirmationWords[state];
+    return state === 'confirmed' ? done(`${what}.`) : refused(`${what}. ${advice}`);
+  },
+});
 
 /** Field `notices`: `on` or `off`. */
-export async function setNoticesByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: z.object({ notices: z.enum(['on', 'off'], 'Choose on or off.') }),
-      who: requireActor,
-      async act({ id }, { notices }) {
-        await database().account.update({ where: { id }, data: { mailNotices: notices === 'on' } });
-        return done(`Notices are ${notices}.`);
-      },
-    },
-    data,
-  );
-}
+export const setNoticesByForm = formAction({
+  schema: z.object({ notices: z.enum(['on', 'off'], 'Choose on or off.') }),
+  who: requireActor,
+  async act({ id }, { notices }) {
+    await database().account.update({ where: { id }, data: { mailNotices: notices === 'on' } });
+    return done(`Notices are ${notices}.`);
+  },
+});
 
-/** No fields. The test goes to the operator's own address, by the same path as all other mail. */
-export async function sendTestByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: z.object({}),
-      who: requireActor,
-      may({ operator }) {
-        if (!operator) return denied('Only an operator can send a test email.');
-        return mailIsOn() ? allowed : denied('Mail is off. Set SMTP_URL, and restart the site.');
-      },
-      limit: 'mailings',
-      async act({ id: accountId, email }) {
-        await database().mail.create({ data: { kind: 'test', accountId, email, createdAt: now(), dueAt: now() } });
-        return done(`Queued a test for ${email}.`);
-      },
-    },
-    data,
-  );
-}
+/** The test goes to the operator's own address, by the same path as all other mail. */
+export const sendTestByForm = formAction({
+  schema: z.object({}),
+  who: requireActor,
+  may({ operator }) {
+    if (!operator) return denied('Only an operator can send a test email.');
+    return mailIsOn() ? allowed : denied('Mail is off. Set SMTP_URL, and restart the site.');
+  },
+  limit: 'mailings',
+  async act({ id: accountId, email }) {
+    await database().mail.create({ data: { kind: 'test', accountId, email, createdAt: now(), dueAt: now() } });
+    return done(`Queued a test for ${email}.`);
+  },
+});

@@ -16,7 +16,7 @@ import { cohortOf } from '#server/work/review/testing/classroom.ts';
 import { readMailFigures } from './queries.ts';
 import { deliver, down, inMinutes, setMail, withOutbox } from './testing/outbox.ts';
 
-vi.mock('#server/requests/session/session.ts', () => ({ currentCaller: vi.fn() }));
+vi.mock('#server/requests/session/session.ts', () => ({ currentCaller: vi.fn(), requireActor: vi.fn() }));
 withOutbox();
 
 const day = 24 * 60;

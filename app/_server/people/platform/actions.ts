@@ -5,14 +5,13 @@ import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
-import type { FormState } from '#contract/site/form-state.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { issuerOf } from '#domain/platform/identity.ts';
 import { idSchema, urlSchema } from '#domain/platform/lti.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
-import { answerForm } from '#server/requests/request/form-action.ts';
+import { formAction } from '#server/requests/request/form-action.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import { isRegisteredTwice, registeredTwice } from './platforms.ts';
@@ -46,81 +45,61 @@ const find = {
 };
 
 /** Redirects to the new platform's page. */
-export async function addPlatformByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      ...byOperator,
-      schema: z.object(named),
-      async act(actor, given) {
-        const code = randomBytes(16).toString('hex');
-        const { id, name } = await database().platform.create({ data: { ...given, code, createdAt: now() } });
-        await keepChange(database(), { kind: 'platform-added', detail: { name }, by: actor.id });
-        redirect(`/platforms/${id}`);
-      },
-    },
-    data,
-  );
-}
+export const addPlatformByForm = formAction({
+  ...byOperator,
+  schema: z.object(named),
+  async act(actor, given) {
+    const code = randomBytes(16).toString('hex');
+    const { id, name } = await database().platform.create({ data: { ...given, code, createdAt: now() } });
+    await keepChange(database(), { kind: 'platform-added', detail: { name }, by: actor.id });
+    redirect(`/platforms/${id}`);
+  },
+});
 
 /** Registers a platform by hand, or corrects its registration. */
-export async function savePlatformByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      ...byOperator,
-      schema: about.extend({ ...named, ...registration }),
-      find,
-      async act(actor, { id, ...given }) {
-        if (await isRegisteredTwice(id, given.issuer, given.clientId)) return refused(registeredTwice);
-        await database().platform.update({ where: { id }, data: given });
-        await keepChange(database(), { kind: 'platform-saved', detail: { name: given.name }, by: actor.id });
-        refresh();
-        return { kind: 'done', message: 'Saved.' };
-      },
-    },
-    data,
-  );
-}
+export const savePlatformByForm = formAction({
+  ...byOperator,
+  schema: about.extend({ ...named, ...registration }),
+  find,
+  async act(actor, { id, ...given }) {
+    if (await isRegisteredTwice(id, given.issuer, given.clientId)) return refused(registeredTwice);
+    await database().platform.update({ where: { id }, data: given });
+    await keepChange(database(), { kind: 'platform-saved', detail: { name: given.name }, by: actor.id });
+    refresh();
+    return { kind: 'done', message: 'Saved.' };
+  },
+});
 
 /** Lets a person who linked the wrong account choose again. */
-export async function unlinkPersonByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      ...byOperator,
-      schema: about.extend({ email: emailSchema }),
-      find,
-      act: (actor, { id, email }, { name }) =>
-        database().$transaction(async (transaction) => {
-          const where = { issuer: issuerOf(id), account: { email } };
-          const accountId = (await transaction.identity.findFirst({ where }))?.accountId;
-          if (accountId === undefined) return refused('No account with this email is linked to this platform.');
-          await transaction.account.update({ where: { id: accountId }, data: { sessionVersion: { increment: 1 } } });
-          await transaction.identity.deleteMany({ where });
-          await transaction.launch.deleteMany({ where: { accountId } });
-          await transaction.platformLearner.deleteMany({ where: { accountId, course: { platformId: id } } });
-          await keepChange(transaction, { kind: 'person-unlinked', detail: { name }, by: actor.id, about: accountId });
-          return { kind: 'done', message: 'Unlinked and signed out.' } as const;
-        }),
-    },
-    data,
-  );
-}
+export const unlinkPersonByForm = formAction({
+  ...byOperator,
+  schema: about.extend({ email: emailSchema }),
+  find,
+  act: (actor, { id, email }, { name }) =>
+    database().$transaction(async (transaction) => {
+      const where = { issuer: issuerOf(id), account: { email } };
+      const accountId = (await transaction.identity.findFirst({ where }))?.accountId;
+      if (accountId === undefined) return refused('No account with this email is linked to this platform.');
+      await transaction.account.update({ where: { id: accountId }, data: { sessionVersion: { increment: 1 } } });
+      await transaction.identity.deleteMany({ where });
+      await transaction.launch.deleteMany({ where: { accountId } });
+      await transaction.platformLearner.deleteMany({ where: { accountId, course: { platformId: id } } });
+      await keepChange(transaction, { kind: 'person-unlinked', detail: { name }, by: actor.id, about: accountId });
+      return { kind: 'done', message: 'Unlinked and signed out.' } as const;
+    }),
+});
 
 /** Accounts, cohorts and work stay. */
-export async function removePlatformByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      ...byOperator,
-      schema: about,
-      find,
-      async act(actor, { id }, { name }) {
-        await database().$transaction([
-          database().identity.deleteMany({ where: { issuer: issuerOf(id) } }),
-          database().platform.deleteMany({ where: { id } }),
-        ]);
-        await keepChange(database(), { kind: 'platform-removed', detail: { name }, by: actor.id });
-        redirect('/installation');
-      },
-    },
-    data,
-  );
-}
+export const removePlatformByForm = formAction({
+  ...byOperator,
+  schema: about,
+  find,
+  async act(actor, { id }, { name }) {
+    await database().$transaction([
+      database().identity.deleteMany({ where: { issuer: issuerOf(id) } }),
+      database().platform.deleteMany({ where: { id } }),
+    ]);
+    await keepChange(database(), { kind: 'platform-removed', detail: { name }, by: actor.id });
+    redirect('/installation');
+  },
+});

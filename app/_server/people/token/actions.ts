@@ -4,10 +4,9 @@ import { refresh } from 'next/cache';
 import { z } from 'zod';
 import { nameSchema, proofSchema } from '#contract/account/fields.ts';
 import { lifetimesDays, scopes } from '#contract/api/token.ts';
-import type { FormState } from '#contract/site/form-state.ts';
 import { database } from '#server/database.ts';
 import { refused, signedOut } from '#server/refusal.ts';
-import { answerForm } from '#server/requests/request/form-action.ts';
+import { formAction } from '#server/requests/request/form-action.ts';
 import { currentSession, requireActor } from '#server/requests/session/session.ts';
 import { refusalOfProof } from '../account/proof.ts';
 import { createToken, listOfferedScopes, revokeToken } from './tokens.ts';
@@ -20,40 +19,29 @@ const newTokenSchema = z.object({
 });
 
 /** A token outlives its session, so its owner must first prove who they are. */
-export async function createTokenByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: newTokenSchema,
-      who: requireActor,
-      async act({ id, operator }, { current, ...wanted }) {
-        if (!(await listOfferedScopes({ id, operator })).includes(wanted.scope))
-          return refused('Only an operator or an open cohort’s instructor can push katas.');
-        const session = await currentSession();
-        if (session === null) return signedOut;
-        const refusal = await refusalOfProof(id, current);
-        if (refusal !== null) return refusal;
-        const made = await createToken(database(), { id, sessionVersion: session.version }, wanted);
-        if (made.kind === 'refused') return made;
-        refresh();
-        return { kind: 'done', message: 'Token created. Copy it now: you won’t see it again.', token: made.token };
-      },
-    },
-    data,
-  );
-}
+export const createTokenByForm = formAction({
+  schema: newTokenSchema,
+  who: requireActor,
+  async act({ id, operator }, { current, ...wanted }) {
+    if (!(await listOfferedScopes({ id, operator })).includes(wanted.scope))
+      return refused('Only an operator or an open cohort’s instructor can push katas.');
+    const session = await currentSession();
+    if (session === null) return signedOut;
+    const refusal = await refusalOfProof(id, current);
+    if (refusal !== null) return refusal;
+    const made = await createToken(database(), { id, sessionVersion: session.version }, wanted);
+    if (made.kind === 'refused') return made;
+    refresh();
+    return { kind: 'done', message: 'Token created. Copy it now: you won’t see it again.', token: made.token };
+  },
+});
 
-/** Field `id`. */
-export async function revokeTokenByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
-    {
-      schema: z.object({ id: z.uuid('Token not found.') }),
-      who: requireActor,
-      async act(actor, { id }) {
-        return (await revokeToken(actor.id, id))
-          ? { kind: 'done', message: 'Token revoked.' }
-          : refused('This token has already been revoked.');
-      },
-    },
-    data,
-  );
-}
+export const revokeTokenByForm = formAction({
+  schema: z.object({ id: z.uuid('Token not found.') }),
+  who: requireActor,
+  async act(actor, { id }) {
+    return (await revokeToken(actor.id, id))
+      ? { kind: 'done', message: 'Token revoked.' }
+      : refused('This token has already been revoked.');
+  },
+});

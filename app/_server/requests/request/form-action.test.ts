@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { denied } from '#domain/decision.ts';
-import { answerForm, type FormSteps } from './form-action.ts';
+import { formAction, type FormSteps } from './form-action.ts';
 
 const ada = { address: 'ada' };
 type Steps = FormSteps<{ name: string }, typeof ada>;
@@ -12,6 +12,8 @@ const steps = (over: Partial<Steps> = {}): Steps => ({
   act: async () => ({ kind: 'done', message: 'Done.' }),
   ...over,
 });
+
+const answerForm = (given: Steps, data: FormData) => formAction(given)({ kind: 'idle' }, data);
 
 const form = (fields: [string, string | Blob][]): FormData => {
   const data = new FormData();

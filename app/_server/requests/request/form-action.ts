@@ -1,5 +1,5 @@
-/** Answers a server action that an HTML form posts to, with or without JavaScript. */
-import { refillOf, type FormField, type FormState } from '#contract/site/form-state.ts';
+/** Builds a server action that an HTML form posts to, with or without JavaScript. */
+import { refillOf, type FormAction, type FormDone } from '#contract/site/form-state.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor, Visitor } from '../session/actor.ts';
 import { runSteps, type Steps } from './action-steps.ts';
@@ -9,24 +9,22 @@ export interface FormSteps<Input, Who, Subject = unknown> extends Steps<Input, W
   who: () => Promise<Who>;
 }
 
-/** The result of `act`. `answerForm` adds the typed values to a refusal. */
-export type Outcome = Extract<FormState, { kind: 'done' }> | (Refused & { field?: FormField; resembles?: string });
+/** The result of `act`. */
+export type Outcome = FormDone | (Refused & { field?: string; resembles?: string });
 
-/**
- * Runs `steps` on a form's fields. A refusal carries the typed values, except secrets, so the form can refill itself.
- */
-export async function answerForm<Input, Who extends Actor | Visitor, Subject>(
+/** An action that runs `steps`. Its refusals carry the typed values, except secrets, so the form can refill itself. */
+export function formAction<Input, Who extends Actor | Visitor, Subject>(
   steps: FormSteps<Input, Who, Subject>,
-  data: FormData,
-): Promise<FormState> {
-  const fields = textFields(data);
-  const outcome = await runSteps(steps, {
-    given: fields,
-    who: steps.who,
-    invalid: ({ message, path }) => ({ ...refused(message), field: path[0] as FormField | undefined }),
-  });
-  if (outcome.kind === 'done') return outcome;
-  return { ...outcome, values: refillOf(fields) };
+): FormAction {
+  return async (_before, data) => {
+    const fields = textFields(data);
+    const outcome = await runSteps(steps, {
+      given: fields,
+      who: steps.who,
+      invalid: ({ message, path }) => ({ ...refused(message), field: path[0]?.toString() }),
+    });
+    return outcome.kind === 'done' ? outcome : { ...outcome, values: refillOf(fields) };
+  };
 }
 
 /** Our forms send neither files nor repeated fields, so this drops both and the schema reports them as missing. */

@@ -1,5 +1,4 @@
 /** Creates an account and joins, with a password or through the provider. */
-import { ArrivalForm } from '#app/(account)/_enter/arrival-form.tsx';
 import { ArrivedAs } from '#app/(account)/_enter/arrived-as.tsx';
 import { NewAccountForm } from '#app/(account)/_enter/new-account-form.tsx';
 import { SignOnLink } from '#app/(account)/_enter/sign-on-link.tsx';
@@ -10,6 +9,7 @@ import { signOnByLink, signUpByLink } from '#server/cohorts/roster/join-actions.
 import { type Arrival, thisArrival } from '#server/people/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/people/sign-on/new-account.ts';
 import { asInvited } from '#server/people/sign-on/person.ts';
+import { ActionForm } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TermsField } from '#ui/sharing/terms-field.tsx';
 
@@ -50,10 +50,12 @@ async function JoinArrived({ code, known, arrival }: JoinProps & { arrival: Arri
       <h2>Create your account</h2>
       <ArrivedAs arrival={{ ...arrival, person: asInvited(arrival.person, known) }} />
       {decision.kind === 'allowed' ? (
-        <ArrivalForm
+        <ActionForm
+          look="primary"
+          size="big"
           action={signOnByLink}
           act="Join cohort"
-          fields={{ arrival: arrival.id, token: code, terms: currentTerms }}
+          hidden={{ arrival: arrival.id, token: code, terms: currentTerms }}
         />
       ) : (
         <p className="note">{decision.message}</p>

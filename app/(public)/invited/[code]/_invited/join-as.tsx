@@ -1,11 +1,9 @@
-'use client';
 /** Joins as the signed-in user, who may not be the invited person. */
-import { useActionState } from 'react';
-import { idle } from '#contract/site/form-state.ts';
 import { joinByLink } from '#server/cohorts/roster/join-actions.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { ActionForm } from '#ui/controls/form.tsx';
 import { TermsField } from '#ui/sharing/terms-field.tsx';
-import { signOut } from '#ui/shell/auth-client.ts';
+import { SignedInAs } from '#ui/shell/signed-in-as.tsx';
+import { SwitchAccount } from '#ui/shell/switch-account.tsx';
 
 interface Person {
   name: string;
@@ -17,17 +15,10 @@ interface Person {
  * link.
  */
 export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Person; invited: Person }) {
-  const [state, send, pending] = useActionState(joinByLink, idle);
   return (
     <>
       <h2>Join with your account</h2>
-      <p className="wrap-anywhere">
-        You’re signed in as{' '}
-        <b>
-          <bdi>{signedIn.name}</bdi>
-        </b>
-        , <bdi>{signedIn.email}</bdi>.
-      </p>
+      <SignedInAs actor={signedIn} />
       {signedIn.email !== invited.email && (
         <p className="note note-ochre wrap-anywhere">
           <span>
@@ -36,21 +27,10 @@ export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Pe
           </span>
         </p>
       )}
-      <form action={send} className="flex flex-col gap-2">
-        <input type="hidden" name="token" value={code} />
+      <ActionForm action={joinByLink} act="Join cohort" look="primary" size="big" hidden={{ token: code }}>
         <TermsField />
-        {state.kind === 'refused' && (
-          <p role="alert" className="note note-ochre">
-            {state.message}
-          </p>
-        )}
-        <Button type="submit" look="primary" size="big" aria-disabled={pending}>
-          {pending ? 'Joining' : 'Join cohort'}
-        </Button>
-        <Button look="ghost" onClick={() => void signOut(`/invited/${code}`)}>
-          Sign in as someone else
-        </Button>
-      </form>
+      </ActionForm>
+      <SwitchAccount back={`/invited/${code}`} />
     </>
   );
 }

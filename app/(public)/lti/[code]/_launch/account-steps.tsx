@@ -1,6 +1,7 @@
 /** The steps that give a person an account, and a learner their place in the cohort. */
 import { ProofField, WithWaysIn } from '#app/(account)/settings/proof-field.tsx';
 import { signInPath } from '#contract/account/own-path.ts';
+import { currentTerms } from '#contract/teaching/terms.ts';
 import { joinByLaunch, linkAccountByLaunch, signUpByLaunch } from '#server/entrances/lti/actions.ts';
 import { type Launch, signedInSince } from '#server/entrances/lti/launches.ts';
 import { ownWaysIn } from '#server/people/account/proof.ts';
@@ -8,22 +9,27 @@ import { isNamed } from '#server/people/sign-on/person.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { EmailField, Field } from '#ui/controls/field.tsx';
-import { TermsField } from '#ui/sharing/terms-field.tsx';
-import { LaunchForm, SignOut } from './launch-form.tsx';
-import { Narrow, SignedInAs, Welcome } from './layouts.tsx';
+import { ActionForm } from '#ui/controls/form.tsx';
+import { SignedInAs } from '#ui/shell/signed-in-as.tsx';
+import { SwitchAccount } from '#ui/shell/switch-account.tsx';
+import { Narrow, Welcome } from './layouts.tsx';
+
+/** `Welcome` shows the terms. */
+const formOf = ({ id }: Launch) =>
+  ({ look: 'primary', size: 'big', hidden: { launch: id, terms: currentTerms } }) as const;
 
 const labelOf = ({ message }: Launch, act: string): string => (message.role === 'learner' ? `${act} and join` : act);
 
 export function CreateAccount({ launch }: { launch: Launch }) {
   const { person } = launch.message;
   const name = isNamed(person) ? person.name : '';
+  const act = labelOf(launch, 'Create account');
   return (
     <Welcome launch={launch}>
-      <LaunchForm action={signUpByLaunch} launch={launch.id} act={labelOf(launch, 'Create account')}>
-        <TermsField />
+      <ActionForm action={signUpByLaunch} {...formOf(launch)} act={act} typed={['name', 'email']}>
         <Field label="Name" name="name" autoComplete="name" required defaultValue={name} />
         <EmailField label="Email" name="email" required defaultValue={person.email ?? ''} readOnly={!!person.email} />
-      </LaunchForm>
+      </ActionForm>
       <p className="text-13">
         Worked here before? <a href={signInPath(`/lti/${launch.id}`)}>Sign in</a> to keep your work.
       </p>
@@ -40,15 +46,14 @@ export async function LinkAccount({ launch, actor }: { launch: Launch; actor: Ac
         This lets {email ? `${name} (${email})` : 'the person who clicked the link'} open that account from{' '}
         {launch.platform.name}. Continue only if both are you.
       </p>
-      <LaunchForm action={linkAccountByLaunch} launch={launch.id} act={labelOf(launch, 'Link account')}>
-        <TermsField />
+      <ActionForm action={linkAccountByLaunch} {...formOf(launch)} act={labelOf(launch, 'Link account')}>
         {!(await signedInSince(launch, actor)) && (
           <WithWaysIn ways={await ownWaysIn(actor.id)}>
             <ProofField back={`/lti/${launch.id}`} />
           </WithWaysIn>
         )}
-      </LaunchForm>
-      <SignOut launch={launch.id} />
+      </ActionForm>
+      <SwitchAccount back={`/lti/${launch.id}`} />
     </Welcome>
   );
 }
@@ -56,9 +61,7 @@ export async function LinkAccount({ launch, actor }: { launch: Launch; actor: Ac
 export const Join = ({ launch, actor }: { launch: Launch; actor: Actor }) => (
   <Welcome launch={launch}>
     <SignedInAs actor={actor} />
-    <LaunchForm action={joinByLaunch} launch={launch.id} act="Join cohort">
-      <TermsField />
-    </LaunchForm>
+    <ActionForm action={joinByLaunch} {...formOf(launch)} act="Join cohort" />
   </Welcome>
 );
 
@@ -67,7 +70,7 @@ export const SignInFirst = ({ launch, actor, why }: { launch: Launch; actor: Act
     <p>{why}</p>
     {actor && <SignedInAs actor={actor} />}
     {actor ? (
-      <SignOut launch={launch.id} />
+      <SwitchAccount back={`/lti/${launch.id}`} />
     ) : (
       <a href={signInPath(`/lti/${launch.id}`)} className={buttonClass({ look: 'primary', size: 'big' })}>
         Sign in

@@ -1,32 +1,25 @@
 /** An instructor's steps: they link their course to a cohort, and choose its assignments. */
-import type { ComponentProps } from 'react';
 import { MakeCohort } from '#app/(teach)/cohorts/_cohort/make-cohort.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { AssignmentLink } from '#domain/platform/links.ts';
-import { chooseByLaunch, makeCohortByLaunch, pickCohortByLaunch } from '#server/entrances/lti/actions.ts';
+import { makeCohortByLaunch, pickCohortByLaunch } from '#server/entrances/lti/actions.ts';
 import type { Launch } from '#server/entrances/lti/launches.ts';
 import { listChoices } from '#server/entrances/lti/link-course.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
+import { Choice } from '#ui/controls/choice.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
+import { ActionForm } from '#ui/controls/form.tsx';
+import { SignedInAs } from '#ui/shell/signed-in-as.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
-import { LaunchForm } from './launch-form.tsx';
-import { Narrow, SignedInAs } from './layouts.tsx';
-
-const Option = ({ label, note, ...input }: ComponentProps<'input'> & { label: string; note: string }) => (
-  <label className="flex cursor-pointer items-start gap-3 border-t border-line py-2">
-    <input className="mt-0.5 size-4 flex-none accent-ai" {...input} />
-    <span>
-      <bdi>{visibleText(label)}</bdi>
-      <span className="block text-12 text-ink-2">{note}</span>
-    </span>
-  </label>
-);
+import { ChooseForm } from './choose-form.tsx';
+import { Narrow } from './layouts.tsx';
 
 export async function LinkCourse({ launch, actor }: { launch: Launch; actor: Actor }) {
   const { existing, sources, original } = await listChoices(launch, actor);
   const { title } = launch.message.course;
+  const hidden = { launch: launch.id };
   return (
     <Narrow title={`Set up ${title}`}>
       <p className="text-ink-2">
@@ -39,21 +32,17 @@ export async function LinkCourse({ launch, actor }: { launch: Launch; actor: Act
       )}
       {existing.length > 0 && (
         <Fold title="Use a cohort that you already teach" aside={existing.length}>
-          <div className="pb-4">
-            <LaunchForm action={pickCohortByLaunch} launch={launch.id} act="Use this cohort">
-              <fieldset aria-label="Cohort">
-                {existing.map(({ id, name, courses }) => {
-                  const note = courses.length > 0 ? `Already linked to ${listedNames(courses)}` : '';
-                  return <Option key={id} type="radio" name="cohort" value={id} required label={name} note={note} />;
-                })}
-              </fieldset>
-            </LaunchForm>
-          </div>
+          <ActionForm action={pickCohortByLaunch} hidden={hidden} className="pb-4" act="Use this cohort">
+            <fieldset aria-label="Cohort">
+              {existing.map(({ id, name, courses }) => {
+                const note = courses.length > 0 ? `Already linked to ${listedNames(courses)}` : '';
+                return <Choice key={id} name="cohort" value={id} required label={visibleText(name)} note={note} />;
+              })}
+            </fieldset>
+          </ActionForm>
         </Fold>
       )}
-      <MakeCohort action={makeCohortByLaunch} sources={sources} copy={original} name={title}>
-        <input type="hidden" name="launch" value={launch.id} />
-      </MakeCohort>
+      <MakeCohort action={makeCohortByLaunch} sources={sources} copy={original} name={title} hidden={hidden} />
     </Narrow>
   );
 }
@@ -81,14 +70,14 @@ export function Choose({ launch, cohort, links }: ChooseProps) {
         </a>{' '}
         first.
       </p>
-      <LaunchForm action={chooseByLaunch} launch={launch.id} act={`Add to ${launch.platform.name}`}>
-        <fieldset aria-label="Assignments" className="border-b border-line">
+      <ChooseForm launch={launch.id} act={`Add to ${launch.platform.name}`}>
+        <fieldset aria-label="Assignments">
           {links.map((link) => {
-            const input = several ? { type: 'checkbox', name: link.key } : { type: 'radio', name: 'link' };
-            return <Option key={link.key} {...input} value={link.key} label={link.title} note={noteOn(link)} />;
+            const input = { type: several ? 'checkbox' : 'radio', name: several ? link.key : 'link', value: link.key };
+            return <Choice key={link.key} {...input} label={visibleText(link.title)} note={noteOn(link)} />;
           })}
         </fieldset>
-      </LaunchForm>
+      </ChooseForm>
     </Narrow>
   );
 }

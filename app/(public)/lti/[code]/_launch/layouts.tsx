@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Launch } from '#server/entrances/lti/launches.ts';
-import type { Actor } from '#server/requests/session/actor.ts';
 import { JoinLayout } from '#ui/sharing/join-layout.tsx';
 
 export const Narrow = ({ title, children }: { title: string; children: ReactNode }) => (
@@ -21,9 +20,3 @@ export function Welcome({ launch: { message, course, platform }, children }: { l
     </JoinLayout>
   );
 }
-
-export const SignedInAs = ({ actor }: { actor: Actor }) => (
-  <p>
-    You’re signed in here as <bdi className="font-medium">{visibleText(actor.name)}</bdi>, <bdi>{actor.email}</bdi>.
-  </p>
-);

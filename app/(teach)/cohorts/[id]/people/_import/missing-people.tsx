@@ -6,6 +6,7 @@
 import { useId } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { Choice } from '#ui/controls/choice.tsx';
 import type { Review } from './sheet.ts';
 
 const shownNames = 12;
@@ -17,16 +18,7 @@ export function MissingPeople({ review, onChoose }: { review: Review; onChoose: 
   const { dropped, missing, whole } = review;
   const id = useId();
   const choice = (value: boolean, label: string) => (
-    <label className="mt-2 flex items-start gap-2 text-13 max-wide:py-2">
-      <input
-        type="radio"
-        className="mt-0.5 size-4 flex-none accent-ai"
-        name={id}
-        checked={whole === value}
-        onChange={() => onChoose(value)}
-      />
-      <span>{label}</span>
-    </label>
+    <Choice label={label} name={id} checked={whole === value} onChange={() => onChoose(value)} />
   );
   return (
     <>
@@ -40,7 +32,7 @@ export function MissingPeople({ review, onChoose }: { review: Review; onChoose: 
         </section>
       )}
       {missing.length > 0 && (
-        <fieldset className="mt-6">
+        <fieldset className="mt-6 text-13">
           <legend className="text-14 font-semibold">
             {people(missing)} invited earlier {are(missing)} not on this list
           </legend>

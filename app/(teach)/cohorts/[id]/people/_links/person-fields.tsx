@@ -1,7 +1,6 @@
 'use client';
 /** The fields of the dialogs that change one row of the roster. */
-import { useState } from 'react';
-import { KeptField } from '#app/(teach)/cohorts/_forms/kept-field.tsx';
+import { PlainField } from '#ui/controls/field.tsx';
 import { Select } from '#ui/controls/select.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { plainName } from '#contract/roster/compare.ts';
@@ -12,11 +11,17 @@ export function CorrectFields({ person }: { person: Person }) {
   return (
     <>
       <p>{person.code === null ? 'This changes the roster, not their account.' : 'The link stays the same.'}</p>
-      <KeptField label="Name" name="name" initial={person.name} required data-first-focus={isSettled || undefined} />
-      <KeptField
+      <PlainField
+        label="Name"
+        name="name"
+        defaultValue={person.name}
+        required
+        data-first-focus={isSettled || undefined}
+      />
+      <PlainField
         label="Email"
         name="email"
-        initial={person.email}
+        defaultValue={person.email}
         required
         inputMode="email"
         autoCapitalize="none"
@@ -24,13 +29,13 @@ export function CorrectFields({ person }: { person: Person }) {
         data-first-focus={!isSettled || undefined}
       />
       <div className="grid grid-cols-2 gap-3">
-        <KeptField label="Student ID" name="studentId" initial={person.studentId ?? ''} />
-        <KeptField label="Section" name="section" initial={person.section ?? ''} />
+        <PlainField label="Student ID" name="studentId" defaultValue={person.studentId ?? ''} />
+        <PlainField label="Section" name="section" defaultValue={person.section ?? ''} />
       </div>
-      <KeptField
+      <PlainField
         label="Username on your learning platform"
         name="username"
-        initial={person.username ?? ''}
+        defaultValue={person.username ?? ''}
         autoCapitalize="none"
       />
     </>
@@ -41,7 +46,6 @@ export function MatchField({ person, unmatched }: { person: Person; unmatched: r
   const namesakes = unmatched.filter(({ name }) => plainName(name) === plainName(person.name));
   const likely =
     unmatched.find(({ email }) => email === person.email) ?? (namesakes.length === 1 ? namesakes[0] : null);
-  const [learner, setLearner] = useState(likely?.account!.id ?? '');
   return (
     <>
       <p>
@@ -50,7 +54,7 @@ export function MatchField({ person, unmatched }: { person: Person; unmatched: r
       </p>
       <label>
         <span className="field-label">Learner who joined by the code</span>
-        <Select data-first-focus name="learner" required value={learner} onChoose={setLearner}>
+        <Select data-first-focus name="learner" required defaultValue={likely?.account!.id}>
           <option value="">Choose a learner</option>
           {unmatched.map(({ account, name, email }) => (
             <option key={account!.id} value={account!.id}>

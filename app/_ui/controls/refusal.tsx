@@ -1,6 +1,6 @@
 /** An error that belongs to no single field. Screen readers announce it when it appears. */
 import { X } from 'lucide-react';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { smallIcon } from '../signs/icon.ts';
 
 export function Refusal({ message }: { message: string | null }) {
   return (
