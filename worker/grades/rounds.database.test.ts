@@ -1,88 +1,19 @@
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import { type AddressInfo, connect } from 'node:net';
-import Papa from 'papaparse';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import SentGradesPage from '#app/(teach)/cohorts/[id]/platform/page.tsx';
-import { gradesOf } from '#content/course/grade.ts';
-import { byDepth } from '#contract/testing/depth.ts';
+import { expect, test, vi } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
-import { withClock } from '#domain/clock.ts';
-import { type Dialect, shownIn } from '#domain/platform/testing/gradebook.ts';
-import { randomOf } from '#grader/sim/random.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
-import { enrol } from '#server/cohorts/cohort/members.ts';
-import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
-import { firstClick, linkedCourse, post, registeredPlatform } from '#server/entrances/lti/testing/journey.ts';
-import { signInAs, storedCourse, type TestPlatform, withLaunches } from '#server/entrances/lti/testing/journey.ts';
+import { firstClick } from '#server/entrances/lti/testing/journey.ts';
+import { withLaunches } from '#server/entrances/lti/testing/journey.ts';
 import { listPlatforms } from '#server/people/platform/platforms.ts';
-import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { checkGradebook } from '#server/summaries/gradebook/actions.ts';
-import { selectGradebookFile } from '#server/summaries/gradebook/select-gradebook.ts';
-import { openTerm, takeTurn, termDay } from '#server/summaries/gradebook/testing/random-term.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
-import { resendGradesByForm } from '#server/summaries/sent-grades/actions.ts';
-import { someActor } from '#server/testing/database.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
-import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
-import { runDueRounds } from './rounds.ts';
+import { dialects, kata, overdue, postsTo, someClass } from './testing/some-class.ts';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
-vi.mock('#content/course/grade.ts', { spy: true });
 
 withLaunches();
-
-const kata = 'raft-election';
-const dialects = ['moodle', 'canvas', 'brightspace'] as const;
-const postsTo = ({ asked }: TestPlatform) => asked.filter((path) => path.endsWith('/scores')).length;
-
-/** One clock for the site and the platform. `round` lets time pass, by default as much as between two rounds. */
-function timeFor(platform: TestPlatform, start: Date) {
-  let nowMs = start.getTime();
-  platform.clock = () => nowMs;
-  const at = <Result>(work: () => Result) => withClock(new Date(nowMs), work);
-  async function round(afterMs = 20_000) {
-    nowMs += afterMs;
-    await at(() => runDueRounds(database(), (line) => expect(line).toContain('step failed')));
-  }
-  return { at, round };
-}
-
-/** It is 10:00, and one learner has come to Raft, for 20 points. */
-async function someClass(terms: object = {}, dialect?: Dialect) {
-  const platform = await registeredPlatform(dialect);
-  const taught = await someCohort();
-  const learner = await someActor();
-  const { cohort, instructor } = taught;
-  const { at, round } = timeFor(platform, examMinute(0));
-  await database().assignment.create({ data: { cohortId: cohort, kata, title: 'Week 2', points: 20, ...terms } });
-  const { id, course, link } = await at(() => storedCourse(platform, taught));
-  const user = platform.addUser('Learner');
-  await at(() => enrol(cohort, learner));
-  await database().platformLearner.create({ data: { courseId: id, accountId: learner.id, subject: user.sub } });
-  const column = link.column!;
-  return {
-    ...taught,
-    id,
-    platform,
-    learner,
-    column,
-    at,
-    round,
-    clicked: { user, course, link },
-    cell: () => column.cells.get(user.sub)!,
-    shownAfter: (ms?: number) => round(ms).then(() => shownIn(column, user.sub)),
-    adjust: (points: number) => at(() => adjustAs(instructor, cohort, [learner], { points: String(points) })),
-    undo: () => database().adjustment.deleteMany(),
-    page: async () => (await at(() => readPage(SentGradesPage, instructor, { params: { id: cohort } }))).text,
-    resend: () => signInAs(instructor).then(() => at(() => post(resendGradesByForm, { course: id }))),
-  };
-}
-
-const overdue = { due: '2026-03-01T09:00' };
 
 test.each(dialects)('%s gets a regrade, a correction and its undoing, each in one round', async (dialect) => {
   const { learner, cohort, platform, shownAfter, adjust, undo, page } = await someClass({ points: 150 }, dialect);
@@ -149,6 +80,7 @@ test('somebody off the roster gets their points, but no 0 for missing work', asy
   const { id } = await database().invitation.create({ data: row });
   expect(await shownAfter()).toBeNull();
   expect(await page()).toMatch(/match them to the roster.*Somebody/);
+  expect(await checkGradebook({ cohort })).toMatchObject({ caveats: { offRoster: [{ name: 'Somebody' }] } });
   await adjust(5);
   expect(await shownAfter()).toBe(5);
   await adjust(0);
@@ -300,11 +232,13 @@ test('the operator learns that Moodle cannot fetch our keys, and no token goes t
 });
 
 test('a paused course sends nothing until its instructor says so', async () => {
-  const { id, shownAfter, resend } = await someClass(overdue);
+  const { id, cohort, shownAfter, resend } = await someClass(overdue);
   await database().platformCourse.update({ where: { id }, data: { dueAt: null } });
   expect(await shownAfter(dayMs)).toBeNull();
   await resend();
   expect(await shownAfter()).toBe(0);
+  const where = { cohortId: cohort, kind: { startsWith: 'grades-' } };
+  expect(await database().change.findMany({ where })).toMatchObject([{ kind: 'grades-resumed' }]);
 });
 
 test('a click corrects the assignment of a column whose link was chosen again', async () => {
@@ -333,106 +267,4 @@ test('a silent platform holds up no other, and no second worker takes its course
   expect(await quick.shownAfter(minuteMs)).toBe(7);
   released.resolve();
   expect([await hanging, postsTo(slow.platform)]).toEqual([0, 1]);
-});
-
-test('with 600 learners and no change, a round posts no score and computes no grade @slow', async () => {
-  const { id, cohort: cohortId, platform, round, adjust } = await someClass(overdue);
-  await round();
-  const users = Array.from({ length: 599 }, () => platform.addUser('Learner'));
-  const accounts = await database().account.createManyAndReturn({
-    data: users.map(({ sub, email }) => ({ name: sub, email })),
-  });
-  await database().membership.createMany({
-    data: accounts.map((one) => ({ cohortId, accountId: one.id, role: 'learner', sharesSince: examMinute(0) })),
-  });
-  await database().platformLearner.createMany({
-    data: accounts.map((one) => ({ courseId: id, accountId: one.id, subject: one.name })),
-  });
-  async function workOf(afterMs?: number) {
-    platform.asked.length = 0;
-    vi.mocked(gradesOf).mockClear();
-    await round(afterMs);
-    return { posts: postsTo(platform), grades: vi.mocked(gradesOf).mock.calls.length };
-  }
-  expect(await workOf()).toEqual({ posts: 599, grades: 600 });
-  expect([await workOf(), platform.asked]).toEqual([{ posts: 0, grades: 0 }, []]);
-  expect(await workOf(dayMs)).toEqual({ posts: 0, grades: 0 });
-  await adjust(3);
-  expect(await workOf()).toMatchObject({ posts: 1 });
-});
-
-const terms = Array.from({ length: byDepth(2, 12) }, (_, seed) => [dialects[seed % 3]!, seed] as const);
-
-test.each(terms)(
-  '%s ends a term of lost answers with the grades of our file (seed %i) @slow',
-  async (dialect, seed) => {
-    const platform = await registeredPlatform(dialect);
-    const { at, round } = timeFor(platform, new Date(`${termDay}T10:00Z`));
-    const { learners, cohorts } = await at(() => openTerm(kata, true));
-    const cohort = cohorts[(seed + 1) % 2]!;
-    const { course, link } = await at(() =>
-      linkedCourse(platform, { ...cohort, cohort: cohort.id }, [kata, `${kata}--2`]),
-    );
-    const users = learners.map(({ email }) => platform.addUser('Learner', { name: email }));
-    for (const [index, user] of users.entries())
-      await at(() => firstClick(platform, { user, course, link }, learners[index]));
-
-    const random = randomOf(seed);
-    const { meddle } = platform;
-    const delayed: (() => Promise<unknown>)[] = [];
-    let lost = 0;
-    const weathers: (typeof meddle)[] = [
-      meddle,
-      async () => null,
-      async (path, answer) => (path.endsWith('/scores') ? answer().then(() => (lost++, null)) : answer()),
-      async (path, answer) => (path.endsWith('/scores') ? (delayed.push(answer), null) : answer()),
-    ];
-    for (let turn = 1; turn <= 36; turn++) {
-      for (const learner of learners) await at(() => takeTurn({ random, kata, learner, cohort }));
-      // Most acts move no points, so one grade also changes often, and often changes back.
-      await at(() => adjustAs(cohort.instructor, cohort.id, learners.slice(1), { points: random.pick(['0', '7.5']) }));
-      platform.meddle = random.pick(weathers);
-      await round(15_000);
-      if (turn % 12 > 0) continue;
-      platform.meddle = meddle;
-      await round(30_000);
-      for (const arrive of delayed.splice(0)) await arrive();
-      const file = await at(() => selectGradebookFile(cohort.instructor, cohort.id, 'gradebook-moodle.csv'));
-      const { data } = Papa.parse<Record<string, string>>(
-        await new Response((file as { body: ReadableStream }).body).text(),
-        { header: true },
-      );
-      for (const { sub, name } of users)
-        for (const { title, column } of course.links)
-          expect(String(shownIn(column!, sub) ?? '-')).toBe(data.find((row) => row['Email address'] === name)![title]);
-    }
-    expect(lost).toBeGreaterThan(0);
-    expect(await database().score.count({ where: { state: { not: 'sent' } } })).toBe(0);
-  },
-);
-
-test('the worker’s process sends a grade through the operator’s proxy @slow', async () => {
-  const { platform, column, clicked, adjust } = await someClass();
-  await adjust(11);
-  platform.clock = () => Date.now();
-  const tunnels: string[] = [];
-  const proxy = createServer().on('connect', ({ url }, socket) => {
-    tunnels.push(`http://${url}`);
-    socket.on('error', () => {}).write('HTTP/1.1 200 OK\r\n\r\n');
-    socket.pipe(connect(Number(new URL(platform.origin).port), '127.0.0.1').on('error', () => {})).pipe(socket);
-  });
-  await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  const HTTP_PROXY = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-  const env = {
-    NODE_ENV: 'test',
-    DATABASE_URL: process.env['DATABASE_URL'],
-    NODE_USE_ENV_PROXY: '1',
-    HTTP_PROXY,
-  } as const;
-  const worker = fork('worker/grades/main.ts', { env, execArgv: [], silent: true });
-  onTestFinished(() => void (worker.kill(), proxy.close()));
-  await expect.poll(() => shownIn(column, clicked.user.sub), { timeout: 60_000 }).toBe(11);
-  expect(new Set(tunnels)).toEqual(new Set([platform.origin]));
-  worker.disconnect();
-  expect(await once(worker, 'exit')).toEqual([0, null]);
 });
