@@ -5,6 +5,13 @@ import { supervise, type Supervised, type SuperviseOptions } from '../supervise.
 
 const lookMs = 20_000;
 
+/** False during a database's outage, which the site reports itself. */
+async function hasPlatform(databaseUrl: string, signal: AbortSignal): Promise<boolean> {
+  const query = 'select from "Platform" where "clientId" is not null';
+  const found = await withConnection(databaseUrl, (client) => client.query(query), signal).catch(() => null);
+  return Boolean(found?.rowCount);
+}
+
 export function superviseGradeWorker(
   databaseUrl: string,
   options: Pick<SuperviseOptions, 'env' | 'log'>,
@@ -13,19 +20,8 @@ export function superviseGradeWorker(
   const { signal } = stopping;
   let worker: Supervised | undefined;
 
-  // The site reports a database's outage itself.
-  const isNeeded = (): Promise<boolean> =>
-    withConnection(
-      databaseUrl,
-      (client) => client.query('select from "Platform" where "clientId" is not null'),
-      signal,
-    ).then(
-      ({ rowCount }) => Boolean(rowCount),
-      () => false,
-    );
-
   async function startWhenNeeded(): Promise<void> {
-    while (!signal.aborted && !(await isNeeded())) await pause(lookMs, null, { ref: false });
+    while (!signal.aborted && !(await hasPlatform(databaseUrl, signal))) await pause(lookMs, null, { ref: false });
     if (!signal.aborted)
       worker = supervise({ ...options, name: 'The grade worker', arguments: ['worker/grades/main.ts'] });
   }
