@@ -43,7 +43,9 @@ export function createPrisma(databaseUrl: string, program: Program = 'command', 
     ? new Adapter({ ...options, ...lasting }, { statementNameGenerator: ({ sql, args }) => nameOf(sql, args) })
     : new Adapter(options);
   // Prisma's own 2 s would refuse saves and submissions just when a whole class is at work.
-  const client = new PrismaClient({ adapter, transactionOptions: { maxWait: poolMs } });
+  const transactionOptions = { maxWait: poolMs };
+  // Outside production, the default format would capture a stack for every statement.
+  const client = new PrismaClient({ adapter, transactionOptions, errorFormat: 'minimal' });
 
   async function $select<Rows>(strings: TemplateStringsArray, ...parts: unknown[]): Promise<Rows> {
     if (adapter.pool === undefined || adapter.pool.ending) await client.$connect();
