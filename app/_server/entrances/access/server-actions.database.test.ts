@@ -30,23 +30,54 @@ beforeAll(() => {
 
 /** Puts the role's session in the browser. Creates a scene, unless it gets one that no call has changed. */
 async function enterAs(role: Role, unchanged?: Scene): Promise<Scene> {
-  const reused = unchanged && role !== 'unagreed';
-  const scene = reused ? { ...unchanged, cookie: await unchanged.cookieOf(role) } : await someScene(role);
+  const scene = unchanged ? { ...unchanged, cookie: await unchanged.cookieOf(role) } : await someScene(role);
+  // This role comes last, so no other gets its scene.
+  if (unchanged && role === 'unagreed')
+    await database().membership.updateMany({ where: { cohortId: scene.cohort }, data: { sharesSince: null } });
   browser.cookie = scene.cookie;
   return scene;
 }
 
 const names = Object.keys(serverActions) as (keyof typeof serverActions)[];
 
+/**
+ * The actions that instructors or operators may call and learners may not. Those that only read, look up or join change
+ * nothing for anyone else.
+ */
+const acts = names.filter((name) => {
+  const [, owner, classmate, instructor, , , operator]: Row<Effect> = serverActions[name];
+  const forLearners = owner === 'done' || classmate === 'done';
+  return !forLearners && (instructor === 'done' || operator === 'done');
+});
+const changesNobodyElse: readonly string[] = [
+  'adjustment/loadChoices',
+  'cohort/findAppointeeByEmail',
+  'cohort/joinCohortByForm',
+  'gradebook/checkArchiving',
+  'gradebook/checkGradebook',
+  'kata/startKataRegrade',
+  'mail/sendTestByForm',
+  'other-window/loadWindows',
+  'review/keepOpen',
+  'review/saveRemark',
+  'review/removeRemark',
+  'roster/readRoster',
+  'roster/joinByLink',
+];
+
 // access.test.ts checks that `names` lists every action.
-it.each(names)('%s treats each role as the access table says, through formAction or answerJson', async (name) => {
+it.each(names)('%s treats each role as the access table says, and logs what staff change', async (name) => {
+  const logger = (serverActions[name] as Row<Effect>)[3] === 'done' ? 'instructor' : 'operator';
   const found: string[] = [];
   let unchanged: Scene | undefined;
   for (const role of roles) {
     const scene = await enterAs(role, unchanged);
+    const isLogged = role === logger && acts.includes(name) && !changesNobodyElse.includes(name);
+    const logged = isLogged ? await database().change.count() : null;
     vi.mocked(runSteps).mockClear();
     const effect = await effectOf(calls[name](scene));
     if (role === 'owner') expect(runSteps).toHaveBeenCalledOnce();
+    if (logged !== null) expect(await database().change.count()).toBe(logged + 1);
     found.push(`${role}: ${effect}`);
     unchanged = effect === 'done' ? undefined : scene;
   }
@@ -74,39 +105,6 @@ it.each(names)('%s does not throw on an input that the database cannot store @sl
   });
   await effectOf(calls[name](scene));
   expect(faults).toEqual([]);
-});
-
-/**
- * The actions that instructors or operators may call and learners may not. Those that only read, look up or join change
- * nothing for anyone else.
- */
-const acts = names.filter((name) => {
-  const [, owner, classmate, instructor, , , operator]: Row<Effect> = serverActions[name];
-  const forLearners = owner === 'done' || classmate === 'done';
-  return !forLearners && (instructor === 'done' || operator === 'done');
-});
-const changesNobodyElse: readonly string[] = [
-  'adjustment/loadChoices',
-  'cohort/findAppointeeByEmail',
-  'cohort/joinCohortByForm',
-  'gradebook/checkArchiving',
-  'gradebook/checkGradebook',
-  'kata/startKataRegrade',
-  'mail/sendTestByForm',
-  'other-window/loadWindows',
-  'review/keepOpen',
-  'review/saveRemark',
-  'review/removeRemark',
-  'roster/readRoster',
-  'roster/joinByLink',
-];
-
-it.each(acts.filter((name) => !changesNobodyElse.includes(name)))('%s writes to the change log', async (name) => {
-  const role = (serverActions[name] as Row<Effect>)[3] === 'done' ? 'instructor' : 'operator';
-  const scene = await enterAs(role);
-  const before = await database().change.count();
-  expect(await effectOf(calls[name](scene))).toBe('done');
-  expect(await database().change.count()).toBe(before + 1);
 });
 
 it('invited people can create an account while sign-up is closed', async () => {
