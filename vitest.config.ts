@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { lightOptimising, thriftyHeap } from './ops/checks/v8-flags.ts';
 
 const database = '**/*.database.test.ts';
 /** Tests that start processes or keep state for their module's lifetime. */
@@ -31,14 +32,14 @@ const shared = {
   isolate: false,
   // isolated-vm loads only in its own process, and only if Node starts without its snapshot.
   pool: 'forks' as const,
-  execArgv: ['--no-node-snapshot', ...briefOptimising],
+  execArgv: ['--no-node-snapshot', ...briefOptimising, ...thriftyHeap],
   // Only a hanging test takes this long, so no test fails because the machine is slow or busy.
   testTimeout: 120_000,
   hookTimeout: 120_000,
 };
 
-/** V8 would take longer to optimise Prisma's and Ruff's WebAssembly than the tests take to run it. */
-const unoptimisedWasm = [...shared.execArgv, '--liftoff-only'];
+/** Only the judge's suites have loops that repay more. */
+const lightlyOptimised = [...shared.execArgv, ...lightOptimising];
 
 const root = import.meta.dirname.replace(/\W/g, '\\$&');
 const folders = '(content|contract|grader|prisma|domain|app/_server/cohorts/roster/reading)';
@@ -68,7 +69,7 @@ export default defineConfig({
           include: [database],
           exclude: ignored,
           globalSetup: 'prisma/testing/global-setup.ts',
-          execArgv: unoptimisedWasm,
+          execArgv: lightlyOptimised,
         },
       },
       { test: { ...judging, name: 'judge', include: judge, exclude: [...ignored, database, content] } },
@@ -79,7 +80,7 @@ export default defineConfig({
           name: 'unit',
           include: ['**/*.test.{ts,tsx}'],
           exclude: [...ignored, database, ...judge, ...mocking],
-          execArgv: unoptimisedWasm,
+          execArgv: lightlyOptimised,
         },
       },
     ],

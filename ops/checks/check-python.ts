@@ -53,6 +53,7 @@ function typeProblems(): string[] {
   const checker = fileURLToPath(import.meta.resolve('basedpyright/index.js'));
   // With an empty PATH it finds no Python, so the machine's packages cannot change the result.
   const options = { cwd: root, env: { ...process.env, PATH: '' }, encoding: 'utf8' } as const;
-  const { status, stdout, stderr } = spawnSync(process.execPath, [checker, '--project', root, '--warnings'], options);
+  const args = [...process.execArgv, checker, '--project', root, '--warnings'];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
   return status === 0 ? [] : [`${stdout}${stderr}`.replaceAll(`${root}/`, '').trim()];
 }

@@ -6,6 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { beginStep } from '../build/progress.cjs';
 import { root } from '../build/root.ts';
 import { countIn } from './test-progress.ts';
+import { lightOptimising, thriftyHeap } from './v8-flags.ts';
 
 /** A failed check: one line, and its tool's output. */
 export class StepFailure extends Error {
@@ -27,11 +28,14 @@ export interface Step {
   yields?: boolean;
 }
 
-export const toolStep = (name: string, program: string, ...args: string[]): Step => ({
+export const scriptStep = (name: string, file: string, ...args: string[]): Step => ({
   name,
-  command: join(root, 'node_modules/.bin', program),
-  args,
+  command: process.execPath,
+  args: [...thriftyHeap, ...lightOptimising, file, ...args],
 });
+
+export const toolStep = (name: string, program: string, ...args: string[]): Step =>
+  scriptStep(name, join(root, 'node_modules/.bin', program), ...args);
 
 /**
  * Runs a tool from the repository's root, and shows its progress and duration. If it fails, throws a StepFailure with

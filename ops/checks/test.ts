@@ -185,6 +185,8 @@ await runCommand(async () => {
   process.env.TEST_RUN = choice.run ?? '';
   // Tests start many short-lived processes, and huge pages spare them page faults. Only glibc reads this.
   process.env.GLIBC_TUNABLES ??= 'glibc.malloc.hugetlb=1';
+  // The type checker and esbuild are Go programs, and would spend a quarter of their time on collecting garbage.
+  process.env.GOGC ??= '300';
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
   if (await holds(() => ensureGenerated(log, signal))) await runChoice(choice);
