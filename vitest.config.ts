@@ -32,14 +32,16 @@ const shared = {
   isolate: false,
   // isolated-vm loads only in its own process, and only if Node starts without its snapshot.
   pool: 'forks' as const,
-  execArgv: ['--no-node-snapshot', ...briefOptimising, ...thriftyHeap],
+  execArgv: ['--no-node-snapshot', ...briefOptimising],
   // Only a hanging test takes this long, so no test fails because the machine is slow or busy.
   testTimeout: 120_000,
   hookTimeout: 120_000,
 };
 
+/** Not for the judge's tests, whose isolates would get this heap too. */
+const roomy = [...shared.execArgv, ...thriftyHeap];
 /** Only the judge's suites have loops that repay more. */
-const lightlyOptimised = [...shared.execArgv, ...lightOptimising];
+const lightlyOptimised = [...roomy, ...lightOptimising];
 
 const root = import.meta.dirname.replace(/\W/g, '\\$&');
 const folders = '(content|contract|grader|prisma|domain|app/_server/cohorts/roster/reading)';
@@ -61,7 +63,7 @@ export default defineConfig({
     sharedViteServer: false,
     // Projects start in the order of their names. The short unit tests come last, so no core waits long for the other.
     projects: [
-      { test: { ...judging, name: 'content', include: [content], exclude: ignored } },
+      { test: { ...judging, name: 'content', include: [content], exclude: ignored, execArgv: roomy } },
       {
         test: {
           ...judging,
