@@ -163,6 +163,8 @@ test('a learner changes their name and, with their password, their e-mail', asyn
     'Another account, possibly a removed one, already uses this email. Change that account’s email first.',
   );
   await expect(email).toBeFocused();
+  await expect(email).toHaveValue(other.email);
+  await expect(signedIn.getByLabel('Current password').first()).toHaveValue('');
   await takeScreenshots(signedIn, 'settings-e-mail', expectAccessible);
   await email.fill(`new.${account.email}`);
   await signedIn.getByLabel('Current password').first().fill(account.password);

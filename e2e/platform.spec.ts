@@ -59,7 +59,13 @@ test('a course goes from its registration to a second launch during an exam @slo
     await page.goto('/installation');
     await page.getByText('Add a platform').click();
     await page.getByLabel('Name', { exact: true }).fill('Campus');
-    await page.getByLabel('Address', { exact: true }).fill(platform.origin);
+    const origin = page.getByLabel('Address', { exact: true });
+    await origin.fill('campus');
+    await press(page, 'Add platform');
+    await expect(origin).toHaveAccessibleDescription('Enter an address that begins with https://.');
+    await expect(origin).toBeFocused();
+    await expect(origin).toHaveValue('campus');
+    await origin.fill(platform.origin);
     await press(page, 'Add platform');
     const address = await page.getByText('/api/lti/register/').innerText();
     await takeScreenshots(page, 'platform', expectAccessible);

@@ -48,6 +48,7 @@ test.each<[string, Partial<Student>]>([
   const rows = [owner, { ...stranger, ...details }];
   expect(filesOf(...rows)).toEqual(filesOf(owner));
   expect(caveatsOf(someGradebook({ rows }))).toMatchObject({ [reason]: [{ name: 'Max' }], left: [], withoutId: [] });
+  expect(caveatsOf(someGradebook({ rows }), true).formulaLike, 'unless grades go out by themselves').toEqual([]);
 });
 
 test('a listed learner without an ID stays in the files, and the menu names them', () => {
