@@ -45,6 +45,7 @@ export interface Layout {
 
 /** What the instructor has chosen instead of the reader's guesses. */
 export interface Choice extends Partial<Taken> {
+  email?: NonNullable<Taken['email']>;
   /** An index into `Reading.sheets`. */
   sheet?: number;
   /** For a file that is not Unicode and whose letters came out wrong. */

@@ -16,7 +16,7 @@ export function ArchiveCohort({ cohort, archived }: { cohort: string; archived: 
   const [preview, setPreview] = useState<ArchivePreview | RestorePreview | null>(null);
   const { send, pending, refusal } = useSending({ lost });
   const verb = archived ? 'Restore' : 'Archive';
-  const fields = { cohort, archived: archived ? 'no' : 'yes' };
+  const fields = { cohort, archived: archived ? 'no' : 'yes' } as const;
   return (
     <>
       <Button aria-disabled={pending} onClick={() => send(() => checkArchiving(fields), setPreview)}>

@@ -8,8 +8,8 @@ import type { FormAction } from '#contract/site/form-state.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { missing } from '#server/refusal.ts';
 import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
-import { answerJson } from '#server/requests/request/json-action.ts';
-import { requireActor, currentCaller, type Actor } from '#server/requests/session/session.ts';
+import { scriptAction } from '#server/requests/request/script-action.ts';
+import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { answerSharing } from './agreement.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
 import { copyCohort } from './copy-course.ts';
@@ -130,7 +130,7 @@ export const answerSharingByForm = cohortAction(
 export type Found = CohortDone<{ appointee: Appointee }>;
 
 /** Looks up the account with this email, for an actor who may appoint instructors in the cohort. Changes nothing. */
-export async function findAppointeeByEmail(given: { cohort: string; email: string }): Promise<Found> {
-  const act = (actor: Actor, { cohort, email }: typeof given) => findAppointee(actor, cohort, email);
-  return answerJson({ schema: z.object({ cohort, email: emailSchema }), act }, await currentCaller(), given);
-}
+export const findAppointeeByEmail = scriptAction({
+  schema: z.object({ cohort, email: emailSchema }),
+  act: (actor, { cohort, email }) => findAppointee(actor, cohort, email),
+});

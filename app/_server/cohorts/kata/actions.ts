@@ -3,23 +3,19 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { formAction } from '#server/requests/request/form-action.ts';
-import { answerJson } from '#server/requests/request/json-action.ts';
-import { currentCaller, requireActor } from '#server/requests/session/session.ts';
-import { deleteKata, ownKataSchema, showSolutions, withdrawKata, type Managed, type NamedKata } from './manage.ts';
+import { scriptAction } from '#server/requests/request/script-action.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { deleteKata, ownKataSchema, showSolutions, withdrawKata } from './manage.ts';
 import { finishRegrade, startRegrade } from './regrade.ts';
 
-export async function showKataSolutions(given: NamedKata & { shown: boolean }): Promise<Managed> {
-  const schema = ownKataSchema.extend({ shown: z.boolean() });
-  return answerJson({ schema, act: showSolutions }, await currentCaller(), given);
-}
+export const showKataSolutions = scriptAction({
+  schema: ownKataSchema.extend({ shown: z.boolean() }),
+  act: showSolutions,
+});
 
-export async function startKataRegrade(given: NamedKata): Promise<Managed> {
-  return answerJson({ schema: ownKataSchema, act: startRegrade }, await currentCaller(), given);
-}
+export const startKataRegrade = scriptAction({ schema: ownKataSchema, act: startRegrade });
 
-export async function applyKataRegrade(given: NamedKata): Promise<Managed> {
-  return answerJson({ schema: ownKataSchema, act: finishRegrade }, await currentCaller(), given);
-}
+export const applyKataRegrade = scriptAction({ schema: ownKataSchema, act: finishRegrade });
 
 /** Withdraws or restores it. */
 export const withdrawKataByForm = formAction({

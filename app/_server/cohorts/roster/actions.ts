@@ -14,16 +14,15 @@ import { counted } from '#contract/text/counted.ts';
 import { refused, missing } from '#server/refusal.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
 import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
-import { answerJson } from '#server/requests/request/json-action.ts';
-import { currentCaller, requireActor, type Actor } from '#server/requests/session/session.ts';
+import { scriptAction } from '#server/requests/request/script-action.ts';
+import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { correctInvitation } from './correct-invitation.ts';
-import { importRoster, type Imported } from './import-roster.ts';
+import { importRoster } from './import-roster.ts';
 import { removeInvitation, replaceLink, selectOptionalInvitation, type Invitation } from './invitation.ts';
 import { cohortMails, mailInvitations } from './mail-invitations.ts';
 import { matchLearner } from './match-learner.ts';
 import { readApart } from './reading/read-apart.ts';
-import type { Read } from './reading/read-roster.ts';
 
 const managedCohort = {
   subject: (actor: Actor, { cohort }: { cohort: string }) => selectManagedCohort(actor, cohort),
@@ -54,19 +53,13 @@ const readingSchema = z.object({
 });
 
 /** Reads the people in `list`, a file or pasted text, for the instructor to check. Stores nothing. */
-export async function readRoster(given: unknown): Promise<Read> {
-  return answerJson(
-    {
-      schema: readingSchema,
-      signedOutFirst: true,
-      find: managedCohort,
-      limit: 'rosters',
-      act: (_actor, { list, choice }) => readApart(list, choice),
-    },
-    await currentCaller(),
-    given,
-  );
-}
+export const readRoster = scriptAction({
+  schema: readingSchema,
+  signedOutFirst: true,
+  find: managedCohort,
+  limit: 'rosters',
+  act: (_actor, { list, choice }) => readApart(list, choice),
+});
 
 const field = z.string().max(1000, 'A name, email address, student ID, username or section is too long.');
 const personFields = {
@@ -92,20 +85,14 @@ const rosterSchema = z
   .refine(({ rows, dropped }) => rows.length + dropped.length > 0, 'There’s no one to invite.');
 
 /** Invites everyone on a roster, or nobody if any row has a problem. */
-export async function inviteRoster(given: unknown): Promise<Imported> {
-  return answerJson(
-    {
-      schema: rosterSchema,
-      signedOutFirst: true,
-      find: managedCohort,
-      act: async (actor, { cohort, ...roster }) =>
-        (roster.mail ? await overLimit('mailings', actor.id) : null) ??
-        importRoster(actor.id, { cohortId: cohort, ...roster }),
-    },
-    await currentCaller(),
-    given,
-  );
-}
+export const inviteRoster = scriptAction({
+  schema: rosterSchema,
+  signedOutFirst: true,
+  find: managedCohort,
+  act: async (actor, { cohort, ...roster }) =>
+    (roster.mail ? await overLimit('mailings', actor.id) : null) ??
+    importRoster(actor.id, { cohortId: cohort, ...roster }),
+});
 
 const invitationSchema = z.object({ invitation: z.uuid(missing.invitation) });
 

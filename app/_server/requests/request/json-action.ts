@@ -8,7 +8,7 @@ import type { Actor } from '../session/actor.ts';
 import { isActor, type Caller } from '../session/caller.ts';
 import { runSteps, type Steps } from './action-steps.ts';
 
-interface JsonSteps<Input, Subject, Answer> extends Steps<Input, Actor, Subject, Answer> {
+export interface JsonSteps<Input, Subject, Answer> extends Steps<Input, Actor, Subject, Answer> {
   /** The message for any input that the schema rejects. By default, the schema's own first message. */
   invalid?: string;
   /** Replaces the usual refusal for a signed-out user. */

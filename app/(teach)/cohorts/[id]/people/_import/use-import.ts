@@ -115,7 +115,7 @@ export function useImport(cohort: string, account: string) {
 
   const send = async ({ rows, whole, missing, dropped }: Review, mail: boolean) => {
     setPhase({ kind: 'importing' });
-    const gone = whole ? missing.map(({ invitation }) => invitation) : [];
+    const gone = whole ? missing.map(({ invitation }) => invitation!) : [];
     const emails = dropped.map(({ person }) => person.email);
     const answer = await inviteRoster({ cohort, rows, gone, dropped: emails, mail }).catch(failed);
     if (answer.kind === 'done') {
