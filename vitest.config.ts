@@ -38,9 +38,9 @@ const shared = {
   hookTimeout: 120_000,
 };
 
-/** Not for the judge's tests, whose isolates would get this heap too. */
+/** Not for the `judge` project, whose isolates would get this heap too. */
 const roomy = [...shared.execArgv, ...thriftyHeap];
-/** Only the judge's suites have loops that repay more. */
+/** Only the judge's suites have loops that repay full optimising. */
 const lightlyOptimised = [...roomy, ...lightOptimising];
 
 const root = import.meta.dirname.replace(/\W/g, '\\$&');

@@ -19,8 +19,6 @@ const settings = {
   idle_session_timeout: '0',
   // Compiling a dashboard's query takes longer than running it.
   jit: 'off',
-  // Left to choose, PostgreSQL plans our larger statements again at each use, which takes longer than running them.
-  plan_cache_mode: 'force_generic_plan',
 };
 
 const rows = Object.entries(settings).map(([name, value]) => `('${name}', '${value}')`);
