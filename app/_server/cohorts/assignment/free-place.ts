@@ -17,8 +17,11 @@ export async function findFreePlace({ transaction, cohort, stored }: Editing, ka
     select assignment as id from "Attempt" where "examCohortId" = ${cohort}::uuid and sitting is not null
     union select kata from "Adjustment" where "cohortId" = ${cohort}::uuid
     union select kata from "ExamWindow" where "cohortId" = ${cohort}::uuid
-    union select assignment from "PlatformColumn" join "PlatformCourse" linked on linked.id = "courseId"
-      where "cohortId" = ${cohort}::uuid
+    -- A cohort and its copies share their links, although an own kata has another slug in each.
+    union select coalesce(replace(assignment, twin.slug, ${kata}), assignment) from "PlatformColumn"
+      join "PlatformCourse" linked on linked.id = "courseId" join "Cohort" kin on kin.id = linked."cohortId"
+      left join "OwnKata" twin on twin."cohortId" = kin.id and twin.name = (select name from "OwnKata" where slug = ${kata})
+      where "linkSecret" = (select "linkSecret" from "Cohort" where id = ${cohort}::uuid)
     union select kata from "Excuse" where "cohortId" = ${cohort}::uuid`;
   const last = stored.entries.findLast((one) => one.kata === kata);
   for (let number = last ? last.number + (isBlank(last) ? 0 : 1) : 1; ; number++) {

@@ -102,7 +102,7 @@ export async function selectOptionalQuestion(actor: Actor): Promise<Question | n
 }
 
 /** Stores a learner's answer to today's terms, which include sharing. A no leaves their earlier terms as they are. */
-export async function answerSharing(actor: Actor, cohortId: string, agrees: boolean): Promise<CohortDone> {
+export async function answerSharing(actor: Pick<Actor, 'id'>, cohortId: string, agrees: boolean): Promise<CohortDone> {
   const present = { cohortId, accountId: actor.id, leftAt: null };
   const membership = await database().membership.findFirst({ where: present, include: { cohort: true } });
   const decision = mayAnswerSharing(membership, agrees);

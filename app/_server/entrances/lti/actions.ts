@@ -4,6 +4,7 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema, proofSchema } from '#contract/account/fields.ts';
 import type { FormAction } from '#contract/site/form-state.ts';
+import { answerSharing } from '#server/cohorts/cohort/agreement.ts';
 import { makeCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
 import { enrol } from '#server/cohorts/cohort/members.ts';
@@ -48,7 +49,9 @@ function stepAction<Kind extends LaunchStep['kind'], Input extends { launch: str
 
 /** A learner's page shows the cohort's terms beside each of the next three forms, so they agree only once. */
 async function enrolLearner({ message, course }: Launch, id: string): Promise<void> {
-  if (message.role === 'learner') await enrol(course!.cohortId, { id });
+  if (message.role !== 'learner') return;
+  await enrol(course!.cohortId, { id });
+  await answerSharing({ id }, course!.cohortId, true);
 }
 
 /** Like a personal invitation, it works while sign-up is closed. */

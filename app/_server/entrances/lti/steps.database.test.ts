@@ -10,6 +10,7 @@ import type { Dialect } from '#domain/platform/testing/gradebook.ts';
 import { lti } from '#domain/platform/testing/launch-claims.ts';
 import { assignmentSchema, setAssignment } from '#server/cohorts/assignment/set-assignment.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
+import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
 import { dismissMember } from '#server/cohorts/cohort/members.ts';
 import { placeIn } from '#server/cohorts/cohort/roles.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
@@ -63,6 +64,17 @@ describe('accounts', () => {
     expect(await click(platform, learner)).toBe(raft);
     expect((await me()).id).toBe(id);
     expect(await withClock(new Date(Date.now() + 13 * hourMs), whoIsIn)).toBeNull();
+  });
+
+  test('a member who shares no work agrees at a launch, so that their grades can go out', async () => {
+    const { platform, cohort, learner } = await someClass();
+    await firstClick(platform, learner);
+    const where = { cohortId: cohort, role: 'learner' } as const;
+    const declined = { sharesSince: null, gradesStaySince: null, declinedAt: new Date(0) };
+    await database().membership.updateMany({ where, data: declined });
+    expect(await click(platform, learner)).toBe('join');
+    expect(await post(joinByLaunch)).toBe(raft);
+    expect(await database().membership.findFirst({ where })).toMatchObject({ gradesStaySince: expect.any(Date) });
   });
 
   test('only the platform and the subject find an account', async () => {
@@ -287,6 +299,18 @@ describe('links', () => {
     expect(await database().assignment.findFirst({ where: { cohortId: cohort, title: 'Final' } })).toMatchObject({
       number: 2,
     });
+  });
+
+  test.each(['public', 'own'])('a copy’s new assignment takes over no link to a removed %s kata', async (kind) => {
+    const { platform, cohort: source, instructor, learner, add } = await someClass();
+    const old = kind === 'own' ? await addOwnKata(database(), source) : 'payments-on-redis';
+    await database().assignment.create({ data: { cohortId: source, kata: old, title: 'Extra' } });
+    await firstClick(platform, { ...learner, link: (await add(old))[0] });
+    await database().assignment.updateMany({ where: { cohortId: source, kata: old }, data: { isSet: false } });
+    const { id: cohort } = (await copyCohort(instructor, { source, name: 'Next term' })) as { id: string };
+    const kata = (await database().ownKata.findFirst({ where: { cohortId: cohort } }))?.slug ?? old;
+    await setAssignment(instructor, assignmentSchema.parse({ cohort, subject: { kata }, terms: { title: 'Final' } }));
+    expect(await database().assignment.findMany({ where: { cohortId: cohort, kata } })).toMatchObject([{ number: 2 }]);
   });
 
   test('a second course that is no copy may share the cohort', async () => {

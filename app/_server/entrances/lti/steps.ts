@@ -30,7 +30,7 @@ export type LaunchStep =
 
 const archived = refused('This course’s cohort is archived.');
 const foreignLink = refused(
-  'This link is from a cohort that you don’t lead. Ask its instructor to click first, or add a new link to start afresh.',
+  'This link’s assignment was removed, or is in a cohort that you don’t lead. Try another link, or let its instructor click first. A new link starts afresh.',
 );
 
 export async function nextStep(launch: Launch, actor: Actor | null): Promise<LaunchStep> {
@@ -82,6 +82,9 @@ async function stepIntoCohort({ message }: Launch, inside: Inside): Promise<Laun
       ? refused('You’re no longer in this cohort. Ask an instructor to appoint you.')
       : { kind: 'assist', ...inside };
   }
+  // A member from before the terms included sharing would get no grades.
+  if (message.role === 'learner' && !teaches && !place?.sharesSince && !cohort.archivedAt)
+    return { kind: 'join', ...inside };
   const openings = await database().otherWindow.findMany({ where: { cohortId: cohort.id, opens: { not: null } } });
   const links = linksOf(await readCourse(database(), cohort.id), cohort, openings);
   if (message.choosing) {
