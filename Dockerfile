@@ -19,7 +19,7 @@ RUN ADDED_LANGUAGES=go node ops/bootstrap.cjs ops/commands/operator.ts add-langu
 
 FROM sources
 COPY --from=go-toolchain /opt/quorum-dojo/grader/sandbox/go/generated grader/sandbox/go/generated
-RUN node ops/bootstrap.cjs ops/build.ts && rm -rf .next/cache .data-compiled && install -d -o node -g node -m 700 /data
+RUN npm run build && rm -rf .next/cache .data-compiled && install -d -o node -g node -m 700 /data
 
 ENV HOST=0.0.0.0 DATA_DIR=/data ADDED_LANGUAGES=go
 VOLUME /data

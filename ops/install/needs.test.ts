@@ -65,7 +65,7 @@ it.each([
 
 it('a read-only folder and the container get every command’s packages', () => {
   expect(needsOf('ops/build.ts')).toBe('all');
-  expect(readFileSync(`${root}/Dockerfile`, 'utf8')).toContain('node ops/bootstrap.cjs ops/build.ts');
+  expect(readFileSync(`${root}/Dockerfile`, 'utf8')).toContain('RUN npm run build');
 });
 
 it('the tests replace none of the site’s packages', () => {

@@ -68,6 +68,7 @@ const forOperators = {
   start: { takes: '[web|worker]', does: 'runs the site and a worker, or one of them' },
   'start:web': { does: 'runs the site alone, on the database at DATABASE_URL' },
   'start:worker': { does: 'runs one worker alone, on the database at DATABASE_URL' },
+  build: { does: 'installs and builds all that a first start would, and starts nothing' },
   backup: { takes: 'FILE', does: 'writes the whole installation to a new file, even while the site runs' },
   verify: {
     takes: 'FILE',

@@ -66,7 +66,7 @@ async function requireFolder(): Promise<void> {
     await mkdir(folder, { recursive: true });
     await access(folder, constants.W_OK);
   } catch (cause) {
-    const advice = 'Run “node ops/bootstrap.cjs ops/build.ts” once, as the user who owns the code.';
+    const advice = 'Run “npm run build” once, as the user who owns the code.';
     throw new Error(`Python’s memory images are missing, and ${folder} is not writable. ${advice}`, { cause });
   }
 }
