@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { addresses as served } from '#contract/access/addresses.ts';
 import { root } from '#ops/build/root.ts';
 import { commandsOf, excused } from './testing/commands.ts';
-import { anchorsOf, captures, codeIn, pages, proseOf, tableOf, textOf } from './testing/pages.ts';
+import { anchorsOf, blocksOf, captures, codeIn, pages, proseOf, tableOf, textOf } from './testing/pages.ts';
 
 const scripts = Object.keys(JSON.parse(textOf('package.json')).scripts);
 const siteFiles = globSync('app/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.includes('.test.'));
@@ -81,9 +81,20 @@ test('only the table of formats names commits, and each of them once', () => {
   );
 });
 
-test('the manual has at most 29 pages and 36,500 words', () => {
-  expect(manual.length).toBeLessThanOrEqual(29);
-  expect(manual.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(36_500);
+test('the manual has at most 30 pages and 35,000 words, with the README', () => {
+  const counted = ['README.md', ...manual];
+  expect(counted.length).toBeLessThanOrEqual(30);
+  expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(35_000);
+});
+
+test('the README shows the register’s whole suite', () => {
+  expect(blocksOf('README.md', 'ts')).toEqual([textOf('content/katas/quorum-register/suite.ts')]);
+});
+
+test('the README’s commands begin at npm start, and have nothing to fill in', () => {
+  const lines = commandsOf('README.md').map(({ line }) => line);
+  expect(lines[0]).toBe('npm start');
+  expect(lines.filter((line) => /\b[A-Z]{3,}\b/.test(line))).toEqual([]);
 });
 
 test('the README ends in one entrance per folder, which links to the rest of that folder', () => {

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import raftSuite from '#content/katas/raft-election/suite/index.ts';
 import { standard } from '#content/standing/standard.ts';
-import { stuckRules } from '#content/trouble/stuck-words.ts';
 import {
   draftLimit,
   kataArchiveLimit,
@@ -126,7 +125,7 @@ test('the verdict format lists every field of every kind', () => {
 });
 
 test('the manual lists every exit code of grade', () => {
-  const rows = tableOf('docs/learn/terminal.md', 'Judge a file', 1);
+  const rows = tableOf('docs/learn/terminal.md', 'Judge a file');
   expect(rows.map(([code]) => Number(code))).toEqual(Object.values(exitCodes));
 });
 
@@ -135,23 +134,27 @@ test('the sandbox has the globals that the manual promises, and lacks those it w
     namesOf('docs/learn/languages.md', 'What the sandbox has').filter((name) => !allowedGlobals.has(name)),
   ).toEqual([]);
   expect(Object.keys(absentGlobals)).toEqual(
-    expect.arrayContaining(namesOf('docs/learn/languages.md', 'What it does not have')),
+    expect.arrayContaining(codeIn(sectionOf('docs/learn/languages.md', 'What it does not have'))),
   );
 });
 
-test('the manual lists each kata, variant and sequel with its time limit and schedules', () => {
-  const limits = pairsOf('docs/learn/learning.md', 'The katas');
-  // A folder may ship without a row, but a row must be right.
-  const katas = catalogue.filter(({ slug, inFolder }) => !inFolder || slug in limits);
+test('the manual gives each required kata’s time limit', () => {
+  expect(Object.entries(pairsOf('docs/learn/learning.md', 'The katas'))).toEqual(
+    catalogue.filter(({ required }) => required).map(({ slug, limitMinutes }) => [slug, `${limitMinutes} min`]),
+  );
+});
+
+test('the manual lists each kata, variant and sequel with its schedules', () => {
   const counts = pairsOf('docs/reference/settings.md', 'Schedules');
-  expect(katas.map(({ slug }) => [slug, limits[slug], counts[slug] ?? '0'])).toEqual(
-    katas.map(({ slug, limitMinutes, schedules }) => [slug, `${limitMinutes} min`, schedules.toLocaleString('en-GB')]),
+  // A folder may ship without a row, but a row must be right.
+  const katas = catalogue.filter(({ slug, inFolder }) => !inFolder || slug in counts);
+  expect(katas.map(({ slug }) => [slug, counts[slug] ?? '0'])).toEqual(
+    katas.map(({ slug, schedules }) => [slug, schedules.toLocaleString('en-GB')]),
   );
 });
 
-test('the manual words the requirements and the signs of being stuck as the site does', () => {
+test('the manual words the requirements as the site does', () => {
   expect(captures(sectionOf('docs/learn/learning.md', 'The completion standard'), /^\d\. (.+)$/gm)).toEqual(
     standard.map(({ sentence }) => sentence),
   );
-  expect(captures(sectionOf('docs/teach/helping.md', 'Who is stuck'), /^- (.+)$/gm)).toEqual(stuckRules);
 });

@@ -28,11 +28,18 @@ test('the metrics leave out unknown values', async () => {
   expect(samples(await metricsOf(null))).toEqual(['dojo_ready 0', 'dojo_database_up 0']);
 });
 
-test('the manual lists every metric and every warning', async () => {
-  const manual = readFileSync(new URL('../../../../docs/operate/monitoring.md', import.meta.url), 'utf8');
+test('every released metric keeps its name, and explains itself', async () => {
+  const released = `ready database_up warning info queue_waiting queue_judging queue_oldest_wait_seconds
+    queue_oldest_turn_seconds queue_wait_median_seconds queue_wait_p95_seconds judging_mean_seconds
+    verdicts_total internal_errors_last_hour workers sandbox_walls_missing database_bytes
+    disk_free_bytes disk_size_bytes backup_age_seconds backup_bytes`.split(/\s+/);
   const text = await metricsOf({ ...well, recent: { ...well.recent, waitSeconds: { median: 1, p95: 2 } } });
-  const names = [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name]) => name!);
-  expect([...names, ...worstFirst].filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
+  expect(released.filter((name) => !text.includes(`# HELP dojo_${name} `))).toEqual([]);
+});
+
+test('the manual lists every warning', () => {
+  const manual = readFileSync(new URL('../../../../docs/operate/monitoring.md', import.meta.url), 'utf8');
+  expect(worstFirst.filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });
 
 test('the metrics need the token if one is set, and otherwise a request from this machine', () => {

@@ -1,4 +1,4 @@
-/** The figures in Prometheus' text format. docs/operate/monitoring.md lists them. */
+/** The figures in Prometheus' text format. Operators' alerts rely on their names. */
 import { Counter, Gauge, Registry } from '@prometheus-io/client';
 import type { Figures } from './figures.ts';
 import { readinessOf } from './readiness.ts';

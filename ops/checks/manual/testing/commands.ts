@@ -23,7 +23,6 @@ export const excused: readonly { command: RegExp; because: string }[] = [
   { command: /^sudo /, because: 'it would change the machine' },
   { command: /^npx quorum-dojo|npm install /, because: 'e2e/package.spec.ts installs and runs the package' },
   { command: /^docker | > [.]env[)]$/, because: 'it needs a container engine' },
-  { command: /^OLD_POSTGRES=/, because: 'it needs an older cluster; ops/commands/backup.database.test.ts makes one' },
 ];
 
 /** The commands of a page's `sh` blocks, one per line. A comment such as `# exits 1` gives the exit code to expect. */

@@ -1,0 +1,112 @@
+/** Grades the manual's examples with the real functions, and looks for each result on its page. */
+import { expect, test } from 'vitest';
+import type { Assignment } from '#content/course/course.ts';
+import type { Enrolment } from '#content/course/enrolment.ts';
+import { gradesOf, type Grade } from '#content/course/grade.ts';
+import { scoreOf } from '#content/course/score.ts';
+import type { Mark } from '#content/prose/rubric.ts';
+import type { InstructorReview, SubmissionItem, WorkItem } from '#content/standing/work.ts';
+import { minute, sat, someExam, windowOf } from '#content/testing/exam-terms.ts';
+import { courseWith, member, someAssignment } from '#content/testing/grade-in.ts';
+import { analysis, argument, attempt, into, submission } from '#content/testing/work-items.ts';
+import { hourMs } from '#contract/time-units.ts';
+import { tableOf, textOf } from './testing/pages.ts';
+
+const courses = 'docs/teach/courses.md';
+const raft = 'raft-election';
+
+/** At noon. */
+const october = (day: number): number => Date.UTC(2026, 9, day, 12);
+const homework = someAssignment(raft, {
+  partial: true,
+  opensMs: october(1),
+  dueMs: october(15),
+  closesMs: october(22),
+});
+
+const gradeOf = (set: Assignment, work: WorkItem[], learner: Partial<Enrolment> = {}, nowMs = october(31)): Grade =>
+  gradesOf(work, courseWith(set), { ...member, ...learner }, nowMs)[0]!;
+
+const holding = (held: number): Partial<SubmissionItem> => ({ outcome: 'failed', held });
+
+function raftAt(startMs: number, result: Partial<SubmissionItem> = {}, id = String(startMs)): SubmissionItem {
+  const clock = { startedAt: new Date(startMs), deadlineAt: new Date(startMs + hourMs) };
+  return submission(attempt(raft, 'timed', { id, ...clock }), result);
+}
+
+/** Gives the rubric's six lines these marks in turn. */
+const review = (outcome: InstructorReview['outcome'], ...marks: Mark[]): InstructorReview => ({
+  outcome,
+  cohortIds: [member.cohortId],
+  at: new Date(1),
+  by: { kind: 'instructor', name: '' },
+  marks: Object.fromEntries([0, 1, 2, 3, 4, 5].map((line) => [line, marks[line % marks.length]!])),
+});
+
+const payments = attempt('idempotent-payments', 'timed');
+const argued = (...reviews: InstructorReview[]): WorkItem[] => [submission(payments), argument(payments, { reviews })];
+
+test('each example of partial credit earns the points in its row', () => {
+  const analysed = (incident: string, mark: Mark): WorkItem =>
+    analysis(attempt('outage-postmortem', 'timed', { incident }), { reviews: [review('accepted', mark)] });
+  const pointsFor = (work: WorkItem[], terms: Partial<Assignment> = {}): number =>
+    gradeOf(someAssignment(work[0]!.kata, { partial: true, ...terms }), work).points;
+  expect(tableOf(courses, 'Give partial credit').map((row) => Number(row[2]))).toEqual([
+    pointsFor([raftAt(october(14), holding(2))]),
+    pointsFor([submission(attempt('logical-clocks', 'timed'))]),
+    pointsFor([analysed('one', 'met'), analysed('other', 'partly')], { markedText: 'analysis' }),
+    pointsFor(argued(review('accepted', 'met', 'missing')), { markedText: 'argument' }),
+    pointsFor(argued(), { markedText: 'argument' }),
+    pointsFor(argued(review('returned', 'met', 'missing')), { markedText: 'argument' }),
+  ]);
+});
+
+test('a platform’s file has the cells that the manual shows', () => {
+  const cellOn = (day: number, ...work: WorkItem[]): string =>
+    String(scoreOf(gradeOf(homework, work, {}, october(day)), october(day)) ?? 'empty');
+  expect(tableOf(courses, 'Import into Canvas, Moodle or Brightspace', 1).map((row) => row[2])).toEqual([
+    cellOn(14),
+    cellOn(14, raftAt(october(13), holding(2))),
+    cellOn(16),
+    cellOn(16, raftAt(october(14), { outcome: 'queued' })),
+  ]);
+});
+
+test('granted minutes move the due time as the manual says', () => {
+  const dueAfter = (...grants: number[]): string => {
+    const granted = grants.map((minutes, index) => {
+      const startedMs = october(2 + index);
+      return { kata: raft, startedMs, minutes, atMs: startedMs, cohortIds: null };
+    });
+    return new Date(gradeOf(homework, [], { granted }).dueMs!).toISOString().slice(11, 16);
+  };
+  expect(textOf(courses)).toContain(`10 minutes, homework that was due at ${dueAfter()} is due at ${dueAfter(10)}`);
+  expect(textOf(courses)).toContain(`15 in another attempt, it is due at ${dueAfter(10, 15)}`);
+});
+
+test('a returned argument costs and regains the points that the manual says', () => {
+  const returned = argued(review('returned', 'missing'));
+  const revised = [...returned, argument(payments, { at: into(payments, 500) })];
+  const [first, second, third] = [argued(), returned, revised].map(
+    (work) => gradeOf(someAssignment(payments.kata), work).points,
+  );
+  expect(textOf('docs/teach/helping.md')).toContain(
+    `${first} points at once. You return it, and he has ${second}. He submits a revision, and has ${third} again`,
+  );
+});
+
+test('a resit changes the exports as the manual says', () => {
+  const midterm = someExam({ kata: raft, points: 30, partial: true });
+  const windows = [{ ...windowOf(100, 160, 2), assignment: raft }];
+  /** `held` has the stages that held in each sitting. */
+  const cellAt = (minutes: number, held: number[]): number | string => {
+    const sittings = held.map((_, index) => sat(index + 1, { assignment: raft }));
+    const work = sittings.map((one, index) => raftAt(one.startedMs, holding(held[index]!), one.attempt));
+    return scoreOf(gradeOf(midterm, work, { sittings, windows }, minute(minutes)), minute(minutes)) ?? 'empty';
+  };
+  const page = textOf('docs/teach/exams.md');
+  expect(page).toContain(`Ada has ${cellAt(90, [2])} points, and exports show those`);
+  expect(page).toContain(`If it earns 6, she has ${cellAt(200, [2, 1])}.`);
+  expect(page).toContain(`she keeps her ${cellAt(200, [2])}.`);
+  expect(page).toContain(`Exports leave her cell ${cellAt(90, [0])} while`);
+});
