@@ -1,4 +1,5 @@
 /** The load benchmark imitates the editor, and would go on measuring an old one unless a test compared the two. @slow */
+import { openSignIn } from '#ops/benchmarks/load/people/arrive.ts';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { duePath } from '#contract/exam/due.ts';
@@ -34,7 +35,7 @@ function shapeOf({ method, path, headers = {}, body }: Sent): string[] {
 }
 
 const filesOf = ({ arrive, enter, begin }: Tour): string =>
-  [arrive, enter, begin].flatMap(({ then }) => then.map(({ path }) => path)).join(' ');
+  [arrive, enter, begin].flatMap((step) => step?.then.map(({ path }) => path) ?? []).join(' ');
 
 /** A real browser with an empty cache, beside a simulated one. */
 interface Pair {
@@ -145,6 +146,7 @@ test('the load benchmark’s candidates send what a browser sends in an exam in 
   expect(filesOf(tour)).toMatch(/python/);
   expect(filesOf(tour)).not.toMatch(/typescript\.worker|runner-/);
   const seat = { ...task, tour, candidate, ...pair.simulate(null) };
+  await openSignIn(seat);
   const simulated = await openWorkbench(seat);
   const editor = new Workbench(page);
   for (const step of [tour.refresh, tour.exam!.result]) await visit(seat, step);

@@ -2,10 +2,13 @@
  * Measures the CPU time of each kind of request. The kernel counts it per process, so the kinds can be told apart only
  * in batches of one kind.
  */
+import type { Step } from './people/habits.ts';
+import { endExam, setExam } from './exam.ts';
+import { openSignIn } from './people/arrive.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OperatorError } from '#contract/command/failure.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
-import { gather } from './gather.ts';
+import { type Class, gather } from './gather.ts';
 import type { Options } from './options.ts';
 import { type Learner, pagesOf } from './people/learner.ts';
 import { createLedger } from './people/ledger.ts';
@@ -13,11 +16,18 @@ import { chooseFailing } from './people/programs.ts';
 import { openWorkbench, type Workbench } from './people/workbench.ts';
 import type { TouredSite } from './tours.ts';
 
-export const requestKinds = ['save', 'page', 'first-visit', 'run', 'submission'] as const;
+export const requestKinds = ['save', 'page', 'first-visit', 'exam-start', 'run', 'submission'] as const;
 export type RequestKind = (typeof requestKinds)[number];
 
 /** Per request, with all that follows from it: an echo, files and prefetches, or a result. */
-export type Costs = Record<RequestKind, { count: number; cpuMs: CpuTime; receivedBytes: number }>;
+interface Cost {
+  count: number;
+  cpuMs: CpuTime;
+  receivedBytes: number;
+}
+
+/** `exam-start` leads from the password to the editor. A version without exams lacks it. */
+export type Costs = Record<Exclude<RequestKind, 'exam-start'>, Cost> & { 'exam-start'?: Cost };
 
 /** Two for each kata, so that jobs meet a queue. */
 const mostLearners = 6;
@@ -31,7 +41,7 @@ const settleMs = 150;
 type Requests = (() => Promise<unknown>)[];
 
 /** One learner's part of a batch. A round stays well within an account's rate limits. */
-const batches: Record<Exclude<RequestKind, 'first-visit'>, (learner: Learner, workbench: Workbench) => Requests> = {
+const batches: Record<Step, (learner: Learner, workbench: Workbench) => Requests> = {
   save: ({ edit, solution }, workbench) =>
     Array.from({ length: 100 }, () => () => {
       workbench.change(edit(solution));
@@ -66,17 +76,43 @@ export async function warmUp(site: TouredSite, options: Options): Promise<void> 
 
 async function openCosting(site: TouredSite, options: Options) {
   const ledger = createLedger();
-  const newcomers = async (most: number) =>
-    (await gather(site, Math.min(options.learners, most), options, ledger)).everybody;
-  const seated = await newcomers(mostLearners);
+  const newcomers = (most: number, setting: 'lesson' | 'exam' = 'lesson'): Promise<Class> =>
+    gather(site, Math.min(options.learners, most), setting, options, ledger);
+  const seated = (await newcomers(mostLearners)).everybody;
   const workbenches = await Promise.all(seated.map(openWorkbench));
   const measured: { kind: RequestKind; count: number; cpuMs: CpuTime; bytes: number }[] = [];
 
   async function batch(kind: RequestKind, counts: boolean): Promise<void> {
-    const people = kind === 'first-visit' ? await newcomers(mostNewcomers) : seated;
-    const lanes = people.map((learner, index): Requests =>
-      kind === 'first-visit' ? [() => openWorkbench(learner)] : batches[kind](learner, workbenches[index]!),
+    if (kind === 'first-visit') return letArrive(kind, counts, await newcomers(mostNewcomers));
+    if (kind === 'exam-start') return startExam(counts);
+    await measure(
+      kind,
+      counts,
+      seated,
+      seated.map((learner, index) => batches[kind](learner, workbenches[index]!)),
     );
+  }
+
+  async function letArrive(kind: RequestKind, counts: boolean, { everybody }: Class): Promise<void> {
+    await measure(
+      kind,
+      counts,
+      everybody,
+      everybody.map((learner) => [() => openWorkbench(learner)]),
+    );
+    leave(everybody);
+  }
+
+  async function startExam(counts: boolean): Promise<void> {
+    if (!site.examTour) return;
+    const hall = await newcomers(mostNewcomers, 'exam');
+    await setExam(site.database, hall, { kata: options.examKata, language: options.language, seconds: 3600 });
+    await withoutErrors(site, hall.everybody, openSignIn);
+    await letArrive('exam-start', counts, hall);
+    await endExam(site.database, hall);
+  }
+
+  async function measure(kind: RequestKind, counts: boolean, people: Learner[], lanes: Requests[]): Promise<void> {
     const received = (): number => people.reduce((sum, { browser }) => sum + browser.receivedBytes(), 0);
     const bytesBefore = received();
     const cpuMs = await site.meter.during(async () => {
@@ -84,10 +120,9 @@ async function openCosting(site: TouredSite, options: Options) {
       await sleep(settleMs);
     });
     if (counts) measured.push({ kind, count: lanes.flat().length, cpuMs, bytes: received() - bytesBefore });
-    if (people !== seated) leave(people);
   }
 
-  function costOf(kind: RequestKind): Costs[RequestKind] {
+  function costOf(kind: RequestKind): Cost {
     const own = measured.filter((batch) => batch.kind === kind);
     const sum = (of: (batch: (typeof own)[number]) => number): number => own.reduce((all, one) => all + of(one), 0);
     const count = sum((batch) => batch.count);
@@ -99,7 +134,7 @@ async function openCosting(site: TouredSite, options: Options) {
     batch,
     finish(): Costs {
       leave(seated);
-      return Object.fromEntries(requestKinds.map((kind) => [kind, costOf(kind)])) as Costs;
+      return Object.fromEntries(measured.map(({ kind }) => [kind, costOf(kind)])) as Costs;
     },
   };
 }

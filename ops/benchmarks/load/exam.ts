@@ -36,7 +36,7 @@ export async function setExam(
 ): Promise<number> {
   const passwordHash = await hashPassword(password);
   await database.account.updateMany({ where: { id: { in: learners } }, data: { passwordHash } });
-  await database.cohort.update({ where: { id: cohortId }, data: { languages: [language] } });
+  await database.cohort.updateMany({ where: { id: cohortId }, data: { languages: [language] } });
   const deadlineMs = Math.ceil((Date.now() + seconds * 1000) / minuteMs) * minuteMs;
   // It names only columns that earlier versions have too, so that they can be compared.
   await database.$executeRaw`

@@ -27,7 +27,7 @@ const reportedAfterMs = 11_000;
 
 export async function measureFlushes(site: TouredSite, options: Options): Promise<Flushes> {
   const ledger = createLedger();
-  const { everybody } = await gather(site, connections, options, ledger);
+  const { everybody } = await gather(site, connections, 'lesson', options, ledger);
   const workbenches = await Promise.all(everybody.map(openWorkbench));
   const save = (times: number) =>
     withoutErrors(site, everybody, async ({ edit, solution }, index) => {

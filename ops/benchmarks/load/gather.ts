@@ -21,11 +21,13 @@ export const signIn = async ({ urls, sessionOf }: RunningSite, account: string):
 export async function gather(
   site: TouredSite,
   size: number,
-  { katas, language, seed }: Options,
+  setting: 'lesson' | 'exam',
+  { examKata, language, seed }: Options,
   ledger: Ledger,
 ): Promise<Class> {
+  const tours = setting === 'exam' ? [[examKata, site.examTour!] as const] : [...site.tours];
   const tasks = await Promise.all(
-    katas.map(async (kata) => ({ kata, language, tour: site.tours.get(kata)!, ...(await programsOf(kata, language)) })),
+    tours.map(async ([kata, tour]) => ({ kata, language, tour, ...(await programsOf(kata, language)) })),
   );
   const cohort = await enrol(site.database, size);
   const everybody = cohort.learners.map(async (id, index): Promise<Learner> => {

@@ -1,30 +1,31 @@
 /** Holds one lesson, and checks the database afterwards. */
+import { meterPhases, meterUntil, type Phases, type Span, spreadsOf, type Waits } from './phases.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { randomOf } from '#grader/sim/random.ts';
-import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
+import type { CpuTime } from './cpu-time.ts';
 import { countUnsubmitted, type ExamFigures, readExam, setExam } from './exam.ts';
 import { type Class, gather, signIn } from './gather.ts';
 import { type Kill, killInTurn, killSecond } from './kills.ts';
-import { canMeter } from './meter.ts';
 import type { Options } from './options.ts';
 import { habitsByName } from './people/habits.ts';
 import { watchCohort } from './people/instructor.ts';
-import { lastSaveMs, work } from './people/learner.ts';
-import { createLedger, type Ledger, type WaitKind, waitKinds } from './people/ledger.ts';
+import { lastSaveMs, sitDown, work } from './people/learner.ts';
+import { createLedger, type Ledger } from './people/ledger.ts';
 import { type Faults, findFaults, type Judging, type Spread, spreadOf, sumJudging } from './people/tally.ts';
 import { pause } from './people/visit.ts';
 import { readStored, recordWrites } from './rows.ts';
 import type { TouredSite } from './tours.ts';
 
-export interface LessonFigures {
-  waits: Record<WaitKind, Spread | null>;
+export interface LessonFigures extends Phases {
+  /** Of both phases. */
+  waits: Waits;
   acknowledged: { drafts: number; jobs: number };
   /** The pauses that the site asked for after a save, without the saves after which it asked for none. */
   pace: Spread | null;
   /** Within the lesson's `seconds`. Null on systems other than Linux. */
   cpuMs: CpuTime | null;
   /** From the lesson's end until everybody had their results. */
-  afterwards: { seconds: number; cpuMs: CpuTime | null };
+  afterwards: Span;
   /** All jobs, including those before and after the lesson's `seconds`. */
   judging: Judging;
   checksPostponed: number;
@@ -45,7 +46,7 @@ type Log = (line: string) => void;
 export async function holdLesson(site: TouredSite, options: Options, log: Log): Promise<LessonFigures> {
   const { database } = site;
   const ledger = createLedger();
-  const cohort = await gather(site, options.learners, options, ledger);
+  const cohort = await gather(site, options.learners, options.habits === 'exam' ? 'exam' : 'lesson', options, ledger);
   await recordWrites(database);
   const deadlineMs = options.habits === 'exam' ? await openExam(site, cohort, options, log) : undefined;
   await database.$disconnect();
@@ -58,7 +59,7 @@ export async function holdLesson(site: TouredSite, options: Options, log: Log): 
   const faults = findFaults(ledger, stored, watched.kills.filter(({ victim }) => victim !== 'site').length);
   const exam = deadlineMs === undefined ? undefined : await readExam(database, cohort, deadlineMs);
   return {
-    waits: Object.fromEntries(waitKinds.map((kind) => [kind, spreadOf(ledger.waits[kind])])) as LessonFigures['waits'],
+    waits: spreadsOf((kind) => ledger.waits[kind]),
     acknowledged: { drafts: ledger.drafts.length, jobs: ledger.jobs.length },
     pace: spreadOf(ledger.paces.filter((ms) => ms > 0)),
     ...watched,
@@ -74,7 +75,7 @@ export async function holdLesson(site: TouredSite, options: Options, log: Log): 
 
 /** Resolves to the deadline, once that is `seconds` away. */
 async function openExam({ database }: TouredSite, cohort: Class, options: Options, log: Log): Promise<number> {
-  const deadlineMs = await setExam(database, cohort, { ...options, kata: options.katas[0]! });
+  const deadlineMs = await setExam(database, cohort, { ...options, kata: options.examKata });
   const waitMs = Math.max(0, deadlineMs - options.seconds * 1000 - Date.now());
   log(`Waiting ${Math.round(waitMs / 1000)} s, because an exam closes on the minute …`);
   return sleep(waitMs, deadlineMs);
@@ -101,32 +102,30 @@ async function letWork({ site, cohort, ledger, deadlineMs }: Room, options: Opti
   const outOfTime = AbortSignal.timeout(workMs + patience * 1000);
   const leave = (): void => [instructor, ...cohort.everybody].forEach(({ browser }) => browser.close());
   outOfTime.addEventListener('abort', leave);
-  const lesson = { habits, arrivalMs: (last - first) * 1000, deadlineMs };
   const finished = new AbortController();
   // Every pause listens for the end, and a signal searches all its listeners each time.
-  const working = cohort.everybody.map((learner) => work(learner, { ...lesson, over: AbortSignal.any([over]) }));
+  const overs = cohort.everybody.map(() => AbortSignal.any([over]));
+  const arrivals = cohort.everybody.map((learner, index) => sitDown(learner, (last - first) * 1000, overs[index]!));
+  const working = cohort.everybody.map(async (learner, index) => {
+    const workbench = await arrivals[index];
+    if (workbench) await work(learner, workbench, { habits, deadlineMs, over: overs[index]! });
+  });
   const done = Promise.all(working).finally(() => finished.abort());
   const watching = isExam
     ? watchCohort(instructor, cohort.id, `/cohorts/${cohort.id}/exams/${katas[0]}`, finished.signal)
     : watchCohort(instructor, cohort.id, `/cohorts/${cohort.id}`, over);
 
+  const timeUp = sleep((seconds - first) * 1000);
+  const phases = meterPhases(site.meter, ledger, { arrived: Promise.all(arrivals), timeUp, answered: done });
   await sleep(-first * 1000);
-  const [used, kills] = await Promise.all([
-    meterLesson(site, seconds, done),
+  const [{ cpuMs }, afterwards, kills] = await Promise.all([
+    meterUntil(site.meter, timeUp),
+    timeUp.then(() => meterUntil(site.meter, done)),
     killDuring(site, last, options),
     watching,
   ]);
   leave();
-  return { ...used, kills, outOfTime };
-}
-
-async function meterLesson({ meter }: TouredSite, seconds: number, done: Promise<unknown>) {
-  const rounded = (time: CpuTime) => (canMeter ? cpuTimeOf((part) => Math.round(time[part])) : null);
-  const during = await meter.during(() => sleep(seconds * 1000));
-  const endedAt = performance.now();
-  const after = await meter.during(() => done);
-  const afterwards = { seconds: Math.round(performance.now() - endedAt) / 1000, cpuMs: rounded(after) };
-  return { cpuMs: rounded(during), afterwards };
+  return { ...(await phases), cpuMs, afterwards, kills, outOfTime };
 }
 
 async function killDuring(site: TouredSite, from: number, { kill, seconds, seed, habits }: Options): Promise<Kill[]> {

@@ -1,4 +1,5 @@
 /** Takes the measurements that the options ask for, each version in an installation of its own. */
+import { compareLessons } from './phases.ts';
 import { availableParallelism, cpus, loadavg, totalmem, type } from 'node:os';
 import { OperatorError } from '#contract/command/failure.ts';
 import { findChromium } from '#ops/build/chromium.ts';
@@ -10,7 +11,7 @@ import type { Options } from './options.ts';
 import { requireDurable } from './rows.ts';
 import { type RunningSite, startSite, untilOffered } from './running-site.ts';
 import { compareCosts, sizeClasses, type Sizing } from './sizing.ts';
-import { type TouredSite, tourExam, tourSite } from './tours.ts';
+import { type TouredSite, tourSite } from './tours.ts';
 import { buildVersions, type Version } from './versions.ts';
 
 /** What was not measured is missing. */
@@ -25,6 +26,8 @@ export interface LoadFigures
   flushes?: Flushes;
   sizing?: Sizing[];
   against?: { commit: string; costs: Costs; flushes: Flushes; ratios: ReturnType<typeof compareCosts> };
+  /** Another commit's lesson, held at the same time, so that a busy minute on the machine affects both. */
+  beside?: LessonFigures & { commit: string; ratios: ReturnType<typeof compareLessons> };
 }
 
 type Log = (line: string) => void;
@@ -36,8 +39,9 @@ export async function measureLoad(options: Options, log: Log): Promise<LoadFigur
   const machine = describeMachine();
   const chromium = findChromium();
   const [own, other] = await buildVersions(options.against, log);
-  const { costed, lesson } = await measureSites(own, other, chromium, options, log);
+  const { costed, lessons } = await measureSites(own, other, chromium, options, log);
   const [here, there] = costed;
+  const [held, beside] = lessons;
   return {
     learners,
     seconds,
@@ -48,10 +52,13 @@ export async function measureLoad(options: Options, log: Log): Promise<LoadFigur
     machines,
     machine,
     fetchesFiles: chromium !== undefined,
-    ...lesson,
+    ...held,
     ...here,
     sizing: here && sizeClasses(here.costs, language),
     against: other && here && there && { commit: other.name, ...there, ratios: compareCosts(here.costs, there.costs) },
+    beside: other &&
+      held &&
+      beside && { commit: other.name, ...beside, ratios: compareLessons(held.lesson, beside.lesson) },
   };
 }
 
@@ -67,14 +74,21 @@ async function costSites(sites: readonly TouredSite[], options: Options, log: Lo
   return costed;
 }
 
+async function holdLessons(sites: readonly TouredSite[], options: Options, log: Log): Promise<LessonFigures[]> {
+  const lacking = options.habits === 'exam' && sites.find(({ examTour }) => !examTour);
+  if (lacking) throw new OperatorError(`${lacking.name} has no exams; choose other --habits.`);
+  log('Warming up …');
+  for (const site of sites) await warmUp(site, options);
+  return Promise.all(sites.map((site, index) => holdLesson(site, options, index === 0 ? log : () => {})));
+}
+
 async function measureSites(
   own: Version,
   other: Version | undefined,
   chromium: string | undefined,
   options: Options,
   log: Log,
-): Promise<{ costed: Costed[]; lesson?: LessonFigures }> {
-  const wantsCosts = options.phases.includes('costs') && canMeter;
+): Promise<{ costed: Costed[]; lessons: LessonFigures[] }> {
   const running: RunningSite[] = [];
   const start = async (version: Version): Promise<TouredSite> => {
     log(`Starting ${version.name}${chromium ? ', and recording what Chromium fetches from it' : ''} …`);
@@ -87,13 +101,11 @@ async function measureSites(
   try {
     const site = await start(own);
     const sites = other ? [site, await start(other)] : [site];
-    const costed = wantsCosts ? await costSites(sites, options, log) : [];
+    if (!options.phases.includes('costs') || !canMeter)
+      return { costed: [], lessons: await holdLessons(sites, options, log) };
+    const costed = await costSites(sites, options, log);
     for (const finished of running.splice(1)) await finished.stop();
-    if (!options.phases.includes('lesson')) return { costed };
-    log('Warming up …');
-    if (!wantsCosts) await warmUp(site, options);
-    const room = options.habits === 'exam' ? await tourExam(site, options, chromium) : site;
-    return { costed, lesson: await holdLesson(room, options, log) };
+    return { costed, lessons: options.phases.includes('lesson') ? [await holdLesson(site, options, log)] : [] };
   } finally {
     await Promise.all(running.map((site) => site.stop()));
   }

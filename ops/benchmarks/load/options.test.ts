@@ -10,6 +10,7 @@ it('the load benchmark has 200 learners unless it is told otherwise', () => {
     habits: 'busy',
     language: 'typescript',
     katas: ['logical-clocks', 'raft-election', 'idempotent-payments'],
+    examKata: 'idempotent-payments',
     machines: 1,
     kill: false,
     phases: ['costs', 'lesson'],
@@ -36,6 +37,6 @@ it('the load benchmark says in one line what is wrong with an option', () => {
   expect(() => readOptions(['--machines', '2', '--against', 'main'])).toThrow('leave out --machines.');
   expect(() => readOptions(['--only', 'costs,fun'])).toThrow('--only must be costs or lesson');
   expect(() => readOptions(['--only', 'costs', '--kill'])).toThrow('--kill needs the lesson; leave out --only.');
-  expect(() => readOptions(['--only', 'lesson', '--against', 'main'])).toThrow('--against compares costs');
+  expect(() => readOptions(['--only', 'lesson', '--against', 'main', '--kill'])).toThrow('leave out --kill.');
   expect(() => readOptions(['--fast'])).toThrow('the options are --learners N');
 });

@@ -37,7 +37,12 @@ const optionsSchema = z
   })
   .transform(({ only, kata, ...rest }) => {
     const usualKatas = rest.habits === 'exam' ? [examKata] : halfBuiltKatas;
-    return { ...rest, katas: kata ? [kata] : usualKatas, phases: only ? [only] : [...phases] };
+    return {
+      ...rest,
+      katas: kata ? [kata] : usualKatas,
+      examKata: kata ?? examKata,
+      phases: only ? [only] : [...phases],
+    };
   })
   .refine(({ against, machines }) => against === undefined || machines === 1, {
     path: ['against'],
@@ -47,9 +52,9 @@ const optionsSchema = z
     path: ['kill'],
     message: 'needs the lesson; leave out --only',
   })
-  .refine(({ against, phases }) => against === undefined || phases.includes('costs'), {
+  .refine(({ against, kill, phases }) => against === undefined || !kill || phases.includes('costs'), {
     path: ['against'],
-    message: 'compares costs; leave out --only',
+    message: 'compares undisturbed lessons; leave out --kill',
   });
 export type Options = z.infer<typeof optionsSchema>;
 

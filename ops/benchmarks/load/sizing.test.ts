@@ -53,7 +53,7 @@ it('a class needs cores for its replays, and for the runs that its browsers cann
 
 it('an exam needs cores for its first minute or for its deadline, whichever is busier', () => {
   const busyCores = (pages: number): number =>
-    sizeFor(costs({ 'first-visit': { pages }, submission: { sandbox: 900 } }), 300, 'exam', 'go').busyCores;
+    sizeFor(costs({ 'exam-start': { pages }, submission: { sandbox: 900 } }), 300, 'exam', 'go').busyCores;
   expect(busyCores(200)).toBe(3);
   expect(busyCores(1000)).toBe(5.9);
 });

@@ -41,18 +41,19 @@ function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[], jobs
   return cpuTimeOf((part) => taken.reduce((sum, step) => sum + rate(step) * costs[step].cpuMs[part], 0));
 }
 
-/** The pages that an exam adds: for signing in and starting, and for the result before and after its verdict. */
-const examPages = { start: 3, end: 2 };
+/** The pages that an exam adds: for signing in, and for the result before and after its verdict. */
+const examPages = { start: 1, end: 2 };
 
 /** One learner's demand at each of the times when it is highest. */
 function peaksOf(costs: Costs, habits: HabitsName, language: Language): CpuTime[] {
   // After a failure, each run also sends a replay, which counts as another run.
   const steady = demandOf(costs, habits, steps, shareOfServerRuns(language) + 1 - shareOfSolutions);
   if (habits !== 'exam') return [steady];
-  const { 'first-visit': visit, page, submission } = costs;
+  const { page, submission } = costs;
+  const start = costs['exam-start']!;
   const endSeconds = examTargetsMs.lastVerdict / 1000;
   return [
-    cpuTimeOf((part) => steady[part] + (visit.cpuMs[part] + examPages.start * page.cpuMs[part]) / examArrivalSeconds),
+    cpuTimeOf((part) => steady[part] + (start.cpuMs[part] + examPages.start * page.cpuMs[part]) / examArrivalSeconds),
     cpuTimeOf((part) => (submission.cpuMs[part] + examPages.end * page.cpuMs[part]) / endSeconds),
   ];
 }
@@ -91,23 +92,28 @@ export interface Compared {
   ratio: number;
 }
 
+export const compareBy = <Measured>(own: Measured, other: Measured, ms: (measured: Measured) => number): Compared => ({
+  ownMs: ms(own),
+  otherMs: ms(other),
+  ratio: ms(own) / ms(other),
+});
+
+type Ratios = Record<'save' | 'page' | 'first-visit' | 'run' | 'submission' | 'job', Compared> & {
+  'exam-start'?: Compared;
+};
+
 /**
- * What a save and a first visit cost the site, and a job's cost outside the sandbox. `job` is the mean over busy
+ * What saves and pages cost the site, and a job's cost outside the sandbox. `job` is the mean over busy
  * learners' jobs if the server plays every run, so that it compares the same work in every version.
  */
-export function compareCosts(
-  own: Costs,
-  other: Costs,
-): Record<'save' | 'first-visit' | 'run' | 'submission' | 'job', Compared> {
-  const by = (ms: (costs: Costs) => number): Compared => ({
-    ownMs: ms(own),
-    otherMs: ms(other),
-    ratio: ms(own) / ms(other),
-  });
+export function compareCosts(own: Costs, other: Costs): Ratios {
+  const by = (ms: (costs: Costs) => number): Compared => compareBy(own, other, ms);
   const jobsPerSecond = perSecond(habitsByName.busy, 'run') + perSecond(habitsByName.busy, 'submission');
   return {
     save: by(({ save }) => siteOf(save.cpuMs)),
+    page: by(({ page }) => siteOf(page.cpuMs)),
     'first-visit': by((costs) => siteOf(costs['first-visit'].cpuMs)),
+    ...(other['exam-start'] && { 'exam-start': by((costs) => siteOf(costs['exam-start']!.cpuMs)) }),
     run: by(({ run }) => outsideSandbox(run.cpuMs)),
     submission: by(({ submission }) => outsideSandbox(submission.cpuMs)),
     job: by((costs) => outsideSandbox(demandOf(costs, 'busy', ['run', 'submission'], 1)) / jobsPerSecond),

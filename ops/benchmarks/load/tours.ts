@@ -11,15 +11,26 @@ import type { RunningSite } from './running-site.ts';
 export interface TouredSite extends RunningSite {
   /** By kata. */
   tours: ReadonlyMap<string, Tour>;
+  /** The site as an exam's candidates use it. A version without exams has none. */
+  examTour: Tour | undefined;
 }
 
 export async function tourSite(
   site: RunningSite,
-  { katas, language }: Options,
+  options: Options,
   executablePath: string | undefined,
 ): Promise<TouredSite> {
-  if (executablePath === undefined)
-    return { ...site, tours: new Map(katas.map((kata) => [kata, bareTour(kata, language)])) };
+  const tours = await tourKatas(site, options, executablePath);
+  const examTour = site.dialect.hasExams ? await tourExam(site, options, executablePath) : undefined;
+  return { ...site, tours, examTour };
+}
+
+async function tourKatas(
+  site: RunningSite,
+  { katas, language }: Options,
+  executablePath: string | undefined,
+): Promise<Map<string, Tour>> {
+  if (executablePath === undefined) return new Map(katas.map((kata) => [kata, bareTour(kata, language)]));
   const { url, database, dialect } = site;
   const { learners } = await enrol(database, katas.length);
   return withChromium(site, executablePath, async (newPage) => {
@@ -28,26 +39,23 @@ export async function tourSite(
       await page.context().addCookies([{ name: sessionCookie, value: await site.sessionOf(learners[index]!), url }]);
       return [kata, await recordTour(page, { kata, language, dialect })] as const;
     });
-    return { ...site, tours: new Map(await Promise.all(tours)) };
+    return new Map(await Promise.all(tours));
   });
 }
 
-/** The site as an exam's candidates use it. */
-export async function tourExam(
+async function tourExam(
   site: RunningSite,
-  { katas, language }: Options,
+  { examKata: kata, language }: Options,
   executablePath: string | undefined,
-): Promise<TouredSite> {
-  const kata = katas[0]!;
+): Promise<Tour> {
   const { database, dialect } = site;
-  if (executablePath === undefined) return { ...site, tours: new Map([[kata, bareExamTour(kata, language, dialect)]]) };
+  if (executablePath === undefined) return bareExamTour(kata, language, dialect);
   const cohort = await enrol(database, 1);
   await setExam(database, cohort, { kata, language, seconds: 600 });
   const candidate = candidateOf(cohort, cohort.learners[0]!);
-  const tour = await withChromium(site, executablePath, async (newPage) =>
+  return withChromium(site, executablePath, async (newPage) =>
     recordExamTour(await newPage(), { kata, language, dialect }, candidate, () => endExam(database, cohort)),
   );
-  return { ...site, tours: new Map([[kata, tour]]) };
 }
 
 async function withChromium<T>(

@@ -199,7 +199,7 @@ const forContributors = {
       '--kata SLUG': 'gives them all this kata',
       '--machines 1|2': 'starts this many sites and workers, with one database',
       '--only costs|lesson': 'runs only this phase; npm drops it unless it follows --',
-      '--against COMMIT': 'compares the costs with that commit’s',
+      '--against COMMIT': 'compares the costs with that commit’s, or with --only lesson the lessons',
       '--kill': 'kills processes during the lesson',
       ...json,
     },

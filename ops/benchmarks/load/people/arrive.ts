@@ -10,14 +10,14 @@ const startedSchema = z.union([z.object({ attempt: z.object({ id: z.uuid() }) })
 const csrfSchema = z.object({ csrfToken: z.string() });
 const signedInSchema = z.object({ url: z.url() });
 
-/** Goes from the home page to the Start button, and starts the exam or a timed attempt. Resolves to the attempt's id. */
+/** Goes to the Start button, and starts the exam or a timed attempt. Resolves to the attempt's id. */
 export async function arrive(seat: Seat): Promise<string> {
   const { browser, ledger, tour, candidate } = seat;
   const began = performance.now();
   // After a failure further on, a second session would have to wait for an instructor.
   if (candidate && !browser.isSignedIn()) await signIn(seat, candidate);
   await timed(ledger, 'first-visit', () => visit(seat, tour.arrive));
-  await visit(seat, tour.enter);
+  if (tour.enter) await visit(seat, tour.enter);
   const attempt = await timed(ledger, 'start', () => pressStart(seat));
   await Promise.all(inAttempt(tour.begin, attempt).then.map((fetch) => browser.load(fetch)));
   ledger.waits.editor.push(performance.now() - began);
@@ -38,10 +38,13 @@ async function pressStart({ browser, ledger, dialect, kata, language, tour, cand
   return started.attempt.id;
 }
 
+/** A candidate's first page. Other learners are signed in already. */
+export async function openSignIn(seat: Seat): Promise<void> {
+  if (!seat.browser.isSignedIn()) await visit(seat, seat.tour.exam!.signIn);
+}
+
 /** As app/_ui/shell/auth-client.ts does. */
-async function signIn(seat: Seat, { email, password }: Candidate): Promise<void> {
-  const { browser, ledger, tour } = seat;
-  await visit(seat, tour.exam!.signIn);
+async function signIn({ browser, ledger }: Seat, { email, password }: Candidate): Promise<void> {
   await timed(ledger, 'sign-in', async () => {
     const { csrfToken } = csrfSchema.parse(await browser.json({ method: 'GET', path: '/api/auth/csrf' }));
     const body = { email, password, csrfToken, json: 'true' };

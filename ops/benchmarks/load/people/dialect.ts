@@ -12,6 +12,7 @@ export interface Dialect {
   hasRunner: boolean;
   /** Whether Run saves the draft, and a run in the browser sends its code to the site. */
   keepsRuns: boolean;
+  hasExams: boolean;
   /** Whether an exam starts on `/exam` and by its title, rather than on its kata's page. */
   hasExamPage: boolean;
 }
@@ -28,6 +29,7 @@ export function readDialect(root: string): Dialect {
     jobs: read('contract/access/addresses.ts').includes(`'POST /api/submissions'`) ? 'routes' : 'actions',
     hasRunner: existsSync(join(root, 'grader/browser')),
     keepsRuns: read('contract/access/addresses.ts').includes('/api/drafts/[attempt]/run'),
+    hasExams: existsSync(join(root, 'app/exam')),
     hasExamPage: existsSync(join(root, 'app/exam/_start')),
   };
 }

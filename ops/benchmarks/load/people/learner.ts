@@ -1,4 +1,5 @@
 /** What one learner does, and when. */
+import { openSignIn } from './arrive.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Source } from '#ops/commands/demo/programs.ts';
@@ -18,8 +19,6 @@ export interface Learner extends Seat, Programs {
 
 export interface Lesson {
   habits: Habits;
-  /** Everybody arrives within this time. */
-  arrivalMs: number;
   /** Once it aborts, nobody starts anything new. */
   over: AbortSignal;
   /** An exam's, since 1970. */
@@ -35,15 +34,23 @@ export const pagesOf = (learner: Learner, workbench: Workbench): (() => Promise<
   ...learner.tour.others.map((other) => () => visit(learner, other)),
 ];
 
-/** Resolves once the lesson is over and the learner has every answer. Failures go into the ledger. */
-export async function work(learner: Learner, { habits, arrivalMs, over, deadlineMs }: Lesson): Promise<void> {
-  const { ledger, random, language, solution, edit } = learner;
-  let opened: Workbench | void = undefined;
-  for (let ms = random.below(arrivalMs); !opened && (await pause(ms, over)); ms = retryMs)
-    opened = await openWorkbench(learner).catch((error: unknown) => noteError(ledger, 'start', error));
-  if (!opened) return;
-  const workbench = opened;
+/** Arrives within `withinMs`, and tries until the editor is open. Resolves to nothing if the lesson is `over` first. */
+export async function sitDown(learner: Learner, withinMs: number, over: AbortSignal): Promise<Workbench | void> {
+  for (let ms = learner.random.below(withinMs); await pause(ms, over); ms = retryMs) {
+    const opened = await openSignIn(learner)
+      .then(() => openWorkbench(learner))
+      .catch((error: unknown) => noteError(learner.ledger, 'start', error));
+    if (opened) return opened;
+  }
+}
 
+/** Resolves once the lesson is over and the learner has every answer. Failures go into the ledger. */
+export async function work(
+  learner: Learner,
+  workbench: Workbench,
+  { habits, over, deadlineMs }: Lesson,
+): Promise<void> {
+  const { ledger, random, language, solution, edit } = learner;
   let program = chooseProgram(learner, random);
   let text = edit(program);
   workbench.check(text);

@@ -22,9 +22,11 @@ export async function recordTour(page: Page, task: Task): Promise<Tour> {
   const others: Visit[] = [];
   for (const path of otherPages) others.push(await walk.follow(path));
   const enter = await walk.follow(address);
+  const timed = page.getByRole('radio', { name: /^Timed/, includeHidden: true });
+  await timed.waitFor({ state: 'attached' });
   // A first visit folds the modes away.
   for (const fold of await page.getByText('Other modes and languages').all()) await fold.click();
-  await page.getByRole('radio', { name: /^Timed/ }).check();
+  await timed.check();
   return { address, arrive, others, enter, ...(await walk.start(/^Start the \d+-minute clock$/)) };
 }
 
@@ -41,8 +43,8 @@ export async function recordExamTour(
   await page.locator('[name=email]').fill(candidate.email);
   await page.locator('[name=password]').fill(candidate.password);
   const send = page.getByRole('button', { name: 'Sign in', exact: true });
-  const arrive = await walk.load(() => send.click().then(() => page.waitForURL('/')));
-  const enter = await walk.follow(address);
+  const arrive = await walk.load(() => send.click().then(() => page.waitForURL(/\/(exam)?$/)));
+  const enter = page.url().endsWith(address) ? null : await walk.follow(address);
   await page.getByLabel('Room code').fill(candidate.roomCode);
   const atWork = await walk.start(/^Start the exam$/);
   await end();

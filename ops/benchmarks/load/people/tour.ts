@@ -15,12 +15,12 @@ export interface Visit {
 export interface Tour {
   /** Of the page with the Start button. */
   address: string;
-  /** The home page, in a browser that has never seen it. */
+  /** The first page with a session, in a browser that has never seen it. */
   arrive: Visit;
   /** Links followed within the site, one for each of `otherPages`. An exam closes them. */
   others: Visit[];
-  /** The link to `address`. */
-  enter: Visit;
+  /** The link to `address`. Null if the first page is that already. */
+  enter: Visit | null;
   /** The page after a start, which opens the editor and its runner. */
   begin: Visit;
   refresh: Visit;

@@ -5,19 +5,22 @@ import type { Flushes } from '../flushes.ts';
 import type { LoadFigures } from '../measure-load.ts';
 import { coresPerMachine, mostBusy, type Sizing } from '../sizing.ts';
 import { examTargetsMs, flushesPerSaveTarget } from '../targets.ts';
-import { fixed, row } from './table.ts';
+import { fixed, ratioRow, row } from './table.ts';
 
 const requestNames: Record<RequestKind, string> = {
   save: 'save, with its echo',
   page: 'page',
   'first-visit': 'first visit, until the editor',
+  'exam-start': 'password, until exam’s editor',
   run: 'server run, until its report',
   submission: 'submission, with what follows',
 };
 
 const ratioNames = {
   save: 'save, in the site',
+  page: 'page, in the site',
   'first-visit': 'first visit, in the site',
+  'exam-start': 'exam’s start, in the site',
   run: 'run, outside the sandbox',
   submission: 'submission, the same',
   job: 'mean job, the same',
@@ -47,7 +50,8 @@ function flushLines(own: Flushes, against: LoadFigures['against']): string[] {
 
 const costLines = (title: string, costs: Costs): string[] => [
   row(title, 'count', 'site', 'front', 'pages', 'database', 'worker', 'sandbox', 'kB'),
-  ...requestKinds.map((kind) => {
+  ...requestKinds.flatMap((kind) => {
+    if (!costs[kind]) return [];
     const { count, cpuMs, receivedBytes } = costs[kind];
     const cells = [siteOf(cpuMs), cpuMs.front, cpuMs.pages, cpuMs.postgres, cpuMs.worker, cpuMs.sandbox];
     return row(requestNames[kind], count, ...[...cells, receivedBytes / 1000].map((value) => fixed(value, 1)));
@@ -56,9 +60,7 @@ const costLines = (title: string, costs: Costs): string[] => [
 
 const ratioLines = ({ commit, ratios }: NonNullable<LoadFigures['against']>): string[] => [
   row('CPU ms', 'here', commit, 'ratio'),
-  ...Object.entries(ratios).map(([name, { ownMs, otherMs, ratio }]) =>
-    row(ratioNames[name as keyof typeof ratios], fixed(ownMs, 1), fixed(otherMs, 1), fixed(ratio, 2)),
-  ),
+  ...Object.entries(ratios).map(([name, compared]) => ratioRow(ratioNames[name as keyof typeof ratios], compared)),
 ];
 
 /** In Markdown, for the manual. */

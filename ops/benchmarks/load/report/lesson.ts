@@ -1,10 +1,12 @@
 /** A lesson's figures in words. */
-import { type CpuTime, parts, siteOf } from '../cpu-time.ts';
+import type { Phase, Span } from '../phases.ts';
+import type { LoadFigures } from '../measure-load.ts';
+import { parts, siteOf } from '../cpu-time.ts';
 import type { Kill, Victim } from '../kills.ts';
 import type { LessonFigures } from '../lesson.ts';
 import { type WaitKind, waitKinds } from '../people/ledger.ts';
 import { examTargetsMs, lessonTargetsMs } from '../targets.ts';
-import { fixed, row } from './table.ts';
+import { fixed, ratioRow, row } from './table.ts';
 
 type Fault = keyof LessonFigures['faults'];
 
@@ -17,7 +19,7 @@ const waitNames: Record<WaitKind, string> = {
   verdict: 'submission, until its verdict',
   check: 'check of Go',
   'sign-in': 'password, until accepted',
-  'first-visit': 'home page, with its files',
+  'first-visit': 'first page, with its files',
   start: 'Start, until the editor’s page',
   editor: 'arrival, until the editor',
   result: 'deadline, until the points',
@@ -37,19 +39,33 @@ const faultNames: Record<Fault, string> = {
 
 const victimNames: Record<Victim, string> = { postgres: 'PostgreSQL', worker: 'the worker', site: 'the site' };
 
-export function lessonSections(lesson: LessonFigures, seconds: number): string[][] {
-  const { cpuMs, afterwards, exam } = lesson;
+export function lessonSections(figures: LessonFigures): string[][] {
+  const { arrival, lesson, afterwards, exam } = figures;
+  const name = exam ? 'exam' : 'lesson';
   return [
-    waitLines(lesson),
-    targetLines(lesson),
-    tallyLines(lesson),
-    cpuMs ? cpuLines(`CPU time in the ${exam ? 'exam' : 'lesson'}`, cpuMs, seconds) : [],
-    exam && afterwards.cpuMs ? cpuLines('CPU time after the deadline', afterwards.cpuMs, afterwards.seconds) : [],
-    judgingLines(lesson),
+    waitLines('the arrival', arrival),
+    cpuLines('CPU time in the arrival', arrival),
+    waitLines(`the ${name}`, lesson),
+    cpuLines(`CPU time in the ${name}`, lesson),
+    exam ? cpuLines('CPU time after the deadline', afterwards) : [],
+    targetLines(figures),
+    tallyLines(figures),
+    judgingLines(figures),
   ];
 }
 
-function targetLines({ waits, exam }: LessonFigures): string[] {
+export const besideSections = ({ commit, ratios, ...figures }: NonNullable<LoadFigures['beside']>): string[][] => [
+  [`An equal class used ${commit} at the same time, so all waits are longer than on one site.`],
+  ...lessonSections(figures),
+  [
+    row('CPU ms per second, once seated', 'here', commit, 'ratio'),
+    ratioRow('outside the sandbox', ratios.outsideSandbox),
+    ratioRow('the whole installation', ratios.installation),
+  ],
+];
+
+function targetLines({ arrival, lesson, exam }: LessonFigures): string[] {
+  const { waits } = exam ? arrival : lesson;
   const line = (name: string, ms: number | null | undefined, targetMs: number): string =>
     typeof ms === 'number' ? row(name, ms, targetMs, ms <= targetMs ? 'met' : 'missed') : row(name, 'none', targetMs);
   const waitLine = (kind: WaitKind, targetMs: number): string => line(waitNames[kind], waits[kind]?.p95, targetMs);
@@ -62,8 +78,8 @@ function targetLines({ waits, exam }: LessonFigures): string[] {
   return [row('targets, with waits at p95', 'ms', 'target'), ...lines];
 }
 
-const waitLines = ({ waits }: LessonFigures): string[] => [
-  row('wait', 'count', 'p50 ms', 'p95 ms', 'p99 ms'),
+const waitLines = (name: string, { waits, seconds }: Phase): string[] => [
+  row(`waits in ${name}, ${Math.round(seconds)} s`, 'count', 'p50 ms', 'p95 ms', 'p99 ms'),
   ...waitKinds.flatMap((kind) => {
     const spread = waits[kind];
     return spread ? row(waitNames[kind], spread.count, spread.p50, spread.p95, spread.p99) : [];
@@ -98,7 +114,8 @@ function killLine({ victim, atSeconds, backAfterSeconds, forGood }: Kill): strin
   return `killed ${victimNames[victim]} at ${atSeconds} s; ${end}`;
 }
 
-function cpuLines(title: string, time: CpuTime, seconds: number): string[] {
+function cpuLines(title: string, { cpuMs: time, seconds }: Span): string[] {
+  if (time === null || seconds === 0) return [];
   const lines: [string, number][] = [
     ['site', siteOf(time)],
     ['  front', time.front],

@@ -4,11 +4,12 @@ import type { LessonFigures } from '../lesson.ts';
 import type { LoadFigures } from '../measure-load.ts';
 import { shareOfServerRuns } from '../people/habits.ts';
 import { costSections } from './costs.ts';
-import { lessonSections } from './lesson.ts';
+import { besideSections, lessonSections } from './lesson.ts';
 
 export function report(figures: LoadFigures): string {
-  const lesson = figures.waits ? lessonSections(figures as LessonFigures, figures.seconds) : [];
-  const sections = [headLines(figures), ...lesson, ...costSections(figures)];
+  const lesson = figures.waits ? lessonSections(figures as LessonFigures) : [];
+  const beside = figures.beside ? besideSections(figures.beside) : [];
+  const sections = [headLines(figures), ...lesson, ...beside, ...costSections(figures)];
   return sections.flatMap((lines) => (lines.length > 0 ? [lines.join('\n')] : [])).join('\n\n');
 }
 
