@@ -5,13 +5,15 @@
  * `next start` could not take its place: it trusts a client's X-Forwarded-For, so a client could claim any address and
  * evade the per-address rate limits, and it parses a body before anything has limited it.
  */
+import { inItsTurn } from '#server/entrances/hot/goes-first.ts';
+import { placesMax } from '../pages/page-line.ts';
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { resolve } from 'node:path';
 import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { OperatorError } from '#contract/command/failure.ts';
 import { buildHeader } from '#contract/site/build.ts';
-import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
+import { fromThisMachineHeader, goesFirstHeader, type Front } from '#contract/site/site-process.ts';
 import { root } from '#ops/build/root.ts';
 import { findRoute } from '#server/entrances/hot/find-route.ts';
 import type { PageProcesses } from '../pages/page-processes.ts';
@@ -28,7 +30,7 @@ import { normaliseForwarding, pathOf, prepareForPage } from './request-headers.t
 import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 import { siteMetrics } from './site-metrics.ts';
 import { staticFiles } from './static-files.ts';
-import { refuse, turnAway } from './turn-away.ts';
+import { type Exchange, refuse, turnAway } from './turn-away.ts';
 
 /**
  * How long an idle connection stays open: longer than proxies keep theirs (nginx and AWS load balancers: 60 s). A form
@@ -105,6 +107,17 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
     // Brightspace registers a tool in a new tab, which must report back to its opener.
     if (path === '/lti' || path?.startsWith('/api/lti/register/')) response.removeHeader('Cross-Origin-Opener-Policy');
     prepareForPage(request, { policy, requestId: String(response.getHeader('X-Request-Id')) });
-    await passOn(pages, exchange);
+    await passOnInTurn(pages, exchange);
   };
+}
+
+/** Only a request that may have to wait costs a statement. */
+function passOnInTurn(pages: PageProcesses, exchange: Exchange): Promise<void> {
+  const { headers } = exchange.request;
+  const pass = (goesFirst: boolean): Promise<void> => {
+    headers[goesFirstHeader] = goesFirst ? '1' : '0';
+    return passOn(pages, exchange);
+  };
+  const mayWait = pages.running().some(({ busy }) => busy >= placesMax);
+  return mayWait ? inItsTurn(headers.cookie ?? null, pass) : pass(false);
 }

@@ -96,6 +96,17 @@ test.each(['before', 'during'])('a page learns that its client has left %s the a
   expect(await left.promise).toBe(false);
 });
 
+test('a form that waits for its page is carried out after its sender has left', async () => {
+  const { begin, ask, inner, server } = await site((request, response) => request.method === 'GET' && response.end());
+  const sent = begin('/', { method: 'POST' }).end('form');
+  const [[, outer], [request]] = await Promise.all([once(server, 'request'), once(inner, 'request')]);
+  sent.destroy();
+  await once(outer, 'close');
+  // By the end of another request, a closed connection would have reached the page.
+  await ask('/');
+  expect(await text(request)).toBe('form');
+});
+
 describe('compression', () => {
   const accepting = { headers: { 'accept-encoding': 'gzip' } };
   const html = { 'Content-Type': 'text/html; charset=utf-8', Vary: 'rsc' };

@@ -49,8 +49,11 @@ function sendTo(target: PageProcess, { request, body, response }: Exchange): Pro
     headers,
     maxHeaderSize: headerBytesMax,
   });
+  let hasAnswered = false;
   const abandon = (): void => {
     if (response.writableFinished && sent.writableEnded) return;
+    // A form may still wait in the page's line, and is carried out even if its sender has left.
+    if (body.kind === 'read' && !hasAnswered) return;
     // The client has left, or its upload was answered early.
     request.unpipe(sent).resume();
     sent.destroy();
@@ -69,8 +72,10 @@ function sendTo(target: PageProcess, { request, body, response }: Exchange): Pro
 
   return new Promise((resolve) => {
     sent.once('response', (answer) => {
+      hasAnswered = true;
       resolve('answered');
-      relay(answer, response);
+      if (response.destroyed) sent.destroy();
+      else relay(answer, response);
     });
     sent.on('error', ({ code, syscall }: NodeJS.ErrnoException) => {
       if (!response.headersSent) response.off('close', abandon);

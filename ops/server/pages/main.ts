@@ -2,6 +2,9 @@
  * A page process: Next, behind the site's front (ops/server/front/main.ts), which starts it. It trusts its requests'
  * headers, so it listens only on a socket that no other user of the machine can reach.
  */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { goesFirstHeader } from '#contract/site/site-process.ts';
+import { createPageLine } from './page-line.ts';
 import { createServer } from 'node:http';
 import next from 'next';
 import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
@@ -29,11 +32,17 @@ async function main(): Promise<void> {
   // Not earlier, because Next has only just emptied the folder that the editor goes into.
   if (isDevelopment) await (await import('#ops/build/editor-bundle.ts')).watchEditor();
   const handle = site.getRequestHandler();
+  const joinLine = createPageLine();
   server.on('request', (request, response) => {
+    const { method, headers } = request;
     holdPieces(response);
-    if (request.method === metricsMethod)
-      void registry.getMetricsAsJSON().then((metrics) => response.end(JSON.stringify(metrics)));
-    else duringRequest(String(request.headers['x-request-id']), response, () => void handle(request, response));
+    if (method === metricsMethod)
+      return void registry.getMetricsAsJSON().then((metrics) => response.end(JSON.stringify(metrics)));
+    // Bound, because a request often begins as another one ends, and must not inherit that one's stores.
+    const begin = AsyncLocalStorage.bind(() =>
+      duringRequest(String(headers['x-request-id']), response, () => void handle(request, response)),
+    );
+    response.once('close', joinLine(begin, headers[goesFirstHeader] === '1'));
   });
   await listenForFront(server);
 }

@@ -1,4 +1,4 @@
-/** Finds the hot route at an address, by the rules that Next applies to a route file. The front imports only this. */
+/** Finds the hot route at an address, by the rules that Next applies to a route file. */
 import type { Front } from '#contract/site/site-process.ts';
 import { type HotRoute, hotRoutes, type Params } from './routes.ts';
 

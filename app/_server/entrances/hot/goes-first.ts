@@ -1,0 +1,44 @@
+/** Whose pages go first in a rush: those of learners who sit an exam, and of that cohort's instructors. */
+import DataLoader from 'dataloader';
+import { database } from '#server/database.ts';
+import { sessionIn, tokenIn } from '#server/requests/session/session-cookie.ts';
+
+const loader = new DataLoader(selectInExam, { cache: false, batchScheduleFn: (send) => setImmediate(send) });
+
+async function selectInExam(accounts: readonly string[]): Promise<boolean[]> {
+  const rows = await database().$select<{ id: string }[]>`
+    with running as not materialized (select * from "Attempt" where sitting is not null and "endedAt" is null)
+    select id from unnest(${accounts}::uuid[]) as asked (id)
+    where exists (select from running where "accountId" = asked.id) or exists (
+      select from "Membership" m join running on "examCohortId" = m."cohortId"
+      where m."accountId" = asked.id and role = 'instructor' and "leftAt" is null)`;
+  const found = new Set(rows.map(({ id }) => id));
+  return accounts.map((id) => found.has(id));
+}
+
+/** Enough for a room's refresh beside a grant. Without a limit, one examinee could keep everybody else waiting. */
+export const firstPerAccount = 2;
+
+const underWay = new Map<string, number>();
+
+function count(accountId: string, change: 1 | -1): number {
+  const requests = (underWay.get(accountId) ?? 0) + change;
+  if (requests === 0) underWay.delete(accountId);
+  else underWay.set(accountId, requests);
+  return requests;
+}
+
+/** Tells `answer` whether the request with these cookies goes first. Its page still checks the session. */
+export async function inItsTurn(cookies: string | null, answer: (goesFirst: boolean) => Promise<void>): Promise<void> {
+  const token = tokenIn(cookies);
+  const session = token === undefined ? null : await sessionIn(token);
+  if (session === null) return answer(false);
+  const { accountId } = session;
+  try {
+    const mayGoFirst = count(accountId, 1) <= firstPerAccount;
+    // If the database is away, the page says so.
+    await answer(mayGoFirst && (await loader.load(accountId).catch(() => false)));
+  } finally {
+    count(accountId, -1);
+  }
+}
