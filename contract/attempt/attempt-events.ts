@@ -29,6 +29,8 @@ export const attemptNewsSchema = z.object({
   cohorts: z.array(heardCohortSchema).optional(),
   /** Likewise for the learner alone: instructors' comments that they have not seen, at any kata. */
   unread: z.array(unreadCommentSchema).optional(),
+  /** Likewise, until the attempt ends: the mark of contract/exam/due.ts. */
+  dueMark: z.string().optional(),
 });
 export type AttemptNews = z.infer<typeof attemptNewsSchema>;
 

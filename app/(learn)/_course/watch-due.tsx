@@ -7,6 +7,8 @@ import { useRefresh } from '#ui/browser/use-refresh.ts';
 interface WatchDueProps {
   /** Null if no exam can become due. */
   mark: string | null;
+  /** The latest mark on an open attempt's stream, which replaces the regular question. */
+  heard?: string;
   /** Saves an editor that the next page may lack. */
   save?: () => Promise<unknown>;
 }
@@ -21,23 +23,25 @@ async function askMark(): Promise<string | null> {
   }
 }
 
-export function WatchDue({ mark, save }: WatchDueProps) {
+export function WatchDue({ mark, heard, save }: WatchDueProps) {
   const { refresh } = useRefresh();
   useEffect(() => {
     if (mark === null) return;
-    const compare = async (): Promise<void> => {
-      const latest = document.hidden ? null : await askMark();
+    const compare = async (latest: string | null): Promise<void> => {
       if (latest === null || latest === mark) return;
       await save?.();
       refresh();
     };
-    const ask = (): void => void compare();
-    const timer = setInterval(ask, askDueEveryMs);
+    const ask = (): void => {
+      if (!document.hidden) void askMark().then(compare);
+    };
+    void compare(heard ?? null);
+    const timer = heard === undefined ? setInterval(ask, askDueEveryMs) : undefined;
     document.addEventListener('visibilitychange', ask);
     return () => {
       clearInterval(timer);
       document.removeEventListener('visibilitychange', ask);
     };
-  }, [mark, save, refresh]);
+  }, [mark, heard, save, refresh]);
   return null;
 }

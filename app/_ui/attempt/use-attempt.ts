@@ -104,6 +104,7 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
     notices,
     /** Instructors' comments that the learner has not seen, newest first. */
     unread: heard?.unread ?? [],
+    dueMark: heard?.dueMark,
     start,
     /** The mode being started, until the page that shows it has arrived. */
     starting: starting ?? (refreshing ? begun.current : null),

@@ -1,8 +1,9 @@
 /**
  * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
- * stream adds what the learner's instructors announce, and their unread comments. An editor therefore needs no second
- * connection.
+ * stream adds what the learner's instructors announce, their unread comments, and the exams that are due. An editor
+ * therefore needs no second connection.
  */
+import { readDueMark } from '../visibility/due-exams.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
 import { attemptState, takesWork } from '#domain/attempt/state.ts';
@@ -84,8 +85,13 @@ export async function attemptEvents(session: Session | null, given: string, requ
       kata = row.kata;
       isSitting = row.sitting !== null;
       if (row.accountId !== session.accountId) return news;
-      const cohorts = row.cohorts ?? undefined;
-      return { ...news, cohorts, unread: row.hasUnread ? await listUnread(row.accountId) : undefined };
+      return {
+        ...news,
+        cohorts: row.cohorts ?? undefined,
+        unread: row.hasUnread ? await listUnread(row.accountId) : undefined,
+        // A due exam hides an ended attempt, and so closes its stream without a word.
+        dueMark: row.endedAt === null ? await readDueMark(row.accountId, row.near) : undefined,
+      };
     },
     // An expired attempt continues in overtime, and another may follow it. An instructor may reopen any sitting.
     isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired' && !isSitting,

@@ -1,4 +1,5 @@
 /** The data behind an attempt's news. Every open editor reads it at each heartbeat, so reads share one statement. */
+import { nearWindows, type NearWindows } from '../visibility/due-exams.ts';
 import DataLoader from 'dataloader';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { HeardCohort } from '#contract/teaching/announcements.ts';
@@ -19,6 +20,7 @@ type Row = AttemptTimes &
     limitSeconds: number | null;
     cohorts: HeardCohort[] | null;
     hasUnread: boolean;
+    near: NearWindows;
   };
 export type NewsRow = Row & Pick<AttemptNews, 'draft'>;
 type NewestDraft = { revision: number; tab: string; savedAt: Date } | { revision: null };
@@ -42,7 +44,7 @@ const askedSession = {
 };
 
 async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)[]> {
-  // With arrays, PostgreSQL would plan anew for each length. The last limit makes it look attempts up one by one.
+  // The last limit makes PostgreSQL look attempts up one by one.
   const rows = await database().$select<(Row & NewestDraft & { place: number })[]>`
     select place, found.*
     from json_to_recordset(${JSON.stringify(asked.map((one, place) => ({ ...one, place })))}::json)
@@ -52,6 +54,7 @@ async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)
         replace("end"::text, '-', '_') as "end", draft.*,
         ${heardCohorts(Prisma.sql`attempt."accountId"`, Prisma.sql`attempt.kata`)} as cohorts,
         ${hasUnread(Prisma.sql`attempt."accountId"`)} as "hasUnread",
+        ${nearWindows(Prisma.sql`attempt."accountId"`)} as near,
         (select coalesce(json_agg(json_build_object('minutes', minutes, 'by', coalesce(name, ${erasedName})) order by "grantedAt"), '[]')
           from "Grant" left join "Account" on "Account".id = "grantedById" where "attemptId" = attempt.id) as "minutesGranted"
       from "Attempt" as attempt

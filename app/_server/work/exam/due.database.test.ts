@@ -1,3 +1,6 @@
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statesOf } from '#server/testing/streams.ts';
+import { attemptEvents } from '../attempt/events.ts';
 import { expect, test } from 'vitest';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -9,11 +12,15 @@ withServerDatabase();
 
 test('an open page learns that an exam has opened, has moved or can be sat again', async () => {
   const { cohort, actor, ada } = await dueExam();
+  const practice = await someAttempt(database(), actor.id);
   const markAt = (minute: number) =>
     ada.at(minute, async () => {
       const rendered = await selectDueMark(actor.id);
       // Otherwise the page would refresh for ever.
       expect(await (await answerDue(ada.session)).json()).toEqual({ mark: rendered });
+      const stream = statesOf(await attemptEvents(ada.session, practice.id, new Request('http://dojo.test/')));
+      expect(await stream.next()).toMatchObject({ dueMark: rendered });
+      await stream.close();
       return rendered;
     });
   expect(await markAt(-1)).toBe('');

@@ -6,18 +6,17 @@ import { database } from '#server/database.ts';
 import { answerNothing, json } from '#server/requests/request/answers.ts';
 import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { hasOpened, nearWindows, type NearWindows } from '../visibility/due-exams.ts';
+import { nearWindows, readDueMark, type NearWindows } from '../visibility/due-exams.ts';
 
 /** It costs a page no query. */
 export const selectDueMark = async (accountId: string): Promise<string | null> =>
   dueMarkOf(await listOwnCourses(accountId), now().getTime());
 
-/** Answers GET /api/exam/due. A whole class asks all the time, so it is one statement unless a window has opened. */
+/** Answers GET /api/exam/due. It is for pages without an open attempt, whose stream would tell them. */
 export async function answerDue(session: Session | null): Promise<Response> {
   if (session === null) return answerNothing(session);
   const [row] = await database().$select<{ near: NearWindows }[]>`
     select ${nearWindows(session.accountId)} as near where ${sessionHolds(session)}`;
   if (row === undefined) return answerNothing(session);
-  const mark = hasOpened(row.near) ? await selectDueMark(session.accountId) : null;
-  return json(200, { mark: mark ?? '' });
+  return json(200, { mark: await readDueMark(session.accountId, row.near) });
 }

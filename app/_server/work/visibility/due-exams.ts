@@ -4,8 +4,8 @@ import { momentOf } from '#contract/teaching/moment-of.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { assignmentsOn, ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { examClosing, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { assignmentsOn, listOwnCourses, ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { dueMarkOf, examClosing, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
 import { listOwnMemberships, type OwnMembership } from '#server/cohorts/cohort/own-memberships.ts';
 import { satExams, stillOn, type SatExams } from '#server/cohorts/kata/sat-exams.ts';
 import type { Hiding } from './policy.ts';
@@ -32,7 +32,7 @@ export type NearWindows = { opens: string; zone: string }[] | null;
  * everybody else a read of their courses, so it may find too many. Its margins cover any zone.
  * It finds none during a sitting, which another cohort's exam must not hide.
  */
-export const nearWindows = (accountId: string): Prisma.Sql => Prisma.sql`(
+export const nearWindows = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`(
   select json_agg(json_build_object('opens', w.opens, 'zone', c."timeZone"))
   from "Membership" m join "Cohort" c on c.id = m."cohortId"
     join "Assignment" a on a."cohortId" = c.id and a."examMinutes" is not null,
@@ -53,6 +53,10 @@ export const hasOpened = (near: NearWindows): boolean =>
 /** Reads nothing unless one of the windows has opened. */
 export const listDueHidings = async (accountId: string, near: NearWindows): Promise<ExamDue[]> =>
   hasOpened(near) ? dueHidingsOf(await listOwnMemberships(accountId)) : [];
+
+/** As in contract/exam/due.ts. It too reads nothing unless a window has opened. */
+export const readDueMark = async (accountId: string, near: NearWindows): Promise<string> =>
+  hasOpened(near) ? (dueMarkOf(await listOwnCourses(accountId), now().getTime()) ?? '') : '';
 
 export interface NearExams {
   windows: NearWindows;

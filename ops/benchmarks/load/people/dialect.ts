@@ -13,9 +13,13 @@ export interface Dialect {
   /** Whether Run saves the draft, and a run in the browser sends its code to the site. */
   keepsRuns: boolean;
   hasExams: boolean;
+  /** Whether an attempt's stream says when an exam is due, so that its editor need not ask. */
+  streamsDue: boolean;
   /** Whether an exam starts on `/exam` and by its title, rather than on its kata's page. */
   hasExamPage: boolean;
 }
+
+const newsFile = 'contract/attempt/attempt-events.ts';
 
 const manifestSchema = z.object({ node: z.record(z.string(), z.object({ exportedName: z.string() })) });
 
@@ -30,6 +34,7 @@ export function readDialect(root: string): Dialect {
     hasRunner: existsSync(join(root, 'grader/browser')),
     keepsRuns: read('contract/access/addresses.ts').includes('/api/drafts/[attempt]/run'),
     hasExams: existsSync(join(root, 'app/exam')),
+    streamsDue: existsSync(join(root, newsFile)) && read(newsFile).includes('dueMark'),
     hasExamPage: existsSync(join(root, 'app/exam/_start')),
   };
 }

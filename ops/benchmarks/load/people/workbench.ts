@@ -36,7 +36,7 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
     const opened = new AbortController();
     void followNews(opened.signal);
     if (candidate) keepReporting(seat, opened.signal);
-    if (tour.asksDue) keepAskingDue(seat, opened.signal);
+    if (tour.asksDue && !seat.dialect.streamsDue) keepAskingDue(seat, opened.signal);
     return opened;
   }
 

@@ -140,7 +140,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
         <TabTitle attempt={active.attempt} clock={active.clock} followed={workbench.jobs.submission.followed} />
       )}
       {page.terms.turn && <TurnPage {...page.terms.turn} save={active?.draft.flush} />}
-      <WatchDue mark={page.dueMark} save={active?.draft.flush} />
+      <WatchDue mark={page.dueMark} heard={workbench.controls.dueMark} save={active?.draft.flush} />
       {help.dialog}
       <AttemptDialogs
         hasPoints={page.grades.some(canRise)}
