@@ -5,6 +5,7 @@ import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 const kata = 'logical-clocks';
+const midterm = { kata, title: 'Midterm', opens: '2020-01-01T09:00', due: '2099-01-01T09:00', examMinutes: 30 };
 
 test.afterAll(({ database }) => removeCohorts(database));
 
@@ -25,9 +26,7 @@ test('an exam takes nothing from earlier tabs, copies or the clipboard, and the 
   await practice.expectSaved('offline');
 
   const cohortId = await makeCohort(database, other, account);
-  await database.assignment.create({
-    data: { cohortId, kata, title: 'Midterm', opens: '2020-01-01T09:00', due: '2099-01-01T09:00', examMinutes: 30 },
-  });
+  await database.assignment.create({ data: { cohortId, ...midterm } });
   const page = await context.newPage();
   const exam = new Workbench(page);
   await page.goto('/exam');
@@ -69,4 +68,29 @@ test('an exam takes nothing from earlier tabs, copies or the clipboard, and the 
     await kept.getByRole('listitem').filter({ hasText: 'Practice' }).getByRole('button', { name: 'View' }).click();
     await expect(practice.page.getByRole('dialog')).toContainText('// Prepared');
   });
+});
+
+test('an examinee gets from their password to the editor in two pages and no new document', async ({
+  page,
+  database,
+  account,
+  other,
+}) => {
+  await database.assignment.create({ data: { cohortId: await makeCohort(database, other, account), ...midterm } });
+  await page.goto('/sign-in');
+  const rendered: string[] = [];
+  page.on('request', (request) => {
+    const { pathname } = new URL(request.url());
+    if (request.method() === 'GET' && !/^\/api\/|\.|^\w/.test(pathname))
+      rendered.push(`${request.resourceType()} ${pathname}`);
+  });
+  await page.locator('[name=email]').fill(account.email);
+  await page.locator('[name=password]').fill(account.password);
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await page.getByRole('button', { name: 'Start the exam' }).click();
+  const exam = new Workbench(page);
+  await exam.untilReady();
+  await page.keyboard.type('// Begun');
+  await expect(exam.text).toContainText('// Begun');
+  expect(rendered).toEqual(['fetch /exam', `fetch /katas/${kata}`]);
 });

@@ -104,7 +104,8 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await takeScreenshots(page, 'exam-start', expectAccessible);
     await startWith(page, 'wrong');
     await expect(page.getByRole('main').getByRole('alert')).toContainText('room code');
-    await startWith(page, 'quorum');
+    // This document has shown her home page, so the exam needs a new one.
+    await Promise.all([page.waitForEvent('load'), startWith(page, 'quorum')]);
     await laptop.untilReady();
     expect(await page.content()).not.toContain('From practice');
   });

@@ -6,7 +6,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { EmailField, PasswordField } from '#ui/controls/field.tsx';
 import { Refusal } from '#ui/controls/refusal.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
-import { enterWith } from './enter-with.ts';
+import { useEnterWith } from './use-enter-with.ts';
 
 export function SignInForm({ to }: { to: string }) {
   const [state, setState] = useState<{ kind: 'idle' } | { kind: 'sending' } | { kind: 'refused'; message: string }>({
@@ -14,6 +14,7 @@ export function SignInForm({ to }: { to: string }) {
   });
   // Until the scripts have arrived, the browser would post the form to the page, which would come back empty.
   const awake = useAwake();
+  const enterWith = useEnterWith();
   const password = useRef<HTMLInputElement>(null);
 
   const onSubmit = async (event: FormEvent<HTMLFormElement>) => {

@@ -1,12 +1,13 @@
 import { useRef } from 'react';
 import type { FormAction, FormDone } from '#contract/site/form-state.ts';
 import { type FormHandle, useForm } from '#ui/controls/use-form.ts';
-import { enterWith } from './enter-with.ts';
+import { useEnterWith } from './use-enter-with.ts';
 
 /** For a form that sets a password, and then signs in with its fields `email` and `password`. */
 export function useEnteringForm(action: FormAction, to: () => string): FormHandle {
   // The action works only once, so after a failed sign-in, the button only signs in.
   const done = useRef<FormDone>(null);
+  const enterWith = useEnterWith();
   const form = useForm(async (before, data) => {
     const after = done.current ?? (await action(before, data));
     if (after.kind !== 'done') return after;

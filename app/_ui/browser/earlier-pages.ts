@@ -18,6 +18,12 @@ let knownMark = readMark();
 /** The sitting that this document shows, or last showed. */
 let shown: { path: string; isShowing: boolean } | null = null;
 
+/** Whether this document has shown a page that a sitting would close. An exam's start page holds no work. */
+let hasShownWork = false;
+
+/** False while this document is as good as new for a sitting. */
+export const hasEarlierPages = (): boolean => hasShownWork || shown !== null || readMark() !== knownMark;
+
 /** This page shows a sitting, or waits for one, until the returned function is called. */
 export function showSitting(): () => void {
   const own = { path: location.pathname, isShowing: true };
@@ -35,6 +41,7 @@ export function showSitting(): () => void {
 
 /** Calls `close` if this page turns out to be older than a sitting. It sends no request. */
 export function watchForSitting(close: () => void): () => void {
+  hasShownWork ||= location.pathname !== '/exam';
   const watching = new AbortController();
   const { signal } = watching;
   const look = () => {

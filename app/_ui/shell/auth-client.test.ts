@@ -10,7 +10,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 test('the right password signs in', async () => {
   answers(() => json({ url: 'http://dojo.test/' }));
-  expect(await signIn('a@b.c', 'x')).toEqual({ kind: 'signed-in' });
+  expect(await signIn('a@b.c', 'x')).toEqual({ kind: 'signed-in', hasExamAhead: false });
 });
 
 test('a refused sign-in shows the server’s own sentence', async () => {

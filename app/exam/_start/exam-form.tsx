@@ -1,5 +1,6 @@
 'use client';
 /** The language, the room code and the one button. The browser can post it before the page's scripts have loaded. */
+import { useWayIntoExam } from '#ui/exam/use-way-into-exam.ts';
 import { useActionState, useId, useRef, useState, type Ref } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -37,14 +38,14 @@ export function ExamForm({ kata, offer, usual, leads }: ExamFormProps) {
   const [language, setLanguage] = useState(first);
   const [sending, setSending] = useState(false);
   const { refresh } = useRefresh();
+  const goIntoExam = useWayIntoExam();
   const { waiting, begin } = useEditorFirst(kata ?? {}, language, async () => {
     setSending(true);
     setRefusal(null);
     const request = { cohort: offer.cohort.id, title: offer.title, code: code.current?.value, language };
     const answer = await beginExam(request).catch(() => unanswered);
-    // A new document, so that no earlier page stays in the router's cache or the editor's memory.
     if (answer.kind === 'elsewhere') return location.replace('/exam');
-    if (answer.kind !== 'refused') return location.replace(`/katas/${answer.attempt.kata}?language=${language}#begun`);
+    if (answer.kind !== 'refused') return goIntoExam(`/katas/${answer.attempt.kata}?language=${language}#begun`);
     setSending(false);
     setRefusal(answer.message);
     // An instructor may have added a code since the page loaded.

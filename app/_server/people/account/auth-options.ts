@@ -25,7 +25,7 @@ declare module 'next-auth' {
 }
 
 /** A function, because a build evaluates modules without any settings. */
-export const authOptions = (): NextAuthOptions => ({
+export const authOptions = (onSignIn?: (accountId: string) => void): NextAuthOptions => ({
   secret: process.env['NEXTAUTH_SECRET'],
   session: { strategy: 'jwt', maxAge: sessionMaxAgeSeconds },
   cookies: { sessionToken: sessionCookie() },
@@ -58,6 +58,7 @@ export const authOptions = (): NextAuthOptions => ({
     }),
   ],
   events: {
+    signIn: ({ user }) => onSignIn?.(user.id),
     async signOut({ token }) {
       const session = sessionOf(token);
       if (session !== null) await endSession(database(), session);

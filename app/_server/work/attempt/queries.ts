@@ -71,9 +71,8 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
     return { kind: 'hidden', message: decision.message, signatures: texts.signatures, contracts };
   }
   // An exam's page must not even carry hints that are off. Each exam has a hiding, so others need no statement.
-  const where = { accountId: actor.id, kata, endedAt: null, hintsOff: true };
-  const hintsOff = hidings.length > 0 && (await database().attempt.count({ where })) > 0;
-  const off = hintsOff && { hints: [] };
+  const attempts = hidings.length > 0 ? await readKataAttempts(actor.id, kata) : [];
+  const off = attempts.some(({ endedAt, hintsOff }) => endedAt === null && hintsOff) && { hints: [] };
   return { kind: 'shown', ...texts, ...off, inWordsOf: (language) => ({ ...textsIn(language, material), ...off }) };
 }
 

@@ -106,7 +106,10 @@ export async function startByForm(actor: Caller, data: FormData): Promise<StartP
 }
 
 /** `StartPosted`'s path. It names the language only for a coding kata. */
-export function begunPath({ kata, incident }: AttemptDetail, language: Language | undefined): string {
+export function begunPath(
+  { kata, incident }: Pick<AttemptDetail, 'kata' | 'incident'>,
+  language: Language | undefined,
+): string {
   const isProse = publicKatas.find(kata)?.languages.length === 0;
   const page = incident === null ? `/katas/${kata}` : `/katas/${kata}/${incident}`;
   return `${page}${language && !isProse ? `?language=${language}` : ''}#begun`;

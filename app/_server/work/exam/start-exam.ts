@@ -13,10 +13,9 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { attemptDetail } from '../attempt/detail.ts';
 import { lockNewest, takeExamTurn } from '../attempt/open.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
-import { begunPath, mayStartIn, type Started, type StartPosted } from '../attempt/start.ts';
+import { begunPath, mayStartIn, type StartPosted } from '../attempt/start.ts';
 import { startLanguages } from './offer.ts';
 import { isSameTrial, openExam } from './open-exam.ts';
 import { limitingGuesses, roomCodeRefusal } from './room-code.ts';
@@ -35,8 +34,9 @@ type ExamStart = z.output<typeof examStartSchema>;
 
 /** The exam is running in another session. */
 type Elsewhere = { kind: 'elsewhere' };
-export type ExamStarted = Started | Elsewhere;
-type Outcome = { kind: 'started' | 'already-open'; attempt: Attempt } | Elsewhere | Refused;
+type Outcome<Told = Attempt> = { kind: 'started' | 'already-open'; attempt: Told } | Elsewhere | Refused;
+/** The kata's page brings the task, and starts the clock. */
+export type ExamStarted = Outcome<Pick<Attempt, 'id' | 'kata' | 'incident'>>;
 
 /** A sitting belongs to the actor's session, so a learner must come with one. */
 export const startExam = (actor: Caller, given: unknown): Promise<ExamStarted> =>
@@ -58,7 +58,9 @@ async function startNow(actor: Actor, input: ExamStart): Promise<ExamStarted> {
       isOpen ? startOrResume(transaction, actor, input) : refused(missing.cohort),
     );
   const outcome = await (input.code === '' ? open() : limitingGuesses(actor.id, open));
-  return 'attempt' in outcome ? { kind: outcome.kind, attempt: await attemptDetail(outcome.attempt) } : outcome;
+  if (!('attempt' in outcome)) return outcome;
+  const { id, kata, incident } = outcome.attempt;
+  return { kind: outcome.kind, attempt: { id, kata, incident } };
 }
 
 async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor, input: ExamStart): Promise<Outcome> {

@@ -1,8 +1,10 @@
-/** When a kata's page gives way to the page that starts exams. */
+/** When a kata's page, or the home page after a sign-in, gives way to the page that starts exams. */
+import { database } from '#server/database.ts';
+import { hasOpened, nearWindows, type NearWindows } from '../visibility/due-exams.ts';
 import { now } from '#domain/clock.ts';
 import { listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
 import { examClosing, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
-import type { Actor } from '#server/requests/session/actor.ts';
+import { runningExam, type Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalTrial } from './offer.ts';
 
 /**
@@ -19,4 +21,12 @@ export async function selectWayToExam(
   if (examClosing(exams, kata)) return '/exam';
   const offer = await selectOptionalTrial(actor, trial, assignment);
   return offer && `/exam?trial=${offer.cohort.id}&assignment=${assignment as string}`;
+}
+
+/** It may be true for a window that has just closed, or another section's. The exam's page then leads home. */
+export async function hasExamAhead(accountId: string): Promise<boolean> {
+  const [row] = await database().$select<{ near: NearWindows; isSitting: boolean }[]>`
+    select ${nearWindows(accountId)} as near, exists (select ${runningExam}) as "isSitting"
+    from "Account" where id = ${accountId}::uuid`;
+  return row !== undefined && (row.isSitting || hasOpened(row.near));
 }

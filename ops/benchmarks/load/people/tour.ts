@@ -25,7 +25,7 @@ export interface Tour {
   begin: Visit;
   refresh: Visit;
   reload: Visit;
-  /** Whether the editor's page keeps asking if an exam is due. */
+  /** Whether the editor's page must know when an exam is due. */
   asksDue: boolean;
   exam?: { signIn: Visit; result: Visit };
 }
@@ -82,5 +82,7 @@ export function bareExamTour(kata: string, language: Language, dialect: Dialect)
   const tour = bareTour(kata, language);
   const address = examAddress(kata, dialect);
   const exam = { signIn: bare({ path: '/sign-in' }), result: tour.refresh };
-  return { ...tour, address, others: [], enter: bareRefresh(address), begin: tour.reload, asksDue: false, exam };
+  const start = bareRefresh(address);
+  const way = dialect.hasExamPage ? { arrive: start, enter: null } : { enter: start, begin: tour.reload };
+  return { ...tour, ...way, address, others: [], asksDue: false, exam };
 }

@@ -1,4 +1,6 @@
 /** A person's browser around an exam, through the site's own ways in. Times are minutes from the window's opening. */
+import { attemptDetail } from '../../attempt/detail.ts';
+import { readAttempt } from '../../attempt/rows.ts';
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
@@ -57,7 +59,7 @@ export function browserOf(actor: Actor, cohort: string, kata = examKata, title =
     async sit(minute: number, over = {}) {
       const answer = await start(minute, over);
       if (answer.kind !== 'started') throw new Error(JSON.stringify(answer));
-      return answer.attempt;
+      return at(minute, async () => attemptDetail((await readAttempt(answer.attempt.id))!));
     },
     save: (minute: number, attempt: string, base: number, source: string, over = {}) =>
       send(minute, { ...usual, base, source, ...over }, (request) => answerDraftSave(session, { attempt }, request)),
