@@ -1,7 +1,7 @@
 // @slow
 import { decode } from 'next-auth/jwt';
 import { findShippedRule } from '#content/testing/shipped-rule.ts';
-import { addresses, type Answer } from '#contract/access/addresses.ts';
+import { addresses, type AccessAnswer } from '#contract/access/addresses.ts';
 import { examRoles, roles, type ExamRole, type Role } from '#contract/access/roles.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -134,7 +134,7 @@ test.describe('one person in every role', () => {
       const own = await keysOf(installation, database, asking[role]);
       const opened = new Map<string, string>();
       const leaks: string[] = [];
-      const found: Record<string, Answer | number> = {};
+      const found: Record<string, AccessAnswer | number> = {};
       await Promise.all(
         addressesFor(role).map(async (address) => {
           // Each request also carries the operator's key of the other kind, which must open nothing.
@@ -203,7 +203,7 @@ async function faultsInExam(
   return faults;
 }
 
-function expectedInExam(address: string, role: ExamRole): Answer | 'kept out' {
+function expectedInExam(address: string, role: ExamRole): AccessAnswer | 'kept out' {
   const row = addresses[address]!;
   const [signedOut, owner] = row;
   if (role === 'token' && !takesToken(address)) return signedOut;

@@ -8,29 +8,29 @@ import { all, despiteExam, leaders, managers, partOfExam, readers, rowOf, type R
  * `sign-in`: a redirect to sign in, which leads back. `elsewhere`: a redirect to another page, which checks access
  * itself. `refused`: 401 or 403.
  */
-export type Answer = 'opens' | 'sign-in' | 'elsewhere' | 'not-found' | 'refused';
+export type AccessAnswer = 'opens' | 'sign-in' | 'elsewhere' | 'not-found' | 'refused';
 
 /** A page sends a visitor to sign in, an API refuses, and a download is not found. */
-const page = (exceptions: Partial<Record<Role, Answer>>, usual: Answer = 'not-found'): Row<Answer> =>
-  rowOf<Answer>(usual, { 'signed out': 'sign-in', ...exceptions });
-const api = (some: readonly Role[]): Row<Answer> =>
-  rowOf<Answer>('not-found', { 'signed out': 'refused', ...all(some, 'opens') });
-const download = (some: readonly Role[]): Row<Answer> => rowOf<Answer>('not-found', all(some, 'opens'));
+const page = (exceptions: Partial<Record<Role, AccessAnswer>>, usual: AccessAnswer = 'not-found'): Row<AccessAnswer> =>
+  rowOf<AccessAnswer>(usual, { 'signed out': 'sign-in', ...exceptions });
+const api = (some: readonly Role[]): Row<AccessAnswer> =>
+  rowOf<AccessAnswer>('not-found', { 'signed out': 'refused', ...all(some, 'opens') });
+const download = (some: readonly Role[]): Row<AccessAnswer> => rowOf<AccessAnswer>('not-found', all(some, 'opens'));
 
-const anybody = rowOf<Answer>('opens');
+const anybody = rowOf<AccessAnswer>('opens');
 const always = despiteExam(anybody);
-const leadsOn = despiteExam(rowOf<Answer>('elsewhere'));
-const visitorsPage = rowOf<Answer>('elsewhere', { 'signed out': 'opens' });
+const leadsOn = despiteExam(rowOf<AccessAnswer>('elsewhere'));
+const visitorsPage = rowOf<AccessAnswer>('elsewhere', { 'signed out': 'opens' });
 const accountsPage = page({}, 'opens');
-const accountsApi = rowOf<Answer>('opens', { 'signed out': 'refused' });
+const accountsApi = rowOf<AccessAnswer>('opens', { 'signed out': 'refused' });
 const readersPage = page(all(readers, 'opens'));
 const managersPage = page(all(managers, 'opens'));
 const operatorsPage = page({ operator: 'opens' });
 /** They learn in no cohort, so nothing keeps a level closed for them. */
 const players: readonly Role[] = [...managers, 'stranger'];
-const levelsApi = rowOf<Answer>('refused', all(players, 'opens'));
+const levelsApi = rowOf<AccessAnswer>('refused', all(players, 'opens'));
 
-export const addresses: Readonly<Record<string, Row<Answer>>> = {
+export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   // For anybody.
   '/set-up': always,
   '/sign-in': despiteExam(visitorsPage),
@@ -58,7 +58,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/lti/launch/[code]': leadsOn,
   'POST /api/lti/frames/[code]': always,
   '/lti': always,
-  '/lti/[code]': rowOf<Answer>('elsewhere'),
+  '/lti/[code]': rowOf<AccessAnswer>('elsewhere'),
 
   // For this machine, or a caller with the token. An account makes no difference: metricsAccess
   // (installation/monitor-requests.ts).
@@ -66,7 +66,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
 
   // For everybody with an account, about their own work alone.
   // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches.
-  '/': rowOf<Answer>('opens', all(['instructor', 'assistant', 'stranger', 'unagreed'], 'elsewhere')),
+  '/': rowOf<AccessAnswer>('opens', all(['instructor', 'assistant', 'stranger', 'unagreed'], 'elsewhere')),
   '/attempts': accountsPage,
   '/learn': accountsPage,
   '/break-it': accountsPage,
@@ -145,7 +145,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/v1/cohorts': accountsApi,
   'GET /api/v1/cohorts/[id]/gradebook': api(managers),
   'GET /api/v1/cohorts/[id]/export/[file]': api(managers),
-  'POST /api/v1/cohorts/[id]/katas': rowOf<Answer>('not-found', {
+  'POST /api/v1/cohorts/[id]/katas': rowOf<AccessAnswer>('not-found', {
     ...all(['signed out', 'assistant'], 'refused'),
     ...all(leaders, 'opens'),
   }),
@@ -171,7 +171,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/cohorts/[id]/katas/[own]': managersPage,
   'GET /cohorts/[id]/katas/[own]/folder.zip': download(managers),
   'GET /cohorts/[id]/katas/counter.zip': download(managers),
-  'POST /api/cohorts/[id]/katas': rowOf<Answer>('refused', all(leaders, 'opens')),
+  'POST /api/cohorts/[id]/katas': rowOf<AccessAnswer>('refused', all(leaders, 'opens')),
   '/cohorts/[id]/learners/[account]': managersPage,
   '/cohorts/[id]/people': managersPage,
   'GET /cohorts/[id]/people/links.csv': download(managers),
@@ -190,5 +190,5 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/changes': operatorsPage,
   '/publications': operatorsPage,
   '/publications/[incident]': operatorsPage,
-  'POST /api/publications/[incident]': rowOf<Answer>('refused', { operator: 'opens' }),
+  'POST /api/publications/[incident]': rowOf<AccessAnswer>('refused', { operator: 'opens' }),
 };

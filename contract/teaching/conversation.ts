@@ -21,10 +21,10 @@ export const placeSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('line'), line: z.int32().min(1) }),
   z.object({ kind: z.literal('step'), execution: z.string().regex(/^[\w-]{1,200}$/), step: z.int32().min(0) }),
 ]);
-export type Place = z.infer<typeof placeSchema>;
+export type ConversationPlace = z.infer<typeof placeSchema>;
 
 /** The page that opens at a place, with its conversation or an empty field. `submission` is an id. */
-export const placePath = (submission: string, place: Place): string =>
+export const placePath = (submission: string, place: ConversationPlace): string =>
   place.kind === 'line'
     ? `/submissions/${submission}?line=${place.line}`
     : `/submissions/${submission}/executions/${encodeURIComponent(place.execution)}?at=${place.step}&comments`;

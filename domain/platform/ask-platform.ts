@@ -5,19 +5,24 @@ import type { Platform } from '#prisma/generated/client.ts';
 import { boundedBytes } from '../bounded-body.ts';
 import { now } from '../clock.ts';
 import { whyUnreachable } from '../why-unreachable.ts';
-import { PlatformProblem, type Step } from './problem.ts';
+import { PlatformProblem, type ExchangeStep } from './problem.ts';
 
 const timeoutMs = 10_000;
 const answerBytesMax = 2 * 1024 * 1024;
 
-export interface Answer {
+export interface PlatformAnswer {
   /** Undefined if the body is not JSON. Its media type says nothing, because Moodle calls its tokens HTML. */
   json: unknown;
   headers: Headers;
 }
 
 /** Throws a `PlatformProblem` unless the platform accepts. It follows no redirect, which could lead anywhere. */
-export async function askPlatform(platform: Platform, step: Step, url: string, init?: RequestInit): Promise<Answer> {
+export async function askPlatform(
+  platform: Platform,
+  step: ExchangeStep,
+  url: string,
+  init?: RequestInit,
+): Promise<PlatformAnswer> {
   const { href, origin } = new URL(url);
   const isEndpoint = [platform.tokenUrl, platform.keysUrl].some((own) => URL.parse(own)?.href === href);
   if (!isEndpoint && !platform.origins.includes(origin))

@@ -1,7 +1,7 @@
 /** Why an exchange with a platform failed. The message is fit for a page: it holds no token, and names nobody. */
 import type { z } from 'zod';
 
-export type Step =
+export type ExchangeStep =
   | 'registration'
   | 'login'
   | 'keys'
@@ -16,7 +16,7 @@ export class PlatformProblem extends Error {
   /** The platform's HTTP status, if it refused, and how long it asked us to wait. */
   readonly answer?: { status: number; waitMs: number };
 
-  constructor(step: Step, cause: string, answer?: PlatformProblem['answer']) {
+  constructor(step: ExchangeStep, cause: string, answer?: PlatformProblem['answer']) {
     super(`The ${step} step failed. ${cause}`);
     this.answer = answer;
   }
@@ -30,7 +30,7 @@ export function asProblem(error: unknown): PlatformProblem {
 }
 
 /** Parses a platform's message, or throws a problem that names the faulty field. */
-export function parseAt<Value>(step: Step, schema: z.ZodType<Value>, given: unknown): Value {
+export function parseAt<Value>(step: ExchangeStep, schema: z.ZodType<Value>, given: unknown): Value {
   const { data, error } = schema.safeParse(given);
   if (!error) return data;
   const field = error.issues[0]!.path.map((part) => String(part).split('/').at(-1)).join('.');

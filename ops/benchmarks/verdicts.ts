@@ -16,7 +16,7 @@ import { type MeasuredKata, measuredKatas } from './judge/katas.ts';
 import { withProcessorTime } from './judge/processor-time.ts';
 import { readSweep, type Sweep } from './judge/sweep.ts';
 import { combinationsOf } from './verdicts/combinations.ts';
-import { type JudgeBugs, mend, type Step } from './verdicts/mending.ts';
+import { type JudgeBugs, mend, type MendingStep } from './verdicts/mending.ts';
 import { type KataReport, reportText } from './verdicts/report.ts';
 
 const usage = 'usage: npm run bench:verdicts -- [--kata SLUG] [--count N] [--seed N] [--against COMMIT] [--json]';
@@ -47,7 +47,7 @@ async function reportOf(kata: MeasuredKata, sweep: Sweep, judge: Judge, earlier?
     };
 
   console.error(`Mending ${sweep.count} programs for ${kata.slug} …`);
-  const programs: Step[][] = [];
+  const programs: MendingStep[][] = [];
   for (const bugs of combinationsOf(kata.mutants, sweep.seed)) {
     const steps = await mend(judgeFor(bugs[0]!), bugs);
     // Two bugs may cancel out, or declare one name twice.

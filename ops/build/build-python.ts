@@ -2,11 +2,11 @@
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { ensureImages } from '#grader/sandbox/python/image/images.ts';
-import { beginStep, type Step } from './progress.cjs';
+import { beginStep, type ProgressStep } from './progress.cjs';
 
 export async function ensurePython(log: (line: string) => void, signal?: AbortSignal): Promise<void> {
   const katas = suiteFiles().flatMap(({ python }) => python ?? []);
-  let step: Step | undefined;
+  let step: ProgressStep | undefined;
   try {
     await ensureImages(katas, () => (step = beginStep('Preparing Python', log)), signal);
   } catch (error) {

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { OperatorError } from '#contract/command/failure.ts';
 import { FolderInUse, lockFolder } from '#prisma/embedded/lock.ts';
 import { hashInputs } from './input-hash.ts';
-import { type Step, withStep } from './progress.cjs';
+import { type ProgressStep, withStep } from './progress.cjs';
 import { root } from './root.ts';
 
 export interface Product {
@@ -53,7 +53,7 @@ export async function ensure(product: Product, log: (line: string) => void, sign
 export const workFolderOf = ({ stamp }: Product): string =>
   join(root, '.data-build', dirname(stamp).replaceAll('/', '-'));
 
-async function waitForLock(folder: string, step: Step, signal: AbortSignal | undefined): Promise<() => void> {
+async function waitForLock(folder: string, step: ProgressStep, signal: AbortSignal | undefined): Promise<() => void> {
   fs.mkdirSync(folder, { recursive: true });
   for (;;) {
     signal?.throwIfAborted();

@@ -3,13 +3,13 @@
  * Prettier. Ruff and basedpyright come from npm, so the checks need no Python.
  */
 import type { Run } from './test-runs.ts';
-import { scriptStep, type Step, toolStep } from './test-step.ts';
+import { scriptStep, type TestStep, toolStep } from './test-step.ts';
 
 const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma', 'domain', 'worker'];
 
-export const goCheck: Step = scriptStep('gofmt and go vet', 'ops/checks/check-go.ts');
+export const goCheck: TestStep = scriptStep('gofmt and go vet', 'ops/checks/check-go.ts');
 
-export const staticChecks: Record<Run, Step[]> = {
+export const staticChecks: Record<Run, TestStep[]> = {
   quick: [
     toolStep('format', 'oxfmt', '--check'),
     toolStep('types and lint', 'oxlint'),

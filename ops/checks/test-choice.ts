@@ -4,13 +4,13 @@ import { takeSwitches } from '#contract/command/flags.ts';
 import { staticChecks } from './static-checks.ts';
 import { type Need, needs } from './test-needs.ts';
 import { isBrowserTest, loads, mayHaveMark, type Run, type TestFile } from './test-runs.ts';
-import type { Step } from './test-step.ts';
+import type { TestStep } from './test-step.ts';
 
 export interface Choice {
   /** Undefined for both. */
   run: Run | undefined;
   isFull: boolean;
-  checks: Step[];
+  checks: TestStep[];
   /** The tools to prepare before the first test. */
   tools: Need[];
   unit: TestFile[];

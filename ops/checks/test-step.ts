@@ -19,7 +19,7 @@ export class StepFailure extends Error {
   }
 }
 
-export interface Step {
+export interface TestStep {
   name: string;
   command: string;
   args: string[];
@@ -28,20 +28,20 @@ export interface Step {
   yields?: boolean;
 }
 
-export const scriptStep = (name: string, file: string, ...args: string[]): Step => ({
+export const scriptStep = (name: string, file: string, ...args: string[]): TestStep => ({
   name,
   command: process.execPath,
   args: [...thriftyHeap, ...lightOptimising, file, ...args],
 });
 
-export const toolStep = (name: string, program: string, ...args: string[]): Step =>
+export const toolStep = (name: string, program: string, ...args: string[]): TestStep =>
   scriptStep(name, join(root, 'node_modules/.bin', program), ...args);
 
 /**
  * Runs a tool from the repository's root, and shows its progress and duration. If it fails, throws a StepFailure with
  * the rest of its output.
  */
-export async function runStep(step: Step, log: (line: string) => void, signal: AbortSignal): Promise<void> {
+export async function runStep(step: TestStep, log: (line: string) => void, signal: AbortSignal): Promise<void> {
   const { name, command, args, env, yields = false } = step;
   const progress = beginStep(name, log, { announces: false });
   const child = spawn(command, args, {

@@ -30,7 +30,7 @@ import { isLeftOut, type Need, needs, type Skipped, skippedLines, whyMissing } f
 import { type Flaky, readBrowserReport, readUnitReport, type Report } from './test-reports.ts';
 import { readTestFiles, type Run, type TestFile } from './test-runs.ts';
 import { distDirForTests } from './test-site.ts';
-import { runStep, type Step, StepFailure, toolStep } from './test-step.ts';
+import { runStep, type TestStep, StepFailure, toolStep } from './test-step.ts';
 
 const reports = join(root, 'test-results');
 const log = (line: string): void => console.log(line);
@@ -96,7 +96,12 @@ async function build({ run }: Choice, distDir: string): Promise<void> {
   log('✓ no judge secrets in browser bundles');
 }
 
-async function runTests(step: Step, run: Run | undefined, files: TestFile[], readReport: () => Report): Promise<void> {
+async function runTests(
+  step: TestStep,
+  run: Run | undefined,
+  files: TestFile[],
+  readReport: () => Report,
+): Promise<void> {
   const held = await holds(() => runStep(step, log, signal));
   const report = readReport();
   total.passed += report.passed;

@@ -1,6 +1,6 @@
 /** Calls a platform's Assignment and Grade Services. */
 import { z } from 'zod';
-import { type Answer, askPlatform } from '#domain/platform/ask-platform.ts';
+import { type PlatformAnswer, askPlatform } from '#domain/platform/ask-platform.ts';
 import { asProblem, parseAt, PlatformProblem } from '#domain/platform/problem.ts';
 import type { Platform } from '#prisma/generated/client.ts';
 import type { Round } from './round.ts';
@@ -26,7 +26,7 @@ export async function askService(
   service: Service,
   url: string,
   message?: object,
-): Promise<Answer> {
+): Promise<PlatformAnswer> {
   const headers = { ...headersOf[service], authorization: `Bearer ${token}` };
   const sending = message && { method: 'POST', body: JSON.stringify(message) };
   return askPlatform(platform, service, url, { headers, ...sending }).catch((error: unknown) => {

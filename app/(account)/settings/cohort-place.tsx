@@ -5,7 +5,7 @@ import { useRouter } from 'next/navigation';
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { answerSharingByForm, leaveCohortByForm } from '#server/cohorts/cohort/actions.ts';
-import type { Place } from '#server/cohorts/cohort/agreement.ts';
+import type { DescribedMembership } from '#server/cohorts/cohort/agreement.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Form } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -24,7 +24,7 @@ import { Moment } from '#ui/time/moment.tsx';
 
 const listed = new Intl.ListFormat('en-GB');
 
-export function CohortPlace({ place, onDone }: { place: Place; onDone: (message: string) => void }) {
+export function CohortPlace({ place, onDone }: { place: DescribedMembership; onDone: (message: string) => void }) {
   const router = useRouter();
   const agreeing = useForm(answerSharingByForm, ({ message }) => {
     onDone(message);
@@ -87,7 +87,7 @@ export function CohortPlace({ place, onDone }: { place: Place; onDone: (message:
   );
 }
 
-function FinalGrade({ grades }: { grades: Place['finalGrades'] }) {
+function FinalGrade({ grades }: { grades: DescribedMembership['finalGrades'] }) {
   if (grades.length === 0) return null;
   const possible = totalOf(grades.map(({ outOf }) => ({ points: outOf })));
   return (
@@ -112,7 +112,7 @@ function FinalGrade({ grades }: { grades: Place['finalGrades'] }) {
 }
 
 /** What its instructors see. */
-function Visibility({ place }: { place: Place }) {
+function Visibility({ place }: { place: DescribedMembership }) {
   const theirPage = (
     <p>
       <Link href={`/shared/${place.id}`}>View the page they see</Link>

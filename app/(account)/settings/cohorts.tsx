@@ -1,12 +1,12 @@
 'use client';
 /** Lists who sees the user's work, by cohort, with buttons to share more or leave. */
 import { useState } from 'react';
-import type { Place } from '#server/cohorts/cohort/agreement.ts';
+import type { DescribedMembership } from '#server/cohorts/cohort/agreement.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { CohortPlace } from './cohort-place.tsx';
 
-export function Cohorts({ places }: { places: readonly Place[] }) {
+export function Cohorts({ places }: { places: readonly DescribedMembership[] }) {
   const [told, setTold] = useState<{ message: string } | null>(null);
   return (
     <>

@@ -5,7 +5,7 @@ import { icon } from '../signs/icon.ts';
 import { buttonClass } from './button.tsx';
 import { Link } from './link.tsx';
 
-export interface Step {
+export interface ChecklistItem {
   done: boolean;
   title: string;
   note: string;
@@ -15,7 +15,7 @@ export interface Step {
 
 interface ChecklistProps {
   title: string;
-  steps: readonly Step[];
+  steps: readonly ChecklistItem[];
 }
 
 export function Checklist({ title, steps }: ChecklistProps) {

@@ -11,7 +11,7 @@ export interface User {
 
 type Link = Item & { column?: Column };
 
-export interface Course {
+export interface ClaimedCourse {
   id: string;
   /** The id of the course that it copies. */
   history: string;
@@ -21,7 +21,7 @@ export interface Course {
 /** Without a link, it asks for new ones. `claims` and `header` replace parts of the token. */
 export interface Click {
   user: User;
-  course: Course;
+  course: ClaimedCourse;
   link?: Link;
   claims?: Record<string, unknown>;
   header?: { alg?: string; kid?: string };

@@ -8,7 +8,7 @@ import { type JSONWebKeySet, SignJWT } from 'jose';
 import { checkDeepLink, checkLogin, checkTokenRequest, type Expected, ims, type Item } from './demands.ts';
 import { type Registration, registrationSchema } from './demands.ts';
 import { type Column, type Dialect, resultsOf, takeScore } from './gradebook.ts';
-import { claimsOf, type Click, type Course, type User } from './launch-claims.ts';
+import { claimsOf, type Click, type ClaimedCourse, type User } from './launch-claims.ts';
 
 export const newKey = (kid: string) => ({ kid, ...generateKeyPairSync('rsa', { modulusLength: 2048 }) });
 const usualKey = newKey('first');
@@ -37,7 +37,7 @@ export class StandIn {
   readonly asked: string[] = [];
   readonly tokens = new Map<string, { scopes: string[]; untilMs: number }>();
   readonly #users = new Map<string, User>();
-  readonly #courses: Course[] = [];
+  readonly #courses: ClaimedCourse[] = [];
   readonly #columns: Column[] = [];
   readonly #clicks: Click[] = [];
   readonly #used = new Set<string>();
@@ -88,8 +88,8 @@ export class StandIn {
   }
 
   /** A copy keeps the links' parameters, and gets new columns. */
-  addCourse(original?: Course): Course {
-    const course: Course = { id: String(this.#courses.length), history: original?.id ?? '', links: [] };
+  addCourse(original?: ClaimedCourse): ClaimedCourse {
+    const course: ClaimedCourse = { id: String(this.#courses.length), history: original?.id ?? '', links: [] };
     this.#courses.push(course);
     for (const link of original?.links ?? []) this.addLink(course, link);
     return course;
@@ -104,13 +104,14 @@ export class StandIn {
 
   framed = (url: string): string => `${this.origin}/frame?${encodeURIComponent(url)}`;
 
-  addLink(course: Course, item: Item): void {
+  addLink(course: ClaimedCourse, item: Item): void {
     const column = item.lineItem && { ...item.lineItem, course: course.id, label: item.title, cells: new Map() };
     if (column) this.#columns.push(column);
     course.links.push({ ...item, column });
   }
 
-  columnsUrl = ({ id }: Course): string => `${this.origin}${this.dialect === 'canvas' ? '/api/lti' : ''}/courses/${id}`;
+  columnsUrl = ({ id }: ClaimedCourse): string =>
+    `${this.origin}${this.dialect === 'canvas' ? '/api/lti' : ''}/courses/${id}`;
 
   #urlOf = (column: Column): string =>
     `${this.origin}/columns/${this.#columns.indexOf(column)}${this.dialect === 'moodle' ? '?type_id=1' : ''}`;

@@ -1,6 +1,6 @@
 /** Requests an address of the access table. */
 import { randomUUID } from 'node:crypto';
-import type { Answer } from '#contract/access/addresses.ts';
+import type { AccessAnswer } from '#contract/access/addresses.ts';
 import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
@@ -67,7 +67,7 @@ export async function ask(address: string, { site, keys, examples, kata = 'raft-
 
 export const takesToken = (address: string): boolean => address.includes(' /api/v1/');
 
-function answerOf({ status, headers }: Response): Answer | number {
+function answerOf({ status, headers }: Response): AccessAnswer | number {
   if (status >= 300 && status < 400)
     return /^(http:\/\/[^/]+)?\/sign-in/.test(headers.get('location')!) ? 'sign-in' : 'elsewhere';
   if (status === 401 || status === 403) return 'refused';

@@ -4,10 +4,10 @@ import { createRequire } from 'node:module';
 import { packageFolders, parserCode, sandboxCode, staticSources } from './code-paths.ts';
 import { keepLastWords } from './last-words.ts';
 import { startConfined, type Launch } from './start-confined.ts';
-import { stepsFor, unconfined, type Step } from './steps.ts';
+import { stepsFor, unconfined, type ConfinementStep } from './steps.ts';
 
 export interface Choice {
-  step: Step;
+  step: ConfinementStep;
   /** The machine's error for the strongest step, if it refused that step. */
   refusal?: string;
 }
@@ -21,10 +21,10 @@ let choice: Promise<Choice> | undefined;
 export const chooseStep = (): Promise<Choice> => (choice ??= firstThatWorks(stepsHere()));
 
 /** The steps that are worth trying here. */
-const stepsHere = (): Step[] =>
+const stepsHere = (): ConfinementStep[] =>
   process.platform === 'linux' ? stepsFor({ root: process.getuid?.() === 0, mayChangeUser: mayKillOthers() }) : [];
 
-async function firstThatWorks(steps: readonly Step[]): Promise<Choice> {
+async function firstThatWorks(steps: readonly ConfinementStep[]): Promise<Choice> {
   let refusal: string | undefined;
   for (const step of steps) {
     const refused = await refusalOf(step);
@@ -35,7 +35,7 @@ async function firstThatWorks(steps: readonly Step[]): Promise<Choice> {
 }
 
 /** Why children cannot work in this step; undefined if they can. */
-async function refusalOf(step: Step): Promise<string | undefined> {
+async function refusalOf(step: ConfinementStep): Promise<string | undefined> {
   try {
     const { child, ended, kill } = startConfined(step, trial(step));
     const lastWords = keepLastWords(child.stderr);
@@ -67,7 +67,7 @@ try {
   process.exitCode = 1;
 }`;
 
-function trial({ drops }: Step): Launch {
+function trial({ drops }: ConfinementStep): Launch {
   const code = [...sandboxCode(), ...staticSources(), ...parserCode()].filter((path) => existsSync(path));
   const library = createRequire(import.meta.url).resolve('isolated-vm');
   // Only root's children can read less than their parent.

@@ -3,7 +3,7 @@
  * next.
  */
 import { emptyRoot, newRoot, type Visible } from './empty-root.ts';
-import { childId, hasKeeper, type Step } from './steps.ts';
+import { childId, hasKeeper, type ConfinementStep } from './steps.ts';
 
 /** Returns the absolute path of a tool. Throws if the machine lacks it. */
 export type FindTool = (name: string) => string;
@@ -26,7 +26,7 @@ const otherUser = [`--reuid=${childId}`, `--regid=${childId}`, '--clear-groups']
 
 /** Confines `program` according to `step`. If its root is empty, it sees only `visible`. No file of its may exceed `fileBytes`. */
 export function confinedCommand(
-  step: Step,
+  step: ConfinementStep,
   program: readonly string[],
   visible: readonly Visible[],
   fileBytes: number,
@@ -35,7 +35,7 @@ export function confinedCommand(
   return [...enter(step, tool), ...keep(step, visible, tool), ...drop(step, fileBytes, tool), ...program];
 }
 
-function enter({ apart, userNamespace, drops }: Step, tool: FindTool): string[] {
+function enter({ apart, userNamespace, drops }: ConfinementStep, tool: FindTool): string[] {
   if (apart === 'nothing') return [];
   // A user namespace maps one id only, so the user has to change before it is made.
   const becomeUser = userNamespace && drops === 'user' ? [tool('setpriv'), ...otherUser] : [];
@@ -43,7 +43,7 @@ function enter({ apart, userNamespace, drops }: Step, tool: FindTool): string[] 
   return [...becomeUser, tool('unshare'), ...(userNamespace ? ['--map-root-user'] : []), ...namespaces];
 }
 
-function keep(step: Step, visible: readonly Visible[], tool: FindTool): string[] {
+function keep(step: ConfinementStep, visible: readonly Visible[], tool: FindTool): string[] {
   if (!hasKeeper(step)) return [];
   return [
     tool('setpriv'),
@@ -60,7 +60,7 @@ function keep(step: Step, visible: readonly Visible[], tool: FindTool): string[]
   ];
 }
 
-function drop({ apart, userNamespace, drops }: Step, fileBytes: number, tool: FindTool): string[] {
+function drop({ apart, userNamespace, drops }: ConfinementStep, fileBytes: number, tool: FindTool): string[] {
   if (drops === 'nothing') return [];
   return [
     tool('prlimit'),

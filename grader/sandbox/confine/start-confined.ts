@@ -7,7 +7,7 @@ import { delimiter, isAbsolute, join, normalize } from 'node:path';
 import { confinedCommand, pidDescriptor, type FindTool } from './command.ts';
 import type { Visible } from './empty-root.ts';
 import { childNiceness, lowerSession } from './priority.ts';
-import { hasKeeper, type Step } from './steps.ts';
+import { hasKeeper, type ConfinementStep } from './steps.ts';
 
 export interface Launch {
   /** The absolute path of the executable, then its arguments. */
@@ -55,7 +55,7 @@ function nicerBy(steps: number): string[] {
 }
 
 /** Throws if the step needs a tool that the machine lacks. */
-export function startConfined(step: Step, program: Launch): Confined {
+export function startConfined(step: ConfinementStep, program: Launch): Confined {
   const own = getPriority();
   const niceness = program.urgent ? own : childNiceness(own);
   const confined = confinedCommand(step, program.command, visibleTo(program), program.writes?.fileBytes ?? 0, findTool);

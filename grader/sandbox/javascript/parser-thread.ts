@@ -10,7 +10,7 @@ import { parentPort } from 'node:worker_threads';
 import * as esbuild from 'esbuild';
 import { keepLastWords } from '../confine/last-words.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
-import type { Step } from '../confine/steps.ts';
+import type { ConfinementStep } from '../confine/steps.ts';
 
 export type Parsed =
   | { kind: 'parsed'; code: string; map: string }
@@ -41,7 +41,9 @@ const port = parentPort!;
 const tell = (message: ThreadMessage): void => port.postMessage(message);
 
 let note = '';
-const [{ step, environment }] = (await once(port, 'message')) as [{ step: Step; environment: Record<string, string> }];
+const [{ step, environment }] = (await once(port, 'message')) as [
+  { step: ConfinementStep; environment: Record<string, string> },
+];
 
 /** esbuild has no setting for how to start its service, so this intercepts its one call to `spawn`. */
 function confineNextSpawn(): Promise<Confined> {

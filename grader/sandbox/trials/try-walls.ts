@@ -9,7 +9,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { sandboxCode } from '../confine/code-paths.ts';
 import { startConfined } from '../confine/start-confined.ts';
-import type { Step } from '../confine/steps.ts';
+import type { ConfinementStep } from '../confine/steps.ts';
 import { openParserProcess } from '../javascript/parser-process.ts';
 import { privilegesOf, seesListener, variablesOf, type Privileges } from './look-at.ts';
 import type { Targets } from './targets.ts';
@@ -32,7 +32,7 @@ export async function tryWalls(targets: Targets): Promise<Findings> {
 }
 
 /** Finds out what a process confined by `step` can reach. */
-export async function tryFrom(step: Step, targets: Targets): Promise<Findings> {
+export async function tryFrom(step: ConfinementStep, targets: Targets): Promise<Findings> {
   const command = [process.execPath, '--no-warnings', trialFile, JSON.stringify(targets)] as const;
   const program = { command, env: { TZ: 'UTC' }, reads: sandboxCode(), urgent: true } as const;
   const { child, pid, ended, kill } = startConfined(step, program);

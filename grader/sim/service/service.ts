@@ -5,11 +5,11 @@
 
 export interface Service<State, Call, Answer, Notice> {
   /** Never changes `state`, and returns the same object if the call changed nothing. */
-  apply(state: State, call: Call, origin: Origin): Step<State, Notice> & { answer: Answer };
+  apply(state: State, call: Call, origin: Origin): ServiceStep<State, Notice> & { answer: Answer };
   /** When `expire` next has work. Infinity if it has none. */
   expiresAt(state: State): number;
   /** Ends what has run out by `now`, so that `expiresAt` is then later than `now`. */
-  expire(state: State, now: number): Step<State, Notice>;
+  expire(state: State, now: number): ServiceStep<State, Notice>;
   /** Forgets the watches of a line that is gone. */
   hangUp(state: State, line: number): State;
 }
@@ -26,7 +26,7 @@ export interface Origin {
   draw: number;
 }
 
-export interface Step<State, Notice> {
+export interface ServiceStep<State, Notice> {
   state: State;
   /** They leave in this order, and before the answer. */
   notices?: readonly { line: number; notice: Notice }[];

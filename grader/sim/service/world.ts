@@ -5,7 +5,7 @@ import type { WorldContext, Programs } from './world-context.ts';
 import type { Applied, CallMessage, Direction, History, Outage, Reply, Turn } from './history.ts';
 import { type Conditions, type Ends, type Line, Network } from './network.ts';
 import { type Arrival, Process } from './process.ts';
-import { outsider, type ServiceOf, type Step, type Types } from './service.ts';
+import { outsider, type ServiceOf, type ServiceStep, type Types } from './service.ts';
 
 /** A world whose clients open no lines needs no `Conditions`. */
 export interface Setting<T extends Types> extends Partial<Conditions> {
@@ -230,7 +230,7 @@ export class World<T extends Types> implements WorldContext<T> {
     return answer;
   }
 
-  #take({ state, notices }: Step<T['state'], T['notice']>, sent: Reply<T>[]): void {
+  #take({ state, notices }: ServiceStep<T['state'], T['notice']>, sent: Reply<T>[]): void {
     if (state !== this.#state) this.#expiresAt = this.#setting.service.expiresAt((this.#state = state));
     if (notices === undefined) return;
     for (const { line, notice } of notices) {

@@ -139,7 +139,7 @@ export const isStart = (kind: StepKind): kind is 'start' | 'restart' => kind ===
 /**
  * The event that has just taken place. The next event overwrites this object, but not the objects that it points to.
  */
-export interface Step<M, D> {
+export interface NodeStep<M, D> {
   at: number;
   node: number;
   kind: StepKind;
@@ -157,7 +157,7 @@ export interface Step<M, D> {
 export interface Observer<M, D> {
   /** Makes a node's instance; throws what the submission throws. */
   create(node: number, environment: object): Instance<M>;
-  afterStep(step: Step<M, D>): boolean;
+  afterStep(step: NodeStep<M, D>): boolean;
   /**
    * Whether the running node crashes just before this save. Its step then ends there: the handler's later messages and
    * saves are lost, and a crash follows as the next step.

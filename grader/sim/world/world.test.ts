@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { lasting } from './faults.ts';
-import { Misuse, type Instance, type Observer, type Protocol, type Step, type WorldSchedule } from './schedule.ts';
+import { Misuse, type Instance, type Observer, type Protocol, type NodeStep, type WorldSchedule } from './schedule.ts';
 import { World } from './world.ts';
 
 /** Messages and disks that are plain numbers. */
@@ -48,7 +48,7 @@ function play(make: Make, changes: Partial<WorldSchedule<number>> = {}, fatalSav
       const handlers = make(environment as Environment, (line) => lines.push(`${world.now} node ${node} ${line}`));
       return { start: () => undefined, receive: () => undefined, ...handlers };
     },
-    afterStep: (step: Step<number, number>) => {
+    afterStep: (step: NodeStep<number, number>) => {
       if (step.kind === 'crash' || step.kind === 'pause' || step.kind === 'resume')
         lines.push(`${step.at} node ${step.node} ${step.kind}`);
       return true;

@@ -17,7 +17,7 @@ import { EventQueue } from './event-queue.ts';
 import type { WorldFault } from './faults.ts';
 import { Guard } from './guard.ts';
 import { Places } from './places.ts';
-import type { Call, Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts';
+import type { Call, Ending, Fate, Flight, Instance, Observer, Protocol, NodeStep, WorldSchedule } from './schedule.ts';
 import { crashed, type Item, type Slot, type Timer } from './slot.ts';
 import { Wire } from './wire.ts';
 
@@ -34,7 +34,7 @@ export class World<M, D> implements Host<M, D> {
   /** Events that have taken place in this schedule. */
   events = 0;
   readonly slots: Slot<M, D>[] = [];
-  readonly step: Step<M, D> = {
+  readonly step: NodeStep<M, D> = {
     at: 0,
     node: 0,
     kind: 'start',
@@ -404,7 +404,7 @@ export class World<M, D> implements Host<M, D> {
     }
   }
 
-  #begin(slot: Slot<M, D>, kind: Step<M, D>['kind'], received: Flight<M, D> | null): void {
+  #begin(slot: Slot<M, D>, kind: NodeStep<M, D>['kind'], received: Flight<M, D> | null): void {
     const { step } = this;
     this.#stepIndex++;
     step.at = this.now;
@@ -426,7 +426,7 @@ export class World<M, D> implements Host<M, D> {
   }
 
   /** Reports a step in which none of the node's code runs. */
-  #note(slot: Slot<M, D>, kind: Step<M, D>['kind']): Ending | null {
+  #note(slot: Slot<M, D>, kind: NodeStep<M, D>['kind']): Ending | null {
     this.#begin(slot, kind, null);
     this.#end();
     return this.#observer.afterStep(this.step) ? null : stopped;

@@ -8,7 +8,7 @@ import { type Counterexample, rulesOf, type Verdict, violationsOf } from '#contr
 /** Judges the solution with these bugs, or replays a counterexample on it. */
 export type JudgeBugs = (bugs: readonly Mutant[], again?: { seed: number; replay: Replay }) => Promise<Verdict>;
 
-export interface Step {
+export interface MendingStep {
   /** The files of the mutants that are still planted. */
   bugs: string[];
   seed: number;
@@ -21,7 +21,7 @@ export interface Step {
 }
 
 /** One step per verdict that is no pass. */
-export async function mend(judge: JudgeBugs, bugs: readonly Mutant[]): Promise<Step[]> {
+export async function mend(judge: JudgeBugs, bugs: readonly Mutant[]): Promise<MendingStep[]> {
   if (bugs.length === 0) return [];
   const verdict = await judge(bugs);
   if (verdict.kind === 'passed' || verdict.kind === 'rejected') return [];
@@ -29,7 +29,7 @@ export async function mend(judge: JudgeBugs, bugs: readonly Mutant[]): Promise<S
   const rule = (lead?.cause ?? lead)?.invariant;
   const pictured = await picturedOf(judge, bugs, verdict);
   const blamed = await breakerOf(judge, pictured, rule);
-  const step: Step = {
+  const step: MendingStep = {
     bugs: bugs.map(({ file }) => file),
     seed: verdict.seed,
     held: Math.max(0, ('stages' in verdict && verdict.stages?.findIndex(({ outcome }) => outcome !== 'held')) || 0),

@@ -1,18 +1,18 @@
 /** How well a kata's verdicts guided the mending, as counts and as a list of the misses. Pure. */
-import type { Step } from './mending.ts';
+import type { MendingStep } from './mending.ts';
 
 export interface KataReport {
   kata: string;
   /** The steps of each program. */
-  programs: Step[][];
+  programs: MendingStep[][];
   /** Of all failing verdicts, here and at the other commit. */
   cpuMs?: { now: number; earlier: number };
 }
 
-const falls = (steps: readonly Step[]): boolean =>
+const falls = (steps: readonly MendingStep[]): boolean =>
   steps.some(({ held }, index) => held < (steps[index - 1]?.held ?? 0));
 
-const stepText = ({ bugs, seed, held, shown, cause }: Step): string =>
+const stepText = ({ bugs, seed, held, shown, cause }: MendingStep): string =>
   `${bugs.join(' + ')}, seed ${seed}: ${held} held, ${shown}${cause ? ` from ${cause.rule}` : ''}`;
 
 export function reportText({ kata, programs, cpuMs }: KataReport): string {

@@ -1,7 +1,7 @@
 /** An attempt at analysing an incident. */
 import { findKata } from '#content/catalogue.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import type { Step } from './learner.ts';
+import type { DemoStep } from './learner.ts';
 import { idAt } from './rows.ts';
 import { analyses } from './texts.ts';
 import { submitText } from './writing.ts';
@@ -9,7 +9,7 @@ import { submitText } from './writing.ts';
 const kata = 'outage-postmortem';
 
 export const analyse =
-  (incident: string): Step =>
+  (incident: string): DemoStep =>
   (learner, startedAt) => {
     const { rows, random } = learner;
     const limitMs = findKata(kata)!.limitMinutes * minuteMs;

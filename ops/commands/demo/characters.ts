@@ -11,7 +11,7 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import { analyse } from './analysis.ts';
 import type { Exception } from './course.ts';
 import type { DrillStory, ExamStory } from './exam.ts';
-import type { Step } from './learner.ts';
+import type { DemoStep } from './learner.ts';
 import { idAt } from './rows.ts';
 import { solve } from './solving.ts';
 import { explanations } from './texts.ts';
@@ -31,7 +31,7 @@ import { submitText } from './writing.ts';
  * Takes the step, then asks at the line that the last verdict blames. Without an `answer`, the question still waits.
  */
 const asking =
-  (step: Step, question: string, answer?: string): Step =>
+  (step: DemoStep, question: string, answer?: string): DemoStep =>
   (learner, at) => {
     step(learner, at);
     const { id: accountId, cohortId, instructorId, rows, random } = learner;
@@ -51,7 +51,7 @@ const asking =
 const answersMost = 10;
 
 /** An evening with the spotting drill: what is due, and something new. */
-const spot: Step = ({ id: accountId, random, rows, spotted }, startedAt) => {
+const spot: DemoStep = ({ id: accountId, random, rows, spotted }, startedAt) => {
   let at = startedAt.getTime();
   for (const { id } of dailyStories(spotted, at).slice(0, answersMost)) {
     at += random.between(25, 90) * 1000;
@@ -71,9 +71,9 @@ export interface Character {
   /** How many days ago they last worked. The default is recently. */
   daysAgo?: number;
   /** What they did last, instead of the next step. */
-  last?: Step;
+  last?: DemoStep;
   /** What they are working on now. */
-  atWork?: Step;
+  atWork?: DemoStep;
   joinedDaysAgo?: number;
   /** They joined before work was shared, and were not asked yet. */
   underOldTerms?: boolean;
@@ -85,12 +85,12 @@ export interface Character {
 }
 
 const explain =
-  (kata: string): Step =>
+  (kata: string): DemoStep =>
   (learner, at) =>
     submitText(learner, { kind: 'explanation', kata, incident: null, attemptId: null }, explanations[kata]!, at);
 
 /** The way to the completion standard. */
-export const path: readonly Step[] = [
+export const path: readonly DemoStep[] = [
   solve('logical-clocks', 'practice', 3),
   spot,
   solve('logical-clocks', 'timed', 2),

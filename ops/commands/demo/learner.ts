@@ -29,4 +29,4 @@ export interface Learner {
 }
 
 /** What a learner does in one go. */
-export type Step = (learner: Learner, startedAt: Date) => void;
+export type DemoStep = (learner: Learner, startedAt: Date) => void;

@@ -5,7 +5,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { addCodeAttempt, type Try } from './attempt.ts';
-import type { Learner, Step } from './learner.ts';
+import type { Learner, DemoStep } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
 import { paymentArguments } from './texts.ts';
 import { submitText } from './writing.ts';
@@ -32,7 +32,7 @@ export const someMistakes = (random: Random, { mistakes }: Approach, count: numb
 
 /** Solves a kata after `fails` tries or so. */
 export const solve =
-  (kata: string, mode: Mode, fails: number): Step =>
+  (kata: string, mode: Mode, fails: number): DemoStep =>
   (learner, startedAt) => {
     const { random } = learner;
     const failed = Math.round(fails * learner.tries * 2 * random.fraction());

@@ -2,7 +2,7 @@
 import { minuteMs } from '#contract/time-units.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
-import type { Learner, Step } from './learner.ts';
+import type { Learner, DemoStep } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
 import { inOrder, limitMsOf, someMistakes, stagesHeldBy } from './solving.ts';
 
@@ -31,7 +31,7 @@ const repeated = (programs: readonly Program[], count: number): Program[] =>
 
 /** Submits these in practice, and stops. */
 const fail =
-  (kata: string, programsOf: (approach: Approach, learner: Learner) => readonly Program[]): Step =>
+  (kata: string, programsOf: (approach: Approach, learner: Learner) => readonly Program[]): DemoStep =>
   (learner, startedAt) => {
     const usedMs = 1.1 * limitMsOf(kata);
     addCodeAttempt(learner, {
@@ -54,7 +54,7 @@ const working =
     minutesAgo: number,
     plan: (approach: Approach) => Omit<AttemptPlan, 'mode' | 'startedAt' | 'end'>,
     kata: string,
-  ): Step =>
+  ): DemoStep =>
   (learner) => {
     const startedAt = new Date(learner.now.getTime() - minutesAgo * minuteMs);
     addCodeAttempt(learner, { mode: 'timed', startedAt, end: null, ...plan(learner.approachTo(kata)) });

@@ -1,6 +1,6 @@
 /** The marks of the front door's figure. Positions are percentages, so it fits any width before a script has run. */
 import type { ComponentProps, ReactNode } from 'react';
-import type { Step } from './steps.ts';
+import type { FigureStep } from './steps.ts';
 
 /** Percent from the left, and virtual milliseconds. */
 export type Place = readonly [across: number, at: number];
@@ -14,7 +14,7 @@ export const lastMs = 189;
 export const ifRoomy = '@max-[44rem]:hidden';
 export const ifTight = '@min-[44rem]:hidden';
 
-export const placeOf = ({ node, at }: Step): Place => [lanes[node]!, at];
+export const placeOf = ({ node, at }: FigureStep): Place => [lanes[node]!, at];
 const down = (at: number): string => `${((100 * (at - firstMs)) / (lastMs - firstMs)).toFixed(2)}%`;
 
 type LineProps = { from: Place; to: Place } & Omit<ComponentProps<'line'>, 'from' | 'to'>;
@@ -31,7 +31,7 @@ export const At = ({ place, children }: { place: Place; children: ReactNode }) =
 );
 
 /** The message that arrives in `step`, as far as it has come by `now`. */
-export function Message({ sender, step, now }: { sender: Step; step: Step; now: number }) {
+export function Message({ sender, step, now }: { sender: FigureStep; step: FigureStep; now: number }) {
   const from = placeOf(sender);
   const to = placeOf(step);
   const along = (part: number): Place => [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part];
@@ -71,7 +71,7 @@ export const ArrowHeads = () =>
   ));
 
 /** One line for all the messages that a step loses to the partition. */
-export function Lost({ step }: { step: Step }) {
+export function Lost({ step }: { step: FigureStep }) {
   const end: Place = [partition, step.at + 2.5];
   return (
     <>
@@ -86,7 +86,7 @@ export function Lost({ step }: { step: Step }) {
   );
 }
 
-export function Event({ step }: { step: Step }) {
+export function Event({ step }: { step: FigureStep }) {
   const { node, number, broken, message } = step;
   // The sides on which this schedule leaves room.
   const isLeft = number === 0 && [0, 1, 3].includes(node);

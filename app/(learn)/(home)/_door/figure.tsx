@@ -17,12 +17,12 @@ import {
   partition,
   placeOf,
 } from './figure-marks.tsx';
-import type { Step } from './steps.ts';
+import type { FigureStep } from './steps.ts';
 
 const ticks = [160, 165, 170, 175, 180, 185];
 const strokes: Partial<Record<string, string>> = { Candidate: 'lane lane-dashed', Leader: 'lane lane-thick' };
 
-export function Figure({ steps, index }: { steps: readonly Step[]; index: number }) {
+export function Figure({ steps, index }: { steps: readonly FigureStep[]; index: number }) {
   const past = steps.slice(0, index + 1);
   const now = steps[index]!;
   const until = now === steps.at(-1) ? lastMs : now.at;
@@ -68,7 +68,7 @@ export function Figure({ steps, index }: { steps: readonly Step[]; index: number
 }
 
 /** The time axis, the partition, and a line at the present moment. */
-function Background({ now: { at, broken } }: { now: Step }) {
+function Background({ now: { at, broken } }: { now: FigureStep }) {
   const cut = { from: [partition, firstMs], to: [partition, lastMs] } as const;
   return (
     <>
@@ -102,7 +102,7 @@ function Background({ now: { at, broken } }: { now: Step }) {
 }
 
 /** `own`: the node's steps so far. */
-function Lane({ node, own, until }: { node: number; own: readonly Step[]; until: number }) {
+function Lane({ node, own, until }: { node: number; own: readonly FigureStep[]; until: number }) {
   const x = lanes[node]!;
   const roles = [{ role: 'Follower', at: firstMs }, ...own].filter(({ role }, nth, all) => role !== all[nth - 1]?.role);
   return (

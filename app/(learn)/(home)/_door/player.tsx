@@ -4,7 +4,7 @@ import { useAwake } from '#ui/browser/use-awake.ts';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
 import { Figure, Legend } from './figure.tsx';
-import type { Step } from './steps.ts';
+import type { FigureStep } from './steps.ts';
 
 /** One of the two programs. The server has rendered all but the steps. */
 export interface Version {
@@ -12,13 +12,13 @@ export interface Version {
   remark: string;
   outcome: ReactNode;
   verdict: ReactNode;
-  steps: readonly Step[];
+  steps: readonly FigureStep[];
 }
 
 const switchLook =
   'flex h-6 w-11 cursor-pointer appearance-none rounded-1 border border-ai bg-ai-soft p-0.5 before:border-9 before:border-ai checked:justify-end checked:bg-ai-fill checked:before:border-on-fill';
 
-const timedSentence = ({ at, sentence }: Step) => (
+const timedSentence = ({ at, sentence }: FigureStep) => (
   <>
     <span className="text-ink-3">at {at} ms.</span> {sentence}
   </>

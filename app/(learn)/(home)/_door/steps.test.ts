@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { example } from '#content/front-door/example.ts';
-import { type Step, stepsOf } from './steps.ts';
+import { type FigureStep, stepsOf } from './steps.ts';
 
 const wrong = stepsOf(example.wrong.trace, example.wrong);
 const fixed = stepsOf(example.fixed.trace, { causes: example.wrong.causes });
-const leaders = (steps: Step[]) => steps.filter(({ role }) => role === 'Leader').map(({ node }) => node);
+const leaders = (steps: FigureStep[]) => steps.filter(({ role }) => role === 'Leader').map(({ node }) => node);
 
 // The page's explanation and the figure's frame rely on these facts, so new data must keep them.
 test('the programs differ only in line 3, and their executions only in the last step', () => {

@@ -4,7 +4,7 @@ import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { causeNumber, type Citing } from '#ui/execution/story/citations.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
 
-export interface Step {
+export interface FigureStep {
   /** Virtual milliseconds. */
   at: number;
   node: number;
@@ -29,7 +29,7 @@ const withoutHeartbeats = (event: TraceEvent): TraceEvent => ({
 });
 
 /** Leaves out the nodes' starts and the leaders' heartbeats, which decide nothing here. */
-export function stepsOf(whole: Trace, { causes = [], violatedAt }: Partial<Citing>): Step[] {
+export function stepsOf(whole: Trace, { causes = [], violatedAt }: Partial<Citing>): FigureStep[] {
   const trace = { ...whole, events: whole.events.map(withoutHeartbeats) };
   const telling = tellingOf(trace, { causes, violatedAt });
   const shown = trace.events.filter(({ kind }) => kind !== 'start');
@@ -54,7 +54,7 @@ export function stepsOf(whole: Trace, { causes = [], violatedAt }: Partial<Citin
   });
 }
 
-function messageOf({ message, at }: TraceEvent, events: readonly TraceEvent[]): Step['message'] {
+function messageOf({ message, at }: TraceEvent, events: readonly TraceEvent[]): FigureStep['message'] {
   if (message === undefined) return null;
   return {
     sentIn: events.findIndex(({ sent }) => sent?.some(({ id }) => id === message.id)),

@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Conversation, Place, Side } from '#contract/teaching/conversation.ts';
+import type { Conversation, ConversationPlace, Side } from '#contract/teaching/conversation.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { CommentForm } from './comment-form.tsx';
@@ -13,7 +13,7 @@ import { type Talk, writesIn } from './use-discussion.ts';
 
 interface AtPlaceProps {
   talk: Talk;
-  place: Place;
+  place: ConversationPlace;
   /** Those at this place. */
   conversations: readonly Conversation[];
   /** Whether the reader has chosen to write here. */

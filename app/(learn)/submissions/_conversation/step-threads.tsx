@@ -3,7 +3,7 @@
 import { StepForward } from 'lucide-react';
 import { type MouseEvent, useCallback } from 'react';
 import { ofKata } from '#content/find-words.ts';
-import { type Place, placePath } from '#contract/teaching/conversation.ts';
+import { type ConversationPlace, placePath } from '#contract/teaching/conversation.ts';
 import { executionOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -19,7 +19,7 @@ interface StepThreadsProps {
   talk: Talk;
   verdict: Verdict;
   /** The place whose conversation takes the focus. */
-  wanted?: Place | null;
+  wanted?: ConversationPlace | null;
   /** Shows a step without leaving the page. */
   onView?(execution: string, step: number): void;
 }

@@ -6,7 +6,7 @@ import {
   type Discussed,
   type Discussion,
   discussionSchema,
-  type Place,
+  type ConversationPlace,
 } from '#contract/teaching/conversation.ts';
 import { endWait, noteSeen, sendComment } from '#server/work/conversation/actions.ts';
 import { useEventStream } from '#ui/browser/use-event-stream.ts';
@@ -15,7 +15,7 @@ import { useEventStream } from '#ui/browser/use-event-stream.ts';
 export interface Talk extends Discussion {
   /** The submission's id. */
   submission: string;
-  send(comment: { cohort: string; place: Place; text: string }): Promise<string | null>;
+  send(comment: { cohort: string; place: ConversationPlace; text: string }): Promise<string | null>;
   endWait(conversation: Conversation): Promise<string | null>;
   noteSeen(conversation: Conversation): Promise<string | null>;
 }

@@ -3,12 +3,12 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { FirstSteps } from '#server/summaries/board/first-steps.ts';
-import type { Step } from '#ui/controls/checklist.tsx';
+import type { ChecklistItem } from '#ui/controls/checklist.tsx';
 
 const firstKata = publicKatas.all.find(({ status }) => status === 'open')!;
 
 /** `learners`: how many have joined, by their own link or by the code. */
-export function listFirstSteps(cohort: string, steps: FirstSteps, learners: number): Step[] {
+export function listFirstSteps(cohort: string, steps: FirstSteps, learners: number): ChecklistItem[] {
   const { timeZone, course, invited, joined, tried } = steps;
   const page = `/cohorts/${cohort}`;
   return [

@@ -1,9 +1,15 @@
 /** The operator's first steps on a new installation. */
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import type { InstallationSteps } from '#server/summaries/installation/first-steps.ts';
-import type { Step } from '#ui/controls/checklist.tsx';
+import type { ChecklistItem } from '#ui/controls/checklist.tsx';
 
-export const listInstallationSteps = ({ cohort, hasInstructors, reports, isOpen, url }: InstallationSteps): Step[] => [
+export const listInstallationSteps = ({
+  cohort,
+  hasInstructors,
+  reports,
+  isOpen,
+  url,
+}: InstallationSteps): ChecklistItem[] => [
   {
     done: cohort !== null,
     title: 'Create a cohort',

@@ -12,7 +12,7 @@ import { mayAnswerSharing } from './policy.ts';
 import { isOfCohort } from './sharing.ts';
 
 /** A user's membership of a cohort, as Settings describes it: who sees what. */
-export type Place = {
+export type DescribedMembership = {
   /** The cohort's id. */
   id: string;
   name: string;
@@ -39,7 +39,7 @@ export type Place = {
  * Lists the actor's cohorts, oldest membership first. Includes cohorts they have left that still see some of their
  * work.
  */
-export async function listPlaces(actor: Actor): Promise<Place[]> {
+export async function listPlaces(actor: Actor): Promise<DescribedMembership[]> {
   const [memberships, texts] = await Promise.all([
     database().membership.findMany({
       where: { accountId: actor.id },
@@ -59,7 +59,7 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
     }),
     database().writing.findMany({ where: { accountId: actor.id }, select: { createdAt: true } }),
   ]);
-  return memberships.flatMap(({ cohort, ...membership }): Place[] => {
+  return memberships.flatMap(({ cohort, ...membership }): DescribedMembership[] => {
     const instructors = cohort.memberships.map(({ account }) => account.name);
     const gradesStay = membership.gradesStaySince !== null;
     const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];

@@ -44,19 +44,19 @@ export const listOwnMemberships: (accountId: string) => Promise<readonly OwnMemb
   (accountId) => database().$select<OwnMembership[]>`${membershipsOf(accountId)}`,
 );
 
-export const learnsIn = ({ role, archived }: Place): boolean => role === 'learner' && !archived;
+export const learnsIn = ({ role, archived }: BriefMembership): boolean => role === 'learner' && !archived;
 
 /** The open cohorts in which the user is a learner. */
 export const listOwnCohorts = async (accountId: string): Promise<OwnMembership[]> =>
   (await listOwnMemberships(accountId)).filter(learnsIn);
 
-export type Place = Pick<OwnMembership, 'id' | 'role' | 'archived'>;
+export type BriefMembership = Pick<OwnMembership, 'id' | 'role' | 'archived'>;
 
 /**
  * The ids of the open cohorts that someone instructs, or none if they also learn in an open cohort. Such a person has
  * dates to meet and points to earn, so the site treats them as a learner first.
  */
-export function onlyTeaches(places: readonly Place[]): string[] {
+export function onlyTeaches(places: readonly BriefMembership[]): string[] {
   const open = places.filter(({ archived }) => !archived);
   return open.every(({ role }) => role === 'instructor') ? open.map(({ id }) => id) : [];
 }

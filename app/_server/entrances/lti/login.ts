@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { printable } from '#contract/text/printable.ts';
 import { minuteSeconds } from '#contract/time-units.ts';
 import { clientOf, idSchema } from '#domain/platform/lti.ts';
-import { parseAt, PlatformProblem, type Step } from '#domain/platform/problem.ts';
+import { parseAt, PlatformProblem, type ExchangeStep } from '#domain/platform/problem.ts';
 import type { Platform } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { ltiUrl } from '#server/people/platform/addresses.ts';
@@ -32,7 +32,7 @@ const loginSchema = z.object({
 
 const stateSchema = z.object({ platformId: z.uuid(), nonce: z.string(), frame: z.uuid().optional() });
 
-async function readFields(step: Step, request: Request): Promise<Record<string, string | undefined>> {
+async function readFields(step: ExchangeStep, request: Request): Promise<Record<string, string | undefined>> {
   const tooMany = await overLimit('launchByAddress', (await anybody()).address);
   if (tooMany) throw new PlatformProblem(step, tooMany.message);
   const text = request.method === 'POST' ? await request.text() : new URL(request.url).search;

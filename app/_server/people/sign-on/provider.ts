@@ -5,7 +5,7 @@ import { printable } from '#contract/text/printable.ts';
 import { boundedBytes } from '#domain/bounded-body.ts';
 import { whyUnreachable } from '#domain/why-unreachable.ts';
 import { publicUrl } from '#server/settings.ts';
-import { claimNames, type Step } from './refusal-log.ts';
+import { claimNames, type SignOnStep } from './refusal-log.ts';
 
 const timeoutSeconds = 10;
 const answerBytesMax = 1024 * 1024;
@@ -15,7 +15,7 @@ export const redirectUri = (): string => `${publicUrl()}/sign-on/back`;
 /** `detail` is for the operator. It never holds a token, a code or a provider's sentence. */
 export interface Failure {
   problem: 'unreachable' | 'misconfigured' | 'denied' | 'stale' | 'invalid';
-  step: Step;
+  step: SignOnStep;
   detail: string;
   /** The provider's own error code (RFC 6749), if it gave one. */
   code?: string;
@@ -25,7 +25,7 @@ export interface Failure {
 
 /** Without a step of its own, it takes the one at which it is caught. */
 export class ProviderError extends Error {
-  readonly failure: Omit<Failure, 'step'> & { step?: Step };
+  readonly failure: Omit<Failure, 'step'> & { step?: SignOnStep };
   constructor(failure: ProviderError['failure']) {
     super(failure.detail);
     this.failure = failure;
@@ -106,7 +106,7 @@ const problemsByCode = new Map<string, Failure['problem']>([
 ]);
 
 /** Sorts what the library throws. Never log the error itself, because its cause may hold tokens. */
-export function failureOf(error: unknown, step: Step = 'token'): Failure {
+export function failureOf(error: unknown, step: SignOnStep = 'token'): Failure {
   const inner = error instanceof Error && error.cause instanceof Error ? error.cause : error;
   if (inner instanceof ProviderError) return { step, ...inner.failure };
   if (error instanceof oidc.AuthorizationResponseError) return answered('authorisation', error.error);
@@ -128,7 +128,7 @@ export function failureOf(error: unknown, step: Step = 'token'): Failure {
   return { problem: 'invalid', step, detail: `The provider’s answer is invalid: ${message}.${advice}`, claims };
 }
 
-const answered = (step: Step, code: string): Failure => ({
+const answered = (step: SignOnStep, code: string): Failure => ({
   problem: problemsByCode.get(code) ?? 'invalid',
   step,
   detail: `The provider answered ${word(code)}.`,

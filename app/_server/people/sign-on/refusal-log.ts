@@ -6,13 +6,21 @@ import { printable } from '#contract/text/printable.ts';
  * with its cookie, exchanging the code, checking SIGN_ON_DOMAINS, confirming a person before a sensitive change, and
  * entering, creating or linking an account.
  */
-export type Step = 'start' | 'discovery' | 'authorisation' | 'return' | 'token' | 'admission' | 'proof' | 'account';
+export type SignOnStep =
+  | 'start'
+  | 'discovery'
+  | 'authorisation'
+  | 'return'
+  | 'token'
+  | 'admission'
+  | 'proof'
+  | 'account';
 
 /** The names travel in a cookie. */
 const namesLengthMax = 300;
 
 /** `claims` says which claims came, if the sign-on got that far. */
-export function logRefusal(step: Step, cause: string, claims = 'none'): void {
+export function logRefusal(step: SignOnStep, cause: string, claims = 'none'): void {
   console.warn(`sign-on: refused at ${step}. ${cause} Claims: ${claims}`);
 }
 

@@ -21,7 +21,7 @@ import { mayHaveNewAccount } from './new-account.ts';
 import { explainNotAdmitted, isFresh, whyNotAdmitted } from './policy.ts';
 import { type Problem, problemPath } from './problems.ts';
 import { failureOf } from './provider.ts';
-import { logRefusal, type Step } from './refusal-log.ts';
+import { logRefusal, type SignOnStep } from './refusal-log.ts';
 
 const searchLengthMax = 8000;
 const notSet = 'SIGN_ON_ISSUER isn’t set.';
@@ -116,7 +116,7 @@ async function prove({ to, askedAtMs }: Trip, { person, authTimeSeconds, claims 
   return to;
 }
 
-type Refusal = { problem: Problem; step: Step; detail: string; claims?: string };
+type Refusal = { problem: Problem; step: SignOnStep; detail: string; claims?: string };
 
 /** Logs the cause for the operator, and returns the page for the person. */
 function refuse({ problem, step, detail, claims }: Refusal, to?: string): string {

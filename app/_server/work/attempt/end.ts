@@ -18,7 +18,7 @@ import { selectDueExam } from '../visibility/hiding.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { examRefusal } from './exam-refusals.ts';
 import { lockAttempt } from './open.ts';
-import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
+import { mayEndWithoutArgument, mayGiveUp, type PassAtRisk } from './policy.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -91,14 +91,17 @@ async function mayEnd(
   // An exam's points need no argument.
   if (attempt.examCohortId !== null)
     return as === 'handed-in' ? allowed : denied('You can’t give up an exam. Choose Finish to end it.');
-  if (as === 'abandoned') return mayGiveUp(await stakeOf(transaction, attempt));
+  if (as === 'abandoned') return mayGiveUp(await selectPassAtRisk(transaction, attempt));
   const kata = publicKatas.find(attempt.kata);
   if (despite || kata?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at))) return allowed;
-  return mayEndWithoutArgument(await stakeOf(transaction, attempt), await leavesCode(transaction, attempt, kata, at));
+  return mayEndWithoutArgument(
+    await selectPassAtRisk(transaction, attempt),
+    await leavesCode(transaction, attempt, kata, at),
+  );
 }
 
 /** One statement reads both, so a verdict that arrives meanwhile is seen as one or the other. */
-async function stakeOf(transaction: Transaction, { id }: Attempt): Promise<Stake> {
+async function selectPassAtRisk(transaction: Transaction, { id }: Attempt): Promise<PassAtRisk> {
   const rows = await transaction.submission.findMany({
     where: { attemptId: id, OR: [{ outcome: 'passed' }, { state: { not: 'done' } }, { rejudgeAt: { not: null } }] },
     select: { outcome: true },

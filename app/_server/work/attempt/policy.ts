@@ -35,11 +35,11 @@ export function mayOpenHint(mode: Mode): Decision {
  * What ending an attempt the wrong way could throw away: a pass that counts, or a submission that may turn out to be
  * one. Null if there is neither.
  */
-export type Stake = 'pass' | 'awaited-verdict' | null;
+export type PassAtRisk = 'pass' | 'awaited-verdict' | null;
 
 /** A pass is final. Nothing counts in a given-up attempt, so it must never come to hold one. */
-export function mayGiveUp(stake: Stake): Decision {
-  switch (stake) {
+export function mayGiveUp(atRisk: PassAtRisk): Decision {
+  switch (atRisk) {
     case 'pass':
       return denied('This attempt has passed, so you can’t give it up. Reload the page, then choose Finish.');
     case 'awaited-verdict':
@@ -53,9 +53,9 @@ export function mayGiveUp(stake: Stake): Decision {
  * If a kata asks for an argument, its pass counts only with one from the same attempt. `leavesCode` says that ending
  * would submit code, which may pass.
  */
-export function mayEndWithoutArgument(stake: Stake, leavesCode: boolean): Decision {
+export function mayEndWithoutArgument(atRisk: PassAtRisk, leavesCode: boolean): Decision {
   const advice = `Write an argument of at least ${argumentLeastWords} words first.`;
-  switch (stake) {
+  switch (atRisk) {
     case 'pass':
       return denied(`The standard needs an argument with your pass. ${advice}`);
     case 'awaited-verdict':

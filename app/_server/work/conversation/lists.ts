@@ -1,6 +1,6 @@
 /** Conversations across a learner's submissions, each list in one statement. */
 import { isOwnKata } from '#contract/folder/own-slug.ts';
-import type { Place, UnreadComment } from '#contract/teaching/conversation.ts';
+import type { ConversationPlace, UnreadComment } from '#contract/teaching/conversation.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -55,7 +55,7 @@ export interface ListedConversation {
   id: string;
   submission: string;
   kata: string;
-  place: Place;
+  place: ConversationPlace;
   waiting: boolean;
   /** The start of its last comment, safe to show. */
   opening: string;

@@ -3,7 +3,7 @@ import {
   commentsMax,
   conversationsMax,
   hiddenWords,
-  type Place,
+  type ConversationPlace,
   type Side,
   submissionCommentsMax,
   unsharedWords,
@@ -60,7 +60,7 @@ export function mayAdd(side: Side, { comments, isAsked, allComments, conversatio
 }
 
 /** `verdict` is null while there is none. */
-export function mayStartAt(place: Place, source: string, verdict: Verdict | null): Decision {
+export function mayStartAt(place: ConversationPlace, source: string, verdict: Verdict | null): Decision {
   if (place.kind === 'line')
     return place.line <= source.split(/\r\n|\r|\n/).length ? allowed : denied('This submission has no such line.');
   const execution = verdict && executionOf(verdict, place.execution);

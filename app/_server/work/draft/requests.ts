@@ -20,7 +20,7 @@ import { countWriters, paceMs } from './pace.ts';
 import { selectOptionalDraft } from './queries.ts';
 import { quickSave } from './quick-save.ts';
 import { saveDraft, type DraftTarget } from './save.ts';
-import { refused, type SaveOutcome, type Refused } from './table.ts';
+import { refused, type SaveOutcome, type RefusedSave } from './table.ts';
 
 /** `explanation` and a kata's slug, or another kind and the id of a writing or review. */
 export interface StandaloneAddress {
@@ -93,7 +93,7 @@ async function save(session: Session, address: DraftAddress, given: unknown): Pr
 /** Tries the one-statement save first, then the save under a lock. */
 async function write(
   session: Session,
-  target: DraftTarget | Refused,
+  target: DraftTarget | RefusedSave,
   given: unknown,
   savedAt: Date,
 ): Promise<SaveOutcome | null> {
@@ -137,7 +137,7 @@ const standaloneTextOf = ({ kind, of }: StandaloneAddress): StandaloneText | nul
   standaloneTextSchema.safeParse({ kind, kata: of, writing: of.toLowerCase(), review: of.toLowerCase() }).data ?? null;
 
 /** The draft that a save is meant for. Checks only the address's form: the table finds out whether the draft exists. */
-function targetOf(address: DraftAddress, body: unknown): DraftTarget | Refused {
+function targetOf(address: DraftAddress, body: unknown): DraftTarget | RefusedSave {
   if (!('attempt' in address)) {
     const standalone = standaloneTextOf(address);
     return standalone === null ? refused('unknown', 'Text not found.') : { standalone };

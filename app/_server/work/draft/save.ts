@@ -26,7 +26,7 @@ import {
   refused,
   saved,
   type DraftTable,
-  type Refused,
+  type RefusedSave,
   type SaveOutcome,
 } from './table.ts';
 
@@ -95,7 +95,7 @@ async function unlessHidden(actor: Actor, outcome: SaveOutcome): Promise<SaveOut
 }
 
 /** Enforces the size limits and the rate limit; null if the save is within them. */
-async function refusalOf(actor: Actor, next: NewDraft): Promise<Refused | null> {
+async function refusalOf(actor: Actor, next: NewDraft): Promise<RefusedSave | null> {
   if (largestPart(next) > draftLimitBytes) return refused('too-large', draftTooLarge);
   const taken = await limits.drafts.take(actor.id);
   return taken.kind === 'exceeded'

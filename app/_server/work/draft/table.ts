@@ -19,7 +19,7 @@ export interface DraftTable {
 }
 
 /** Makes other saves of the draft wait until `transaction` ends, or says why the draft accepts no save at `savedAt`. */
-export type Lock = (transaction: Prisma.TransactionClient, savedAt: Date) => Promise<LockedDraft | Ended | Refused>;
+export type Lock = (transaction: Prisma.TransactionClient, savedAt: Date) => Promise<LockedDraft | Ended | RefusedSave>;
 
 /** A draft as read under its lock. Valid until the transaction ends. */
 export interface LockedDraft {
@@ -41,11 +41,11 @@ export interface LockedDraft {
 }
 
 type Reason = 'malformed' | 'unknown' | 'not-open' | 'locked' | 'hidden' | 'too-large' | 'too-often' | 'over-quota';
-export type Refused = { kind: 'refused'; because: Reason; message: string };
+export type RefusedSave = { kind: 'refused'; because: Reason; message: string };
 export type Ended = Extract<DraftAnswer, { kind: 'ended' }>;
 /** The deadline sets the pace of the next save, and is not sent. */
 export type Saved = Extract<DraftAnswer, { kind: 'saved' }> & Pick<LockedDraft, 'deadlineAt'>;
-export type SaveOutcome = Saved | Extract<DraftAnswer, { kind: 'diverged' }> | Ended | Refused;
+export type SaveOutcome = Saved | Extract<DraftAnswer, { kind: 'diverged' }> | Ended | RefusedSave;
 
 export const saved = (
   { attempt, deadlineAt }: Pick<LockedDraft, 'attempt' | 'deadlineAt'>,
@@ -53,7 +53,7 @@ export const saved = (
 ): Saved => ({ kind: 'saved', attempt, revision, savedAt: savedAt.getTime(), deadlineAt });
 
 /** `because` picks the HTTP status; the learner reads `message`. */
-export const refused = (because: Reason, message: string): Refused => ({ kind: 'refused', because, message });
+export const refused = (because: Reason, message: string): RefusedSave => ({ kind: 'refused', because, message });
 
 /** A save as the database would hold it. */
 export function newDraftOf(save: z.output<typeof draftSaveSchema>, savedAt: Date): NewDraft {

@@ -3,7 +3,12 @@ import { isGivenUp } from '#content/standing/evidence.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import { learnsIn, onlyTeaches, type OwnMembership, type Place } from '#server/cohorts/cohort/own-memberships.ts';
+import {
+  learnsIn,
+  onlyTeaches,
+  type OwnMembership,
+  type BriefMembership,
+} from '#server/cohorts/cohort/own-memberships.ts';
 import { examBehind, hidingOf, howLong, type Hiding } from '../visibility/policy.ts';
 
 export type SolutionAccess =
@@ -19,9 +24,9 @@ export type SolutionAccess =
   | { kind: 'exam'; until: string };
 
 /** An instructor of an open cohort needs no pass, unless they also learn in one, where a pass may earn them credit. */
-export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(places).length > 0;
+export const needsNoPass = (places: readonly BriefMembership[]): boolean => onlyTeaches(places).length > 0;
 
-export type PlaceWithRule = Place & Pick<OwnMembership, 'closedUntilPass'>;
+export type PlaceWithRule = BriefMembership & Pick<OwnMembership, 'closedUntilPass'>;
 
 /** A cohort's own kata always needs a pass. For ours, the strictest of a learner's open cohorts decides. */
 export const mustPass = (kata: string, places: readonly PlaceWithRule[]): boolean =>

@@ -3,7 +3,7 @@
  * call's condition at the moment of the call.
  */
 import { withoutChunks } from '#grader/check/shrink.ts';
-import type { Fate, Step, WorldSchedule } from '#grader/sim/world/schedule.ts';
+import type { Fate, NodeStep, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { range } from '../world/quiet-world.ts';
 import type { ClusterAction, ClusterSchedule, Recording } from '../world/recording.ts';
 import { fewerFates, fewerFaults, moreLosses, nodesWithout, unusualFates, withWorld, worldWithout } from './smaller.ts';
@@ -75,7 +75,7 @@ function writtenOut<D, A extends ClusterAction>(
  */
 function withoutSteps<D>(
   { schedule, turns, fates }: Failed<D, ClusterAction>,
-  gone: ReadonlySet<Step<unknown, D>>,
+  gone: ReadonlySet<NodeStep<unknown, D>>,
 ): WorldSchedule<D> {
   const unsent = new Set<number | undefined>();
   for (const turn of turns)

@@ -8,7 +8,7 @@ import {
   Misuse,
   type Observer,
   type Protocol,
-  type Step,
+  type NodeStep,
   type WorldSchedule,
 } from '#grader/sim/world/schedule.ts';
 import { WatchedWorld } from '#grader/sim/world/watched-world.ts';
@@ -97,7 +97,7 @@ export class Recorder<M, D, S> implements Observer<M, D> {
     return false;
   }
 
-  afterStep(step: Step<M, D>): boolean {
+  afterStep(step: NodeStep<M, D>): boolean {
     const turn = this.#unchanged(step);
     const { instance, environment } = this.world.slots[step.node]!;
     if (instance === null) this.#subject.release(environment);
@@ -107,7 +107,7 @@ export class Recorder<M, D, S> implements Observer<M, D> {
     return this.#director.goesOn(turn) && turn.malformed === null;
   }
 
-  #unchanged(step: Step<M, D>): TurnOf<M, D, S> {
+  #unchanged(step: NodeStep<M, D>): TurnOf<M, D, S> {
     const { at, node, kind, received, call, sent, glimpse } = step;
     const { emptyDisk, startedFrom } = this.#nodes;
     const { id, disk } = this.world.slots[node]!;

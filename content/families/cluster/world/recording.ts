@@ -1,6 +1,6 @@
 /** A schedule in which the judge calls the nodes, and what an execution of it leaves behind. */
 import type { Crash } from '#grader/kit/world/subject.ts';
-import type { Fate, Step, WorldSchedule } from '#grader/sim/world/schedule.ts';
+import type { Fate, NodeStep, WorldSchedule } from '#grader/sim/world/schedule.ts';
 
 /** Something that the judge tries, such as a client's request. It calls only those `nodes` that fit at that moment. */
 export interface ClusterAction {
@@ -22,7 +22,7 @@ export interface ClusterSchedule<D, A extends ClusterAction> {
 export const calmMs = 15_000;
 
 /** One event of a node with messages M, a disk D and the fields S. */
-export interface TurnOf<M, D, S> extends Step<M, D> {
+export interface TurnOf<M, D, S> extends NodeStep<M, D> {
   /** Its index in the trace. */
   event: number;
   /** Its node's id. */

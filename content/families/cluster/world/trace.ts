@@ -2,11 +2,12 @@
 import type { Cut, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { withEvents } from '#grader/kit/world/with-events.ts';
 import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
-import type { Fate, Flight, Protocol, Step, WorldSchedule } from '#grader/sim/world/schedule.ts';
+import type { Fate, Flight, Protocol, NodeStep, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { ClusterAction, ClusterSchedule, Recording, TurnOf } from './recording.ts';
 
 /** A step, with what its kata shows of it. */
-export type ShownStep<M, D> = Omit<Step<M, D>, 'call'> & Pick<TraceEvent, 'state' | 'ledger' | 'timers' | 'console'>;
+export type ShownStep<M, D> = Omit<NodeStep<M, D>, 'call'> &
+  Pick<TraceEvent, 'state' | 'ledger' | 'timers' | 'console'>;
 
 /** The schedule must list the fate of every message, in sending order. In the contract, a message must have a `type`. */
 export function clusterTrace<M, D>(

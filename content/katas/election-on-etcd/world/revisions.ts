@@ -1,10 +1,10 @@
 /** etcd's history: each change makes a revision, watches follow the revisions, and a compaction drops old ones. */
-import type { Step } from '#grader/sim/service/service.ts';
+import type { ServiceStep } from '#grader/sim/service/service.ts';
 import type { WatchEvent, WatchResponse } from '../api.d.ts';
 import type { Answer, Change, Entry, Range, Store } from './calls.ts';
 import { covers } from './keys.ts';
 
-export type Changed = Step<Store, WatchResponse>;
+export type Changed = ServiceStep<Store, WatchResponse>;
 export type Answered = Changed & { answer: Answer };
 
 /** Makes one revision of the events, if there are any, and tells the watches. */

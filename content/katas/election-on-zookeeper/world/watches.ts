@@ -1,9 +1,9 @@
 /** The server's watches. Each fires once, and belongs to a line: a client that reconnects must set its own again. */
-import type { Step } from '#grader/sim/service/service.ts';
+import type { ServiceStep } from '#grader/sim/service/service.ts';
 import type { WatchedEvent } from '../api.d.ts';
 import type { Server, Watch, WatchLists } from './calls.ts';
 
-export type Change = Step<Server, WatchedEvent>;
+export type Change = ServiceStep<Server, WatchedEvent>;
 
 export function withWatch(state: Server, watch: Watch): Server {
   const isSet = state.watches.some(

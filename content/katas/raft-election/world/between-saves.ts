@@ -2,7 +2,7 @@
  * Crashes between two saves of one event. Nearly all such crashes are as harmless as one just before or after the
  * event, and chance would rarely find the others. So the judge crashes a node exactly when its disk holds half a change.
  */
-import type { Step } from '#grader/sim/world/schedule.ts';
+import type { NodeStep } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { Flaw, KnownNode, Tear, TurnOf } from './turn.ts';
 
@@ -17,7 +17,12 @@ export class Saves {
   #flaw: Flaw | null = null;
 
   /** Whether the node crashes before it replaces `disk` with `next`. */
-  crashesBefore(next: RaftDisk, disk: RaftDisk | null, step: Step<RaftMessage, RaftDisk>, node: KnownNode): boolean {
+  crashesBefore(
+    next: RaftDisk,
+    disk: RaftDisk | null,
+    step: NodeStep<RaftMessage, RaftDisk>,
+    node: KnownNode,
+  ): boolean {
     const saved = this.#saved;
     if (saved === null) this.#found = disk;
     // The restart after such a crash is spared, or it might never finish.
@@ -52,7 +57,7 @@ const same = (one: RaftDisk, other: RaftDisk | null): boolean =>
 function flawOf(
   saved: RaftDisk,
   next: RaftDisk,
-  { received }: Step<RaftMessage, RaftDisk>,
+  { received }: NodeStep<RaftMessage, RaftDisk>,
   node: KnownNode,
 ): Flaw | null {
   const { term, vote, log } = saved;

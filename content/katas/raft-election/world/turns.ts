@@ -1,13 +1,13 @@
 /** Makes a turn of each of the world's steps. */
 import type { Subject } from '#grader/kit/world/subject.ts';
-import { isStart, type Step } from '#grader/sim/world/schedule.ts';
+import { isStart, type NodeStep } from '#grader/sim/world/schedule.ts';
 import { readState } from './node-state.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { KnownNode, TurnOf } from './turn.ts';
 
 /** The step as a turn in which the node's state did not change. `event` is its index in the trace. */
 export function unchangedTurn<Node extends KnownNode>(
-  step: Step<RaftMessage, RaftDisk>,
+  step: NodeStep<RaftMessage, RaftDisk>,
   event: number,
   node: Node,
   disk: RaftDisk | null,

@@ -4,7 +4,13 @@ import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import { lasting } from '#grader/sim/world/faults.ts';
-import { type Instance, isStart, type Observer, type Step, type WorldSchedule } from '#grader/sim/world/schedule.ts';
+import {
+  type Instance,
+  isStart,
+  type Observer,
+  type NodeStep,
+  type WorldSchedule,
+} from '#grader/sim/world/schedule.ts';
 import { World } from '#grader/sim/world/world.ts';
 import { downMs, Saves } from './between-saves.ts';
 import { nodeClass, raft, type RaftDisk, type RaftMessage } from './protocol.ts';
@@ -68,7 +74,7 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
     return seen(this.#subject, this.#world.step, this.#instances.create(node, environment), nodeClass.methods);
   }
 
-  afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
+  afterStep(step: NodeStep<RaftMessage, RaftDisk>): boolean {
     // Events earn CPU time, or a flood of them would look like an endless loop.
     this.#subject.meter.count();
     const node = this.#nodes[step.node]!;

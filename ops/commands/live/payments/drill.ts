@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import type { SkippingClock } from './clock.ts';
 import type { Answer, Played } from './findings.ts';
 import type { Fleet } from './fleet.ts';
-import { afterLostWrites, type Payment, script, type Step } from './script.ts';
+import { afterLostWrites, type Payment, script, type ScriptStep } from './script.ts';
 import type { Visit } from './server-process.ts';
 import { ticketHeader } from './server/messages.ts';
 import type { RealStore } from './stores/real-store.ts';
@@ -47,7 +47,7 @@ async function rest(testbed: Testbed, milliseconds: number): Promise<void> {
   await skipTo(testbed, fromMs + milliseconds);
 }
 
-async function play(testbed: Testbed, step: Step): Promise<Played['requests']> {
+async function play(testbed: Testbed, step: ScriptStep): Promise<Played['requests']> {
   const { fleet, clock, tell } = testbed;
   const sent = step.to.map((node) => {
     const { port, visits } = fleet.servers[node];

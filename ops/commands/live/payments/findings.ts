@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { canonicalJson } from '#grader/check/canonical-json.ts';
 import type { Judged } from '../outcome.ts';
-import { paid, type Step } from './script.ts';
+import { paid, type ScriptStep } from './script.ts';
 
 export interface Movement {
   id: string;
@@ -21,12 +21,12 @@ export interface Create {
 export type Answer = { kind: 'answered'; status: number; body: unknown } | { kind: 'killed' | 'unanswered' };
 
 export interface Played {
-  step: Step;
+  step: ScriptStep;
   requests: { node: string; answer: Answer; creates: readonly Create[] }[];
 }
 
 export interface Findings extends Judged {
-  steps: (Pick<Step, 'title' | 'key' | 'body'> & { answers: (Answer & { node: string })[] })[];
+  steps: (Pick<ScriptStep, 'title' | 'key' | 'body'> & { answers: (Answer & { node: string })[] })[];
   charges: (Movement & { key: string | null; node: string })[];
 }
 

@@ -12,7 +12,7 @@ export interface Payment {
   body: { amount: number; currency: string; card_token: string };
 }
 
-export interface Step extends Payment {
+export interface ScriptStep extends Payment {
   title: string;
   /** Since the last answer of the step before. Default: 10 s. */
   afterMs?: number;
@@ -41,7 +41,7 @@ const afterKill = { ...payment('B', 500), statuses: [...paid, 409, ...transient]
 const timingOut = { ...payment('C', 300, cards.timeout), statuses: [...paid, ...transient] };
 const declined = { ...payment('D', 400, cards.declined), statuses: [402], rule: 'declined-is-final' };
 
-export const script: readonly Step[] = [
+export const script: readonly ScriptStep[] = [
   {
     title: 'six duplicates at once',
     ...payment('A', 500),
@@ -92,7 +92,7 @@ export const script: readonly Step[] = [
 ];
 
 /** Follows the script if the contract has a failover. Losing the last payment's writes leaves the store empty. */
-export const afterLostWrites: Step = {
+export const afterLostWrites: ScriptStep = {
   title: 'a retry after lost writes',
   ...payment('A', 700),
   afterMs: 100,

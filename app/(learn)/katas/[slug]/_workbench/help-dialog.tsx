@@ -7,7 +7,7 @@ import { blamedLine, sourceLines } from '#app/(learn)/submissions/_conversation/
 import { StepThreads } from '#app/(learn)/submissions/_conversation/step-threads.tsx';
 import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { hiddenWords, type Place, unsharedWords } from '#contract/teaching/conversation.ts';
+import { hiddenWords, type ConversationPlace, unsharedWords } from '#contract/teaching/conversation.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import type { Followed } from '#ui/job/job.ts';
@@ -17,7 +17,7 @@ import { LocalTime } from '#ui/time/local-time.tsx';
 interface HelpDialogProps {
   followed: Followed<SubmissionState>;
   /** Null for the line that the verdict blames. */
-  place: Place | null;
+  place: ConversationPlace | null;
   /** Undefined outside an attempt, where the viewer is a page of its own. */
   onView?(execution: string, step: number): void;
   onClose(): void;

@@ -2,7 +2,7 @@
 /** The workbench's part in conversations: the verdict's button, the note of an answer, and the dialog that both open. */
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { AskButton } from '#app/(learn)/submissions/_conversation/ask-button.tsx';
-import type { Place } from '#contract/teaching/conversation.ts';
+import type { ConversationPlace } from '#contract/teaching/conversation.ts';
 import { UnreadBar } from '#ui/conversation/unread-note.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import type { WorkbenchProps } from './props/workbench-props.ts';
@@ -12,7 +12,7 @@ import type { WorkbenchState } from './use-workbench.ts';
 /** It opens once the workbench shows that submission. Without a place, it opens at the line that the verdict blames. */
 interface Wanted {
   submission: string;
-  place: Place | null;
+  place: ConversationPlace | null;
 }
 
 export function useHelp(

@@ -14,7 +14,7 @@ import { loadPassed, type Passed } from './_passed/load-passed.ts';
 import { GoFurther } from './_passed/go-further.tsx';
 import { OtherSolutions, type SolutionChoice } from './_passed/other-solutions.tsx';
 import { PassedHead, SolutionsHead } from './_passed/passed-head.tsx';
-import { Refused, ShowSolutions } from './_passed/refused.tsx';
+import { RefusedNote, ShowSolutions } from './_passed/refused.tsx';
 import './_passed/passed.css';
 
 interface PassedPageProps {
@@ -50,7 +50,7 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
             <OtherSolutions {...passed.compared} {...choice} />
           </>
         ) : (
-          <Refused kata={kata} why={passed} />
+          <RefusedNote kata={kata} why={passed} />
         )}
       </main>
     </>

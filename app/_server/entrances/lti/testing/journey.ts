@@ -11,7 +11,7 @@ import { issuerOf } from '#domain/platform/identity.ts';
 import { linksOf } from '#domain/platform/links.ts';
 import { readSiteKey } from '#domain/platform/site-key.ts';
 import type { Dialect } from '#domain/platform/testing/gradebook.ts';
-import type { Click, Course, User } from '#domain/platform/testing/launch-claims.ts';
+import type { Click, ClaimedCourse, User } from '#domain/platform/testing/launch-claims.ts';
 import { StandIn } from '#domain/platform/testing/stand-in.ts';
 import { database } from '#server/database.ts';
 import { addPlatformByForm } from '#server/people/platform/actions.ts';
@@ -132,7 +132,12 @@ export async function firstClick(platform: StandIn, clicked: Click, account?: Ac
 }
 
 /** The signed-in instructor adds these assignments to the course, one at a time. */
-export async function addLinks(platform: StandIn, user: User, course: Course, assignments: string[]): Promise<void> {
+export async function addLinks(
+  platform: StandIn,
+  user: User,
+  course: ClaimedCourse,
+  assignments: string[],
+): Promise<void> {
   for (const id of assignments) {
     await click(platform, { user, course });
     const step = await nextStep(await latestLaunch(), await whoIsIn());

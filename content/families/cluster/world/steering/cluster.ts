@@ -9,7 +9,7 @@ import {
   Misuse,
   type Observer,
   type Protocol,
-  type Step,
+  type NodeStep,
   type WorldSchedule,
 } from '#grader/sim/world/schedule.ts';
 import { SteeredWorld } from '#grader/sim/world/steered-world.ts';
@@ -49,7 +49,7 @@ export abstract class Cluster<M, D, S> implements Observer<M, D> {
   }
 
   /** Throws a `Crash` or `Misuse` if the node's fields cannot be read. If the step `isCut` short, it must not read them. */
-  protected abstract stateAfter(step: Step<M, D>, before: S, isCut: boolean): S;
+  protected abstract stateAfter(step: NodeStep<M, D>, before: S, isCut: boolean): S;
 
   /** Whether a trace's event stands for this one. They already agree in time, node, kind and message. */
   protected isShownAs({ call }: NodeEvent<M, D, S>, { ledger }: TraceEvent): boolean {
@@ -114,12 +114,12 @@ export abstract class Cluster<M, D, S> implements Observer<M, D> {
     return this.#instances.create(node, environment);
   }
 
-  afterStep(step: Step<M, D>): boolean {
+  afterStep(step: NodeStep<M, D>): boolean {
     return this.note(step);
   }
 
   /** Records a step, and returns whether the world goes on. */
-  protected note(step: Step<M, D>, cut?: NodeEvent<M, D, S>['cut']): boolean {
+  protected note(step: NodeStep<M, D>, cut?: NodeEvent<M, D, S>['cut']): boolean {
     const { kind, node, received, call, sent } = step;
     const { nodes } = this.history;
     const before = nodes[node]!;
@@ -142,7 +142,7 @@ export abstract class Cluster<M, D, S> implements Observer<M, D> {
   }
 
   /** The trace's next event, if it may be this step. */
-  protected awaitedAs({ at, kind, node, received }: Step<M, D>): TraceEvent | undefined {
+  protected awaitedAs({ at, kind, node, received }: NodeStep<M, D>): TraceEvent | undefined {
     const event = this.#awaited.at(-1);
     const isAlike = event?.kind === kind && event.node === node && event.message?.id === received?.id;
     // A trace rounds its times.

@@ -49,7 +49,7 @@ export interface Reign {
   /** A further `lead`, with another token. */
   again?: Moment & { token: number };
   /** When a call of its own took its last claim away. */
-  letGo?: Step;
+  letGo?: HoldingsStep;
 }
 
 /** Two reigns that both counted. */
@@ -61,7 +61,7 @@ interface Overlap {
 }
 
 /** The service's holds or claims changed, by more than a renewal. */
-export interface Step extends Moment {
+export interface HoldingsStep extends Moment {
   before: Holdings;
   after: Holdings;
   /** Undefined for an expiry, and for a neighbour's call. */
@@ -89,7 +89,7 @@ export interface Books {
   runs: Run[];
   reigns: Reign[];
   overlap: Overlap | undefined;
-  steps: Step[];
+  steps: HoldingsStep[];
   escaped: (Moment & { run: Run; error: string }) | undefined;
   /** By client. */
   stocks: Stock[][];

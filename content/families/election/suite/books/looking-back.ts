@@ -4,7 +4,7 @@ import { outsider } from '#grader/sim/service/service.ts';
 import type { Claim, ElectionTypes, Short } from '../../world/coordination.ts';
 import { Holds } from '../../world/holds.ts';
 import { isDeadline } from '../../world/story.ts';
-import type { Books, Moment, Run, Step } from './book-entries.ts';
+import type { Books, Moment, Run, HoldingsStep } from './book-entries.ts';
 
 /** Whether `one` had happened by `moment`. A deadline passes before anything else of its millisecond. */
 export const isBy = ({ election }: Books, one: Moment | undefined, moment: Moment): boolean =>
@@ -48,8 +48,8 @@ export function trafficOf(books: Books, run: Run, until: Moment): { calls: Excha
 export interface Tenure {
   claim: Claim;
   run: Run;
-  made: Step;
-  gone?: Step;
+  made: HoldingsStep;
+  gone?: HoldingsStep;
 }
 
 /** The claims in the election, oldest first. */

@@ -5,7 +5,7 @@ import type { Words } from '../../world/coordination.ts';
 import { limits } from '../../world/limits.ts';
 import { electionNames } from '../../world/schedule.ts';
 import { errorText } from '../../world/trace.ts';
-import type { Books, Moment, Run, Step } from '../books/book-entries.ts';
+import type { Books, Moment, Run, HoldingsStep } from '../books/book-entries.ts';
 import { trafficOf } from '../books/looking-back.ts';
 import { trespassIn } from '../books/trespass.ts';
 import { callText, outcomeText } from './calls-told.ts';
@@ -24,10 +24,10 @@ export const onlyItsOwn = ({ claim }: Words): ElectionRule => ({
 });
 
 /** The cause, if this step was no node's to take. */
-export const trespassAt = (books: Books, step: Step | undefined): Cause =>
+export const trespassAt = (books: Books, step: HoldingsStep | undefined): Cause =>
   step && because('only-its-own', trespasses(books, step));
 
-function trespasses(books: Books, step: Step): Finding | null {
+function trespasses(books: Books, step: HoldingsStep): Finding | null {
   const { before, after, call } = step;
   const trespass = call && trespassIn(before, after, call.run.client);
   if (!trespass) return null;

@@ -2,7 +2,7 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Words } from '../../world/coordination.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books, Moment, Run, Step, Stock } from '../books/book-entries.ts';
+import type { Books, Moment, Run, HoldingsStep, Stock } from '../books/book-entries.ts';
 import { trafficOf, tenuresOf } from '../books/looking-back.ts';
 import { outcomeText } from './calls-told.ts';
 import { quietFor } from './calm.ts';
@@ -62,7 +62,7 @@ export function litterOf(books: Books, run: Run, from = 0, before = books.endedA
 
 interface Origin {
   what: string;
-  made: Step;
+  made: HoldingsStep;
 }
 
 function originsOf(books: Books, { client }: Run, stock: Stock, ofClaims: boolean): Origin[] {

@@ -10,7 +10,7 @@ export interface Earlier {
   calls: number;
 }
 
-export interface Answer {
+export interface PairsAnswer {
   given: Given;
   /** The function's name as messages show it, such as `verify()`. */
   asked: string;
@@ -28,7 +28,13 @@ export interface Answer {
 }
 
 /** Calls `name` twice with the trace, and once more after calls with a different trace. Throws only `Crash`. */
-export function ask(subject: Subject, name: string, given: Given, earlier: Earlier, right: readonly Pair[]): Answer {
+export function ask(
+  subject: Subject,
+  name: string,
+  given: Given,
+  earlier: Earlier,
+  right: readonly Pair[],
+): PairsAnswer {
   const asked = `${name}()`;
   const copyOf = (trace: Given): GivenLine[] => subject.handOver(linesOf(trace));
   const handed = copyOf(given);

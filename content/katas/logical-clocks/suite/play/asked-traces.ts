@@ -7,7 +7,7 @@ import type { Random } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import type { Pair } from '../../world/pairs.ts';
 import { type Schedule, written } from '../../world/schedule.ts';
-import { type Answer, ask, type Earlier } from '../books/answer.ts';
+import { type PairsAnswer, ask, type Earlier } from '../books/answer.ts';
 import * as rule from '../rules/answers.ts';
 import { fromData } from '../schedules/data.ts';
 import { backwards, directedLies } from '../schedules/directed-lies.ts';
@@ -30,7 +30,7 @@ const many = {
 };
 const trueTraces = [...directedSchedules.with(0, ordinaryAfterMany), nothing, ...largestTraces];
 
-export const concurrency = scenario<Schedule, Answer>({
+export const concurrency = scenario<Schedule, PairsAnswer>({
   id: 'concurrency',
   title: 'concurrentPairs() on true traces',
   directed: trueTraces,
@@ -51,7 +51,7 @@ export const concurrency = scenario<Schedule, Answer>({
   trace: ({ given }) => drawGiven(given),
 });
 
-export const verification = scenario<Schedule, Answer>({
+export const verification = scenario<Schedule, PairsAnswer>({
   id: 'verification',
   title: 'verify() on true traces, on cut ones and on ones with false stamps',
   directed: [...trueTraces, ...directedLies],
@@ -81,7 +81,7 @@ function put(
   subject: Subject,
   log: Log,
   rightPairs: (given: Given) => Pair[],
-): Answer {
+): PairsAnswer {
   const given = givenBy(schedule);
   const answer = ask(subject, name, given, schedule.afterMany ? many[name] : another, rightPairs(given));
   given.history.forEach(({ kind, process }, index) => {

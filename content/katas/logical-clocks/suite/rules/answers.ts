@@ -4,13 +4,14 @@ import { Citation, finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 import type { Pair, ReadPairs } from '../../world/pairs.ts';
 import { listText, stampText } from '../../world/stamp.ts';
-import type { Answer } from '../books/answer.ts';
+import type { PairsAnswer } from '../books/answer.ts';
 import { corruptedIn } from '../schedules/given-trace.ts';
 import { framed } from './framed.ts';
 
 const key = ([a, b]: Pair) => `${a} ${b}`;
-const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);
-const again = (answer: Answer, read: ReadPairs) => {
+const nowhere = (answer: PairsAnswer, words: string) =>
+  new Citation(Math.max(0, answer.given.history.length - 1), words);
+const again = (answer: PairsAnswer, read: ReadPairs) => {
   if (read === answer.second) return ' when called a second time with an equal trace';
   if (read !== answer.afterAnother) return '';
   const { given, calls } = answer.earlier;
@@ -19,7 +20,7 @@ const again = (answer: Answer, read: ReadPairs) => {
 };
 
 /** Checks all three answers, and returns the first finding. It opens with what was returned and what was expected. */
-const ofAny = (check: (answer: Answer, read: ReadPairs) => Finding | null) => (answer: Answer) => {
+const ofAny = (check: (answer: PairsAnswer, read: ReadPairs) => Finding | null) => (answer: PairsAnswer) => {
   for (const read of [answer.first, answer.second, answer.afterAnother]) {
     const found = check(answer, read);
     if (!found) continue;
@@ -30,7 +31,7 @@ const ofAny = (check: (answer: Answer, read: ReadPairs) => Finding | null) => (a
 };
 
 /** Without this, a learner takes the false stamps in the diagram for a fault in their own clocks. */
-function corruption({ asked, given }: Answer): string {
+function corruption({ asked, given }: PairsAnswer): string {
   if (asked !== 'verify()' || given.history.length === 0) return '';
   const count = corruptedIn(given);
   if (count === 0) return 'The judge stamped this trace itself, and corrupted nothing. ';
@@ -50,20 +51,20 @@ function pairsText(pairs: readonly Pair[]): string {
 }
 
 /** "the send at tick 0". The tick ties an index to the picture, whose marks count from 1. */
-function eventAt({ given: { history } }: Answer, tick: number): Citation {
+function eventAt({ given: { history } }: PairsAnswer, tick: number): Citation {
   return new Citation(tick, `the ${history[tick]?.kind.replace('local', 'local event') ?? 'event'} at tick ${tick}`);
 }
 
-const eventsOf = (answer: Answer, [a, b]: Pair): [Citation, Citation] => [eventAt(answer, a), eventAt(answer, b)];
+const eventsOf = (answer: PairsAnswer, [a, b]: Pair): [Citation, Citation] => [eventAt(answer, a), eventAt(answer, b)];
 
-const outsideOf = ({ given: { history } }: Answer, { pairs }: ReadPairs): Pair | undefined =>
+const outsideOf = ({ given: { history } }: PairsAnswer, { pairs }: ReadPairs): Pair | undefined =>
   pairs.find(([a, b]) => a >= history.length || b >= history.length);
 
 /** As `ofAny`, but silent on a result that `answersWellFormed` reports: its pairs may only seem to be missing. */
-const ofReadable = (check: (answer: Answer, read: ReadPairs) => Finding | null) =>
+const ofReadable = (check: (answer: PairsAnswer, read: ReadPairs) => Finding | null) =>
   ofAny((answer, read) => (read.malformed !== null || outsideOf(answer, read) ? null : check(answer, read)));
 
-export const traceLeftAsGiven = defineRule<Answer>({
+export const traceLeftAsGiven = defineRule<PairsAnswer>({
   id: 'trace-left-as-given',
   title: 'The input trace is not modified',
   headline: 'A function modified the trace that it was given',
@@ -76,7 +77,7 @@ export const traceLeftAsGiven = defineRule<Answer>({
       : finding`${corruption(answer)}${answer.asked} modified the trace it was given, starting with ${eventAt(answer, answer.changedLine)}.`,
 });
 
-export const answersWellFormed = defineRule<Answer>({
+export const answersWellFormed = defineRule<PairsAnswer>({
   id: 'answers-well-formed',
   title: 'The result is a list of index pairs',
   headline: 'The result was not a list of valid pairs',
@@ -93,7 +94,7 @@ export const answersWellFormed = defineRule<Answer>({
   }),
 });
 
-export const concurrentPairsAreConcurrent = defineRule<Answer>({
+export const concurrentPairsAreConcurrent = defineRule<PairsAnswer>({
   id: 'concurrent-pairs-are-concurrent',
   title: 'No ordered pair is reported as concurrent',
   headline: 'A pair was wrongly called concurrent',
@@ -111,7 +112,7 @@ export const concurrentPairsAreConcurrent = defineRule<Answer>({
   }),
 });
 
-export const concurrentPairsComplete = defineRule<Answer>({
+export const concurrentPairsComplete = defineRule<PairsAnswer>({
   id: 'concurrent-pairs-complete',
   title: 'Every concurrent pair is found',
   headline: 'A concurrent pair was missed',
@@ -128,7 +129,7 @@ export const concurrentPairsComplete = defineRule<Answer>({
   }),
 });
 
-export const verifyReportsOnlyFaults = defineRule<Answer>({
+export const verifyReportsOnlyFaults = defineRule<PairsAnswer>({
   id: 'verify-reports-only-faults',
   title: 'verify() reports only pairs whose stamps contradict their order',
   headline: 'A pair was reported for no reason',
@@ -150,7 +151,7 @@ export const verifyReportsOnlyFaults = defineRule<Answer>({
   }),
 });
 
-export const verifyReportsEveryFault = defineRule<Answer>({
+export const verifyReportsEveryFault = defineRule<PairsAnswer>({
   id: 'verify-reports-every-fault',
   title: 'verify() reports every pair whose stamps contradict its order',
   headline: 'A pair with wrong stamps was missed',
@@ -167,7 +168,7 @@ export const verifyReportsEveryFault = defineRule<Answer>({
   }),
 });
 
-export const pairsInOrderOnce: Rule<Answer> = defineRule({
+export const pairsInOrderOnce: Rule<PairsAnswer> = defineRule({
   id: 'pairs-in-order-once',
   title: 'Pairs are sorted, unique and the right way round',
   headline: 'Pairs were repeated or out of order',
@@ -204,18 +205,18 @@ function notIn(known: readonly Pair[], pairs: readonly Pair[]): Pair | undefined
 }
 
 /** What orders two events. A checker usually misses one kind of link. */
-function linkOf({ given: { history } }: Answer, a: number, b: number): string {
+function linkOf({ given: { history } }: PairsAnswer, a: number, b: number): string {
   if (history[b]!.sentAt === a) return ', which received its message';
   return history[a]!.process === history[b]!.process ? ' in the same process' : ' through a chain of events';
 }
 
-const vectorsOf = ({ given }: Answer, a: number, b: number) =>
+const vectorsOf = ({ given }: PairsAnswer, a: number, b: number) =>
   `${listText(given.stamps[a]!.vector)} and ${listText(given.stamps[b]!.vector)}`;
-const stampsOf = ({ given }: Answer, a: number, b: number) =>
+const stampsOf = ({ given }: PairsAnswer, a: number, b: number) =>
   `${stampText(given.stamps[a]!)}, then ${stampText(given.stamps[b]!)}`;
 
 /** Names a clock that fails to put event a before event b, and which of its two values the judge corrupted. */
-function notLess({ given: { stamps, truth } }: Answer, a: number, b: number): string {
+function notLess({ given: { stamps, truth } }: PairsAnswer, a: number, b: number): string {
   const isVector = stamps[a]!.lamport < stamps[b]!.lamport;
   const valueOf = (event: number): string => {
     const [given, real] = isVector

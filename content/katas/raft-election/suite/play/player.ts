@@ -9,7 +9,7 @@ import type { Steps } from '#grader/check/steps.ts';
 import type { Log } from '#grader/kit/world/log.ts';
 import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import type { WorldFault } from '#grader/sim/world/faults.ts';
-import type { Ending, Flight, Instance, Observer, Step } from '#grader/sim/world/schedule.ts';
+import type { Ending, Flight, Instance, Observer, NodeStep } from '#grader/sim/world/schedule.ts';
 import { WatchedWorld } from '#grader/sim/world/watched-world.ts';
 import { World } from '#grader/sim/world/world.ts';
 import { downMs, Saves } from '../../world/between-saves.ts';
@@ -122,7 +122,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return seen(this.#subject, this.#world.step, made, nodeClass.methods);
   }
 
-  afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
+  afterStep(step: NodeStep<RaftMessage, RaftDisk>): boolean {
     const turn = this.#unchanged(step);
     const tear = this.#saves.end(turn);
     if (tear !== null) return this.#cutShort(turn, step, tear);
@@ -249,14 +249,14 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
    * Records which function handled the turn. A start runs two, the constructor and `start`: either may have broken the
    * rule.
    */
-  #see(turn: Turn, step: Step<RaftMessage, RaftDisk>, world: WatchedWorld<RaftMessage, RaftDisk>): void {
+  #see(turn: Turn, step: NodeStep<RaftMessage, RaftDisk>, world: WatchedWorld<RaftMessage, RaftDisk>): void {
     const origins = this.#origins;
     if (origins !== null && (step.kind === 'receive' || step.kind === 'timer')) origins.set(turn, origins.get(step));
     this.#details.set(turn, { timers: world.timersOf(step.node), console: this.#subject.printed() });
   }
 
   /** Records an event that did not finish. No rule judges it, but one judges the restart. */
-  #cutShort(turn: Turn, step: Step<RaftMessage, RaftDisk>, tear: Tear): true {
+  #cutShort(turn: Turn, step: NodeStep<RaftMessage, RaftDisk>, tear: Tear): true {
     if (this.#watched !== null) this.#see(turn, step, this.#watched);
     this.#happened.push(turn);
     logTurn(this.#log, turn);
@@ -268,7 +268,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return true;
   }
 
-  #unchanged(step: Step<RaftMessage, RaftDisk>): Turn {
+  #unchanged(step: NodeStep<RaftMessage, RaftDisk>): Turn {
     const disk = this.#world.slots[step.node]?.disk ?? null;
     return unchangedTurn(step, this.#happened.length, this.#books.nodes[step.node] as NodeBook, disk);
   }

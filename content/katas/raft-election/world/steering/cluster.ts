@@ -3,7 +3,7 @@ import { count } from '#content/families/cluster/world/fields.ts';
 import { Cluster } from '#content/families/cluster/world/steering/cluster.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
-import type { Step, WorldSchedule } from '#grader/sim/world/schedule.ts';
+import type { NodeStep, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { isIdle, type Memory, type NodeEvent, type NodeState, votersAfter } from '../history.ts';
 import { nodeClass, raft, type RaftDisk, type RaftMessage, readRole, readVote } from '../protocol.ts';
 
@@ -28,7 +28,7 @@ export class ElectionCluster extends Cluster<RaftMessage, RaftDisk, NodeState> {
     return this.#torn;
   }
 
-  override afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
+  override afterStep(step: NodeStep<RaftMessage, RaftDisk>): boolean {
     const torn = this.#torn;
     this.#saved = null;
     this.#torn = false;
@@ -37,7 +37,11 @@ export class ElectionCluster extends Cluster<RaftMessage, RaftDisk, NodeState> {
     return this.note(step, torn ? 'crashed' : undefined) || torn;
   }
 
-  protected stateAfter({ node, received }: Step<RaftMessage, RaftDisk>, before: NodeState, isCut: boolean): NodeState {
+  protected stateAfter(
+    { node, received }: NodeStep<RaftMessage, RaftDisk>,
+    before: NodeState,
+    isCut: boolean,
+  ): NodeState {
     const { instance, disk, id } = this.world.slots[node]!;
     const memory = isCut ? before.memory : instance && memoryOf(instance, this.subject);
     return { memory, disk, voters: votersAfter(before, memory, { node, id, received }) };

@@ -2,7 +2,7 @@
 import { orMisuse } from '#content/families/cluster/world/fields.ts';
 import { Cluster } from '#content/families/cluster/world/steering/cluster.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
-import { type Call, Misuse, type Step } from '#grader/sim/world/schedule.ts';
+import { type Call, Misuse, type NodeStep } from '#grader/sim/world/schedule.ts';
 import type { Message, Persistent } from '../../api.d.ts';
 import { Caller, withMoments } from '../caller.ts';
 import { readMemory, replicaClass, replication } from '../protocol.ts';
@@ -26,7 +26,7 @@ export class LogCluster extends Cluster<Message, Persistent, Memory | null> {
     return this.#caller.moment(index);
   }
 
-  protected stateAfter({ node }: Step<Message, Persistent>, before: Memory | null, isCut: boolean): Memory | null {
+  protected stateAfter({ node }: NodeStep<Message, Persistent>, before: Memory | null, isCut: boolean): Memory | null {
     const { instance } = this.world.slots[node]!;
     const memory = isCut ? before : instance && this.subject.touch(() => orMisuse(() => readMemory(instance)));
     if (memory instanceof Misuse) throw memory;

@@ -7,7 +7,7 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
-export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
+export function RefusedNote({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
   const { title, text, act, to } = wordsOf(kata, why);
   return (
     <div className="mx-auto mt-12 flex max-w-[44ch] flex-col items-center text-center" data-refused={why.kind}>
