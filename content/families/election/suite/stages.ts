@@ -7,11 +7,11 @@ import type { ElectionChecks } from './step-checks.ts';
 
 const handOver = 'hand-over';
 
-/** More blows than this are an ordeal, which tests what a node remembers of its faults. */
-const blowsMax = 3;
+/** More faults on nodes than this are an ordeal, which tests what a node remembers of its faults. */
+const nodeFaultsMax = 3;
 
 const isDeparture = ({ kind }: Pick<Fault, 'kind'>): boolean => kind === 'stop' || kind === 'crash';
-const onlyTimesADeparture = ({ kind, blow }: Trouble): boolean => kind === 'usual' && (!blow || isDeparture(blow));
+const onlyTimesADeparture = ({ kind, fault }: Trouble): boolean => kind === 'usual' && (!fault || isDeparture(fault));
 
 type Scenarios = readonly ScenarioOf<Schedule>[];
 
@@ -63,7 +63,7 @@ const ladderOf = (scenarios: Scenarios, onDepartures: readonly string[]): Stage<
       overtaking !== undefined ||
       !troubles.every(onlyTimesADeparture) ||
       faults.some(({ kind }) => kind === 'rush') ||
-      faults.filter((fault) => 'who' in fault).length > blowsMax,
+      faults.filter((fault) => 'who' in fault).length > nodeFaultsMax,
   },
 ];
 

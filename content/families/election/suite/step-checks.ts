@@ -24,9 +24,9 @@ export const stepsDownWhenStopped: ElectionCheck = {
 
 /** The leader need not find its way back yet. */
 export const stepsDownByItself: ElectionCheck = {
-  schedules: [cut(beyondMs), pause(beyondMs)].flatMap((blow) =>
-    // The first blow comes before any renewal, and the second after one.
-    [100, 2 * placedAt].map((at) => schedule({ starts: [0], drains: false, faults: [fault(at, 'leader', blow)] })),
+  schedules: [cut(beyondMs), pause(beyondMs)].flatMap((effect) =>
+    // The first fault comes before any renewal, and the second after one.
+    [100, 2 * placedAt].map((at) => schedule({ starts: [0], drains: false, faults: [fault(at, 'leader', effect)] })),
   ),
   rules: ['handles-errors', 'steps-down-in-time'],
 };

@@ -37,15 +37,15 @@ export function fatesOf(schedule: Schedule, { world, on, nodes, aim, inflict }: 
   };
 
   const strike = (trouble: Trouble, client: number, name: string): Fate => {
-    const { kind, ms, edge, blow, blowAfterMs, victim = client, rival } = trouble;
+    const { kind, ms, edge, fault: effect, faultAfterMs, victim = client, rival } = trouble;
     if (rival !== undefined) playTerm(world, nodes, schedule, { client, rival });
     const landing = edge && edges!.land(client, name, edge);
     if (landing && edge.afterPause) pauseUntil(client, landing.arrivesAt - awakeMs(edge));
     const fate = landing ?? { kind, ms };
-    if (!blow) return fate;
-    const fault = blow.kind === 'compaction' ? { ...blow, at: 0 } : { ...blow, at: 0, who: victim };
-    if (blowAfterMs === undefined) return { ...fate, meanwhile: () => inflict(fault) };
-    world.at(world.now + blowAfterMs, () => inflict(fault));
+    if (!effect) return fate;
+    const fault = effect.kind === 'compaction' ? { ...effect, at: 0 } : { ...effect, at: 0, who: victim };
+    if (faultAfterMs === undefined) return { ...fate, meanwhile: () => inflict(fault) };
+    world.at(world.now + faultAfterMs, () => inflict(fault));
     return fate;
   };
 

@@ -6,7 +6,7 @@ import type { World } from '#grader/sim/service/world.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { environmentOf } from './environment.ts';
 import { limits } from './limits.ts';
-import type { Blow, Schedule, Who } from './schedule.ts';
+import type { FaultEffect, Schedule, Who } from './schedule.ts';
 
 const methods = ['start', 'stop'] as const;
 
@@ -85,15 +85,15 @@ export class Nodes {
     const node: Node = (this.all[client] = { process, requests: [], ...blank });
   }
 
-  strike(node: Node, blow: Blow): void {
+  strike(node: Node, effect: FaultEffect): void {
     const world = this.#world;
     const { client } = node.process.life;
-    if (blow.kind === 'stop') this.#stop(node);
-    else if (blow.kind === 'cut') world.cut(client, blow.direction, blow.ms, blow.noticeMs);
-    else if (blow.kind === 'pause') world.pause(client, blow.ms, () => this.#resumed(node));
+    if (effect.kind === 'stop') this.#stop(node);
+    else if (effect.kind === 'cut') world.cut(client, effect.direction, effect.ms, effect.noticeMs);
+    else if (effect.kind === 'pause') world.pause(client, effect.ms, () => this.#resumed(node));
     else if (world.crash(client)) {
       if (node.environment) this.#subject.release(node.environment);
-      if (blow.ms !== undefined) world.at(world.now + blow.ms, () => this.start(client));
+      if (effect.ms !== undefined) world.at(world.now + effect.ms, () => this.start(client));
     }
   }
 

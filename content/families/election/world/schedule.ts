@@ -5,8 +5,8 @@ import type { Fate } from '#grader/sim/service/network.ts';
 /** A node's index, or the node that leads at the time. */
 export type Who = number | 'leader';
 
-/** What befalls a node. */
-export type Blow =
+/** What a fault does to a node. */
+export type FaultEffect =
   /** It restarts after `ms`, if that is given. */
   | { kind: 'crash'; ms?: number }
   | { kind: 'pause'; ms: number }
@@ -17,7 +17,7 @@ export type Blow =
 /** What others do to the service. A `rush` is many writes at once, which only raise its counters. */
 export type Intrusion = { kind: 'traffic' | 'compaction' } | { kind: 'rush'; writes: number };
 
-export type Fault = { at: number } & ((Blow & { who: Who }) | Intrusion);
+export type Fault = { at: number } & ((FaultEffect & { who: Who }) | Intrusion);
 
 /** When a slow answer arrives, counted from the end of a proof. Until that end, the node gets no other proof. */
 export interface Edge {
@@ -53,10 +53,10 @@ export interface Trouble {
   /** In place of `ms`. */
   edge?: Edge;
   /** Follows once the service has carried the call out, while the answer is on its way. */
-  blow?: Blow | { kind: 'compaction' };
-  /** The blow follows this long after the sending instead. */
-  blowAfterMs?: number;
-  /** The node that the blow strikes, if it is not the one whose message this is. */
+  fault?: FaultEffect | { kind: 'compaction' };
+  /** The fault follows this long after the sending instead. */
+  faultAfterMs?: number;
+  /** The node that the fault strikes, if it is not the one whose message this is. */
   victim?: Who;
   /**
    * This node has a whole term of office meanwhile. Its start counts from the strike, any leader but `who` is stopped

@@ -20,10 +20,10 @@ function leadersIn(moments: readonly Moment[]): RunSummary {
   const next = (after: Moment, isIt: (moment: Moment) => boolean) => moments.slice(after.index + 1).find(isIt);
   const told: Finding[] = [];
   const short = (headline: string, ...more: Finding[]) => summarised('short', headline, ...told, ...more);
-  /** Null if the leader kept its lead until the scenario's next `blow`. */
-  function droppedBy(leader: Moment, blow: Moment | undefined): RunSummary | null {
+  /** Null if the leader kept its lead until the scenario's next `fault`. */
+  function droppedBy(leader: Moment, fault: Moment | undefined): RunSummary | null {
     const end = next(leader, (one) => one.node === leader.node && one.did('follow'));
-    if (!end || (blow && blow.index <= end.index)) return null;
+    if (!end || (fault && fault.index <= end.index)) return null;
     return short(`Node ${leader.who} led, but did not keep the lead`, finding`It stepped down ${end.when}.`);
   }
 

@@ -60,8 +60,8 @@ const stopAfterCompaction = backingOff(1, {
       call: 'watch',
       kind: 'slow-call',
       ms: 500,
-      blow: stop,
-      blowAfterMs: 500 + backingOffMs,
+      fault: stop,
+      faultAfterMs: 500 + backingOffMs,
     }),
   ],
 });
@@ -80,8 +80,8 @@ const failedWatches = atItsPace(
     who: 1,
     kind: 'slow-call',
     ms: noticedMs,
-    blow: { kind: 'compaction' },
-    blowAfterMs: 100,
+    fault: { kind: 'compaction' },
+    faultAfterMs: 100,
   }),
 );
 
@@ -90,7 +90,14 @@ const termInOneResponse = schedule({
   starts: [0, 0],
   drains: false,
   troubles: [
-    trouble({ call: 'watch', kind: 'slow-call', ms: beyondMs - 100, blow: pause(beyondMs), blowAfterMs: 1, rival: 1 }),
+    trouble({
+      call: 'watch',
+      kind: 'slow-call',
+      ms: beyondMs - 100,
+      fault: pause(beyondMs),
+      faultAfterMs: 1,
+      rival: 1,
+    }),
   ],
 });
 

@@ -36,7 +36,7 @@ const reconnections: Schedule[] = [
     [400, 900].map((ms) =>
       schedule({
         faults: [fault(placedAt, 0, blink)],
-        troubles: [trouble({ at: placedAt + 150, call, kind: 'slow-answer', ms, blow: cut(2 * beyondMs) })],
+        troubles: [trouble({ at: placedAt + 150, call, kind: 'slow-answer', ms, fault: cut(2 * beyondMs) })],
       }),
     ),
   ),

@@ -47,7 +47,7 @@ const joinsTheQueue: ElectionCheck = {
 };
 
 const stopsAtAnyAwait: ElectionCheck = {
-  schedules: upTo(5).map((nth) => schedule({ starts: [0], troubles: [trouble({ nth, blow: stop })] })),
+  schedules: upTo(5).map((nth) => schedule({ starts: [0], troubles: [trouble({ nth, fault: stop })] })),
   rules: stoppingRules,
 };
 

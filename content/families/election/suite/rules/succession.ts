@@ -26,7 +26,7 @@ interface Vacancy {
   /** Completes "The leader, node A, …". */
   how: string;
   allowedMs: number;
-  /** The faults that the blow itself explains. */
+  /** The faults that the vacancy's own cause explains. */
   explains: readonly string[];
 }
 
@@ -67,9 +67,9 @@ function staysVacant(books: Books, vacancy: Vacancy): Breach | null {
   );
 }
 
-function overVacancies(blowsOf: (books: Books) => Vacancy[]): Pick<ElectionRule, 'reached' | 'check'> {
+function overVacancies(candidatesOf: (books: Books) => Vacancy[]): Pick<ElectionRule, 'reached' | 'check'> {
   const vacanciesOf = (books: Books) =>
-    blowsOf(books).filter(({ run, struck }) => run.reigns.some((reign) => ledAt(reign, struck)));
+    candidatesOf(books).filter(({ run, struck }) => run.reigns.some((reign) => ledAt(reign, struck)));
   return {
     reached: (books) => vacanciesOf(books).some((vacancy) => isFilled(books, vacancy)),
     check: (books) => firstOf(vacanciesOf(books), (vacancy) => staysVacant(books, vacancy)),

@@ -1,7 +1,7 @@
 /** Short ways to write a schedule. */
 import type { Direction } from '#grader/sim/service/history.ts';
 import { limits } from '../../world/limits.ts';
-import type { Blow, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
+import type { FaultEffect, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
 
 /** What a service calls the calls that every election makes. */
 export interface Calls {
@@ -37,10 +37,10 @@ export const inLine = (nodes: number): number[] => Array.from({ length: nodes },
 
 export const upTo = (count: number): number[] => Array.from({ length: count }, (_, nth) => nth);
 
-export const stop: Blow = { kind: 'stop' };
-export const crash: Blow = { kind: 'crash' };
-export const pause = (ms: number): Blow => ({ kind: 'pause', ms });
-export const cut = (ms: number, direction: Direction = 'both', noticeMs = hangMs): Blow => ({
+export const stop: FaultEffect = { kind: 'stop' };
+export const crash: FaultEffect = { kind: 'crash' };
+export const pause = (ms: number): FaultEffect => ({ kind: 'pause', ms });
+export const cut = (ms: number, direction: Direction = 'both', noticeMs = hangMs): FaultEffect => ({
   kind: 'cut',
   ms,
   direction,
@@ -48,7 +48,7 @@ export const cut = (ms: number, direction: Direction = 'both', noticeMs = hangMs
 });
 /** The client learns of it at once, and is back long before its hold can end. */
 export const blink = cut(150, 'both', 0);
-export const fault = (at: number, who: Who, blow: Blow): Fault => ({ ...blow, at, who });
+export const fault = (at: number, who: Who, effect: FaultEffect): Fault => ({ ...effect, at, who });
 
 export function schedule(parts: Partial<Schedule>): Schedule {
   const { faults = [], troubles = [] } = parts;

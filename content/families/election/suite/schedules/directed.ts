@@ -40,12 +40,12 @@ export const calm: Schedule[] = [
 ];
 
 export const departures: Schedule[] = [
-  ...[stop, crash].flatMap((blow) => [
-    schedule({ starts: inLine(5), faults: [fault(settledAt, 'leader', blow)] }),
-    schedule({ starts: inLine(3), faults: [fault(settledAt, 1, blow)] }),
-    schedule({ starts: inLine(5), faults: [fault(settledAt, 2, blow)] }),
+  ...[stop, crash].flatMap((effect) => [
+    schedule({ starts: inLine(5), faults: [fault(settledAt, 'leader', effect)] }),
+    schedule({ starts: inLine(3), faults: [fault(settledAt, 1, effect)] }),
+    schedule({ starts: inLine(5), faults: [fault(settledAt, 2, effect)] }),
     // The heir has only just run for long enough to count.
-    schedule({ starts: [0, 1_390], ttlMs: 5_000, faults: [fault(settledAt + 400, 'leader', blow)] }),
+    schedule({ starts: [0, 1_390], ttlMs: 5_000, faults: [fault(settledAt + 400, 'leader', effect)] }),
   ]),
   schedule({ starts: inLine(5), faults: [fault(settledAt, 4, stop)] }),
   ...[50, ttlMs / 2, beyondMs].flatMap((ms) => [
@@ -73,14 +73,14 @@ const atEveryPlace = (...fates: Partial<Trouble>[]): Schedule[] =>
 const lateRenewals = (call: string, shares: readonly number[]): Schedule[] =>
   shares.flatMap((share) => {
     const late = trouble({ at: 500, call, kind: 'slow-answer', ms: Math.round(share * ttlMs) });
-    return [schedule({ troubles: [late] }), schedule({ starts: [0], troubles: [{ ...late, blow: cut(2 * ttlMs) }] })];
+    return [schedule({ troubles: [late] }), schedule({ starts: [0], troubles: [{ ...late, fault: cut(2 * ttlMs) }] })];
   });
 
 export const lateAnswers = ({ renewal }: Calls): Schedule[] => [
-  ...atEveryPlace({ kind: 'slow-answer', ms: ttlMs / 2, blow: cut(2 * ttlMs) }, { kind: 'slow-call', ms: beyondMs }),
+  ...atEveryPlace({ kind: 'slow-answer', ms: ttlMs / 2, fault: cut(2 * ttlMs) }, { kind: 'slow-call', ms: beyondMs }),
   ...lateRenewals(renewal, [0.3, 0.45, 0.6]),
   // The last that a leader hears is of a newcomer.
-  schedule({ starts: [0, 700], troubles: [trouble({ at: 700, call: 'notice', blow: cut(beyondMs) })] }),
+  schedule({ starts: [0, 700], troubles: [trouble({ at: 700, call: 'notice', fault: cut(beyondMs) })] }),
 ];
 
 export const staleAnswers = ({ renewal }: Calls): Schedule[] => [
@@ -89,7 +89,7 @@ export const staleAnswers = ({ renewal }: Calls): Schedule[] => [
 ];
 
 /** The revision that a node has just read is history by the time it watches from there. */
-export const compactions: Schedule[] = atEveryPlace({ blow: { kind: 'compaction' } });
+export const compactions: Schedule[] = atEveryPlace({ fault: { kind: 'compaction' } });
 
 const losses = [0, hangMs].flatMap((ms): Partial<Trouble>[] => [
   { kind: 'lost-call', ms },
@@ -110,16 +110,16 @@ export const lostCalls = ({ renewal }: Calls): Schedule[] => [
   ),
 ];
 
-export const blowsAtEveryAwait: Schedule[] = [
+export const faultsAtEveryAwait: Schedule[] = [
   ...atEveryPlace(
-    { blow: pause(beyondMs) },
-    { blow: stop },
-    { blow: { kind: 'crash', ms: 100 } },
-    { blow: cut(beyondMs, 'both', 0) },
+    { fault: pause(beyondMs) },
+    { fault: stop },
+    { fault: { kind: 'crash', ms: 100 } },
+    { fault: cut(beyondMs, 'both', 0) },
   ),
   // The answer outlasts a `stop` that waits a little for it.
   ...upTo(6).map((nth) =>
-    schedule({ starts: [0], troubles: [trouble({ nth, kind: 'slow-answer', ms: 1_500, blow: stop })] }),
+    schedule({ starts: [0], troubles: [trouble({ nth, kind: 'slow-answer', ms: 1_500, fault: stop })] }),
   ),
 ];
 
@@ -130,7 +130,7 @@ export const blowsAtEveryAwait: Schedule[] = [
 export const races: Schedule[] = upTo(7).flatMap((nth) =>
   [{}, { kind: 'slow-answer', ms: 150 } as const].flatMap((fate) => {
     const race = (aim: Partial<Trouble>, parts: Partial<Schedule>): Schedule =>
-      schedule({ latencyMs: [10, 10], troubles: [trouble({ nth, blow: stop, ...fate, ...aim })], ...parts });
+      schedule({ latencyMs: [10, 10], troubles: [trouble({ nth, fault: stop, ...fate, ...aim })], ...parts });
     const third = { starts: inLine(3) };
     return [
       race({ who: 1, victim: 0 }, {}),
@@ -167,7 +167,7 @@ export const oneAfterAnother = ({ renewal, claims }: Calls): Schedule[] => [
       });
     return [
       ...[0, 1].flatMap((who) => [twice(who, 3), twice(who, 4)]),
-      schedule({ troubles: lost({ ms: hangMs, blow: cut(beyondMs) }) }),
+      schedule({ troubles: lost({ ms: hangMs, fault: cut(beyondMs) }) }),
     ];
   }),
   // It learns of a cut late, or only once its hold is nearly over, and never gets back in time.
@@ -190,11 +190,11 @@ export const pauses: Schedule[] = [
   // Told to stop as it wakes, when its claim is another's.
   schedule({ faults: [fault(settledAt, 0, pause(beyondMs)), fault(settledAt + 100, 0, stop)] }),
   // A waiting node's own claim ends, and so does the one before it.
-  ...[stop, crash].flatMap((blow) =>
+  ...[stop, crash].flatMap((effect) =>
     [100, beyondMs + 500].map((later) =>
       schedule({
         starts: inLine(3),
-        faults: [fault(placedAt, 1, pause(beyondMs)), fault(placedAt + later, 0, blow)],
+        faults: [fault(placedAt, 1, pause(beyondMs)), fault(placedAt + later, 0, effect)],
       }),
     ),
   ),

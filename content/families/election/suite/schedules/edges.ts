@@ -57,7 +57,7 @@ export function edges({ renewal }: Calls): Schedule[] {
         starts: [0],
         latencyMs: [1, 1],
         faults: [fault(2_200, 0, pause(500 + 57 * nth))],
-        troubles: [trouble({ at: 1_000, blow: cut(ttlMs + 100) })],
+        troubles: [trouble({ at: 1_000, fault: cut(ttlMs + 100) })],
       }),
     ),
   ];

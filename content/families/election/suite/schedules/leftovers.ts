@@ -24,7 +24,7 @@ export function afterAnExpiry({ renewal }: Calls): Schedule[] {
       starts: [0, expiredMs].slice(0, nodes),
       ttlMs: shortTtlMs,
       drains: false,
-      troubles: [trouble({ ...aim, kind: 'slow-answer', ms: hangMs - 1_000, blow: pause(expiredMs + 1_000) })],
+      troubles: [trouble({ ...aim, kind: 'slow-answer', ms: hangMs - 1_000, fault: pause(expiredMs + 1_000) })],
     });
   return [
     ...[0, 2].map((nth) => late(1, { nth })),
@@ -48,7 +48,7 @@ export const backingOff = (who: number, parts: Partial<Schedule>): Schedule =>
 export const stopsInBackOffs = ({ opening, renewal }: Calls): Schedule[] =>
   [0, 1].flatMap((who) => {
     const thenStop = (parts: Partial<Trouble>): Trouble[] => [
-      trouble({ who, blow: stop, blowAfterMs: backingOffMs, ...parts }),
+      trouble({ who, fault: stop, faultAfterMs: backingOffMs, ...parts }),
     ];
     const paused = fault(placedAt, who, pause(expiredMs));
     const resumesAt = placedAt + expiredMs;

@@ -22,7 +22,7 @@ export const sharedGroups = (calls: Calls) => [
   group('cuts', 'A node is cut off', directed.cuts),
   group('blinks', 'A node is cut off for a moment', directed.blinks),
   group('lost-calls', 'Each call or its answer is lost', directed.lostCalls(calls)),
-  group('blows', 'A node is struck at each await', directed.blowsAtEveryAwait),
+  group('blows', 'A node is struck at each await', directed.faultsAtEveryAwait),
   group('again', 'One fault follows another', directed.oneAfterAnother(calls)),
   group('edges', 'Each answer comes as a proof ends', edges(calls)),
   group('last-moments', 'A node wins as its proof ends', lastMoments(calls)),

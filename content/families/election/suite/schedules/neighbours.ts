@@ -16,8 +16,8 @@ export const neighbours: Schedule[] = [
     }),
   ),
   // The claims grow old while a node waits, and a fault makes it, or the leader, look again.
-  ...[blink, { kind: 'crash', ms: 100 } as const].flatMap((blow) =>
-    [0, 1].map((who) => schedule({ faults: [rush(800, 3_000_000_000), fault(placedAt, who, blow)] })),
+  ...[blink, { kind: 'crash', ms: 100 } as const].flatMap((effect) =>
+    [0, 1].map((who) => schedule({ faults: [rush(800, 3_000_000_000), fault(placedAt, who, effect)] })),
   ),
   // A neighbour's claim goes while the nodes wait. A late node then finds one that is older than the history.
   ...(['traffic', 'compaction'] as const).map((kind) =>

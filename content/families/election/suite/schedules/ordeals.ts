@@ -1,6 +1,6 @@
 /** Ways to strike one node with one fault, again and again. */
 import { limits } from '../../world/limits.ts';
-import type { Blow, Schedule, Trouble } from '../../world/schedule.ts';
+import type { FaultEffect, Schedule, Trouble } from '../../world/schedule.ts';
 import { fault, longTtlMs, placedAt, shortTtlMs, trouble, upTo } from './building-blocks.ts';
 
 export type Strikes = Pick<Schedule, 'faults' | 'troubles'>;
@@ -53,8 +53,8 @@ export const withLongTtl = (ordeal: Ordeal): Ordeal => ({
   ),
 });
 
-export const blows = (who: number, times: number, everyMs: number, blow: Blow): Ordeal =>
-  steadily(times, everyMs, (at) => ({ faults: [fault(at, who, blow)] }));
+export const steadyFaults = (who: number, times: number, everyMs: number, effect: FaultEffect): Ordeal =>
+  steadily(times, everyMs, (at) => ({ faults: [fault(at, who, effect)] }));
 
 /**
  * At the node's own pace. Faults at fixed times would miss a node that is backing off, so its wait would stop growing.

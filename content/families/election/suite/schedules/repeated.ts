@@ -3,7 +3,7 @@
  * counter, a back-off or a fallback mode that never resets. A node joins only when it is needed, to save events.
  */
 import { limits } from '../../world/limits.ts';
-import type { Blow, Fault, Schedule, Trouble } from '../../world/schedule.ts';
+import type { FaultEffect, Fault, Schedule, Trouble } from '../../world/schedule.ts';
 import {
   type Calls,
   crash,
@@ -21,7 +21,7 @@ import {
 } from './building-blocks.ts';
 import {
   atItsPace,
-  blows,
+  steadyFaults,
   inARow,
   inOffice,
   inTurn,
@@ -47,12 +47,17 @@ const restMs = 1_300;
 function handOver({ looks }: Calls, at: number, leader: number, heir: number): Strikes {
   return {
     faults: [fault(at + lookedMs, leader, stop)],
-    troubles: looks.map((call) => trouble({ at, who: heir, call, blow: stop, blowAfterMs: 70, victim: leader })),
+    troubles: looks.map((call) => trouble({ at, who: heir, call, fault: stop, faultAfterMs: 70, victim: leader })),
   };
 }
 
 /** The node that has suffered must take over in time. It then leaves to a third, which must take over in time too. */
-function thenInherits(calls: Calls, before: Ordeal & { starts: number[] }, heir: number, leaves: Blow): Schedule {
+function thenInherits(
+  calls: Calls,
+  before: Ordeal & { starts: number[] },
+  heir: number,
+  leaves: FaultEffect,
+): Schedule {
   const { overAt, ttlMs = shortTtlMs } = before;
   const calmAt = overAt + recoveredMs(ttlMs);
   const { faults, troubles } = handOver(calls, calmAt, 1 - heir, heir);
@@ -66,11 +71,11 @@ function thenInherits(calls: Calls, before: Ordeal & { starts: number[] }, heir:
 }
 
 /** The ordeal must strike node 1. */
-export const asWaiter = (calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule =>
+export const asWaiter = (calls: Calls, ordeal: Ordeal, leaves: FaultEffect): Schedule =>
   thenInherits(calls, { ...ordeal, starts: [0, 600] }, 1, leaves);
 
 /** It is alone, so it leads again after each fault. A last pause lets a rival in. */
-function asDeposedLeader(calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule {
+function asDeposedLeader(calls: Calls, ordeal: Ordeal, leaves: FaultEffect): Schedule {
   const { faults, troubles, ttlMs = shortTtlMs } = ordeal;
   const overAt = lapsesAt(ordeal);
   const pausedMs = expiryOf(ttlMs) + limits.handOverMs;
@@ -84,7 +89,7 @@ function asDeposedLeader(calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule {
 }
 
 /** It must lead again, stay, and leave in time. */
-function asLeader(ordeal: Ordeal, leaves: Blow): Schedule {
+function asLeader(ordeal: Ordeal, leaves: FaultEffect): Schedule {
   const { faults, troubles, overAt, ttlMs = shortTtlMs } = ordeal;
   // The lower limit on requests applies to the second of these windows.
   const calmAt = overAt + 2 * limits.paceWindowMs;
@@ -105,7 +110,7 @@ function crashAfterErrors({ renewal }: Calls): Schedule {
     lingers: true,
     starts: [0, calmAt - joinedMs],
     faults: [fault(0, 0, cut(cutMs, 'both', 0))],
-    troubles: [trouble({ at: calmAt, call: renewal, blow: crash })],
+    troubles: [trouble({ at: calmAt, call: renewal, fault: crash })],
     lastsMs: calmAt + longTtlMs,
   });
 }
@@ -113,7 +118,7 @@ function crashAfterErrors({ renewal }: Calls): Schedule {
 /** Each cut outlasts the longest hold. */
 function refusals(who: number, times: number): Ordeal {
   const cutMs = expiryOf(longTtlMs);
-  return withLongTtl(blows(who, times, cutMs + 1_700, cut(cutMs, 'both', 0)));
+  return withLongTtl(steadyFaults(who, times, cutMs + 1_700, cut(cutMs, 'both', 0)));
 }
 
 function ofAWaiter(calls: Calls): Schedule[] {
@@ -128,8 +133,8 @@ function ofAWaiter(calls: Calls): Schedule[] {
   }));
   const placedMs = 700;
   const recurs = { times: lessOften, everyMs: placedMs + expiredMs };
-  const pauses = atItsPace(trouble({ who: 1, blow: pause(expiredMs), blowAfterMs: placedMs, recurs }));
-  const silences = blows(1, 6, expiredMs + 1_700, cut(expiredMs, 'answers'));
+  const pauses = atItsPace(trouble({ who: 1, fault: pause(expiredMs), faultAfterMs: placedMs, recurs }));
+  const silences = steadyFaults(1, 6, expiredMs + 1_700, cut(expiredMs, 'answers'));
   return [
     asWaiter(calls, refusals(1, 8), stop),
     asWaiter(calls, inTurn(silences, messages(6, 'slow-call', expiredMs)), crash),
@@ -141,7 +146,7 @@ function ofAWaiter(calls: Calls): Schedule[] {
 /** Several kinds of fault share a schedule, one kind after another, because the calm that follows is dear. */
 function ofALeader(calls: Calls): Schedule[] {
   const { opening, claims, renewal } = calls;
-  const expiries = (times: number, blow: Blow): Trouble => inOffice(times, expiredMs + 100, { blow });
+  const expiries = (times: number, effect: FaultEffect): Trouble => inOffice(times, expiredMs + 100, { fault: effect });
   const failedTerms = atItsPace(
     inOffice(often, restMs, { kind: 'lost-answer' }),
     inOffice(lessOften, expiredMs, { kind: 'slow-call', ms: expiredMs }),
@@ -159,7 +164,7 @@ function ofALeader(calls: Calls): Schedule[] {
     inARow(often, 'any', { kind: 'lost-answer', ms: noticedMs }),
     inARow(12, renewal, { kind: 'lost-answer' }),
     expiries(lessOften, cut(expiredMs, 'answers')),
-    inOffice(12, 1_700, { blow: cut(400, 'calls', 0) }),
+    inOffice(12, 1_700, { fault: cut(400, 'calls', 0) }),
   );
   return [
     asDeposedLeader(calls, atItsPace(expiries(often, pause(expiredMs))), crash),
@@ -168,7 +173,7 @@ function ofALeader(calls: Calls): Schedule[] {
     asDeposedLeader(calls, refusals(0, 5), stop),
     crashAfterErrors(calls),
     asLeader(badLines, stop),
-    asLeader(blows(0, 6, 800, { kind: 'crash', ms: 100 }), stop),
+    asLeader(steadyFaults(0, 6, 800, { kind: 'crash', ms: 100 }), stop),
     asLeader(atItsPace(inOffice(lessOften, restMs, { kind: 'slow-answer', ms: 600 })), crash),
   ];
 }

@@ -67,8 +67,8 @@ export const rivals: Schedule[] = [
   ...calls.map((place) => withRival(place, longTtlMs, { kind: 'slow-call', ms: termMs })),
   ...places.map((place) => withRival(place, shortTtlMs, { kind: 'slow-answer', ms: 200 })),
   // Its hold ends, which lets in a rival that had to queue behind it.
-  ...[...places, leader].map((place) => withRival(place, shortTtlMs, { blow: pause(outlastingMs) })),
-  withRival(leader, shortTtlMs, { blow: cut(outlastingMs) }),
+  ...[...places, leader].map((place) => withRival(place, shortTtlMs, { fault: pause(outlastingMs) })),
+  withRival(leader, shortTtlMs, { fault: cut(outlastingMs) }),
 ];
 
 /** The call then takes as long as the contract allows. */

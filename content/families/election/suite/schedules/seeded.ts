@@ -1,9 +1,9 @@
 /** Random schedules. Each uses only some kinds of fault, which finds more than mixing all of them (swarm testing). */
 import type { Random } from '#grader/sim/random.ts';
-import type { Blow, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
+import type { FaultEffect, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
 import { hangMs } from './building-blocks.ts';
 
-const blowKinds = ['crash', 'pause', 'cut', 'stop'] as const;
+const effectKinds = ['crash', 'pause', 'cut', 'stop'] as const;
 const fates = ['usual', 'slow-call', 'slow-answer', 'lost-call', 'lost-answer'] as const;
 
 /** `calls` are the names that a trouble may aim at, besides any call and a notice. */
@@ -15,7 +15,7 @@ export function seededSchedule(random: Random, calls: readonly string[]): Schedu
     const chosen = items.filter(() => random.chance(0.5));
     return chosen.length > 0 ? chosen : [random.pick(items)];
   };
-  const blows = some(blowKinds);
+  const effects = some(effectKinds);
   const kinds = some(fates);
 
   /** Most mistakes show near the end of a hold. */
@@ -30,15 +30,15 @@ export function seededSchedule(random: Random, calls: readonly string[]): Schedu
   };
   const noticed = (): number => random.pick([0, 0, span(), hangMs]);
   const who = (): Who => (random.chance(0.45) ? 'leader' : random.below(nodes));
-  const blow = (): Blow => {
-    const kind = random.pick(blows);
+  const effect = (): FaultEffect => {
+    const kind = random.pick(effects);
     if (kind === 'stop' || (kind === 'crash' && random.chance(0.25))) return { kind };
     if (kind !== 'cut') return { kind, ms: span() };
     return { kind, ms: span(), direction: random.pick(['both', 'both', 'calls', 'answers']), noticeMs: noticed() };
   };
 
   const faults = Array.from({ length: random.below(4) }, (): Fault => ({
-    ...blow(),
+    ...effect(),
     at: random.below(lastsMs),
     who: who(),
   }));
@@ -53,8 +53,8 @@ export function seededSchedule(random: Random, calls: readonly string[]): Schedu
     const aim = { at, who: who(), call, nth: random.below(call === 'any' ? 5 : 2) };
     const ms = kind === 'usual' ? 0 : kind.startsWith('lost') ? noticed() : span();
     if (kind !== 'usual' && !random.chance(0.2)) return { ...aim, kind, ms };
-    if (random.chance(0.15)) return { ...aim, kind, ms, blow: { kind: 'compaction' } };
-    return { ...aim, kind, ms, blow: blow(), ...(random.chance(0.3) && { victim: who() }) };
+    if (random.chance(0.15)) return { ...aim, kind, ms, fault: { kind: 'compaction' } };
+    return { ...aim, kind, ms, fault: effect(), ...(random.chance(0.3) && { victim: who() }) };
   });
   const spreadMs = random.pick([1, 50, 1_000]);
   return {

@@ -1,6 +1,6 @@
 /** Shrinks an election: fewer faults and nodes, plainer ones, and less waiting before them. */
 import { withoutChunks } from '#grader/check/shrink.ts';
-import type { Blow, Schedule, Trouble, Who } from '../../world/schedule.ts';
+import type { FaultEffect, Schedule, Trouble, Who } from '../../world/schedule.ts';
 import { trouble } from './building-blocks.ts';
 
 /** Candidates, boldest first; each is smaller by some measure. */
@@ -24,8 +24,8 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
     for (const plainer of plainerTroubles(one)) yield { ...schedule, troubles: troubles.with(index, plainer) };
   for (const [index, one] of faults.entries())
     if ('who' in one)
-      for (const blow of plainerBlows(one))
-        yield { ...schedule, faults: faults.with(index, { ...blow, at: one.at, who: one.who }) };
+      for (const effect of plainerEffects(one))
+        yield { ...schedule, faults: faults.with(index, { ...effect, at: one.at, who: one.who }) };
   for (const [index, one] of faults.entries())
     if (one.kind === 'rush' && one.writes >= 20)
       yield { ...schedule, faults: faults.with(index, { ...one, writes: Math.floor(one.writes / 10) }) };
@@ -45,7 +45,7 @@ export function* shorterSchedules(schedule: Schedule): Generator<Schedule> {
   const { troubles, drains } = schedule;
   for (const [index, one] of troubles.entries())
     for (let nth = 0; nth < one.nth; nth++) yield { ...schedule, troubles: troubles.with(index, { ...one, nth }) };
-  if (drains) yield { ...schedule, drains: false, troubles: [...troubles, trouble({ blow: { kind: 'stop' } })] };
+  if (drains) yield { ...schedule, drains: false, troubles: [...troubles, trouble({ fault: { kind: 'stop' } })] };
 }
 
 function* rarerTroubles({ recurs, ...once }: Trouble): Generator<Trouble> {
@@ -55,18 +55,20 @@ function* rarerTroubles({ recurs, ...once }: Trouble): Generator<Trouble> {
     yield { ...once, recurs: { ...recurs, times: recurs.times - fewer } };
 }
 
-function* plainerTroubles({ blow, ...rest }: Trouble): Generator<Trouble> {
-  if (blow) yield rest;
+function* plainerTroubles({ fault, ...rest }: Trouble): Generator<Trouble> {
+  if (fault) yield rest;
   if (rest.edge?.afterPause) yield { ...rest, edge: { ...rest.edge, afterPause: false } };
-  if (blow && rest.kind !== 'usual') yield { ...rest, blow, kind: 'usual', ms: 0 };
-  if (rest.kind.startsWith('lost') && rest.ms > 0) yield { ...rest, ...(blow && { blow }), ms: 0 };
-  if (blow && blow.kind !== 'compaction') for (const plainer of plainerBlows(blow)) yield { ...rest, blow: plainer };
+  if (fault && rest.kind !== 'usual') yield { ...rest, fault, kind: 'usual', ms: 0 };
+  if (rest.kind.startsWith('lost') && rest.ms > 0) yield { ...rest, ...(fault && { fault }), ms: 0 };
+  if (fault && fault.kind !== 'compaction')
+    for (const plainer of plainerEffects(fault)) yield { ...rest, fault: plainer };
 }
 
-function* plainerBlows(blow: Blow): Generator<Blow> {
-  if (blow.kind === 'crash' && blow.ms !== undefined) yield { kind: 'crash' };
-  if (blow.kind === 'cut' && blow.direction !== 'both') yield { ...blow, direction: 'both' };
-  if (blow.kind !== 'stop' && blow.ms !== undefined && blow.ms >= 400) yield { ...blow, ms: Math.floor(blow.ms / 2) };
+function* plainerEffects(effect: FaultEffect): Generator<FaultEffect> {
+  if (effect.kind === 'crash' && effect.ms !== undefined) yield { kind: 'crash' };
+  if (effect.kind === 'cut' && effect.direction !== 'both') yield { ...effect, direction: 'both' };
+  if (effect.kind !== 'stop' && effect.ms !== undefined && effect.ms >= 400)
+    yield { ...effect, ms: Math.floor(effect.ms / 2) };
 }
 
 /** Moves all that happens from `time` on. */
