@@ -1,8 +1,7 @@
 /** Refusals as values, and the sentences that more than one feature refuses with. */
-export type Refused = { kind: 'refused'; message: string };
+import { refused } from '#contract/text/refused.ts';
 
-/** Builds a refusal. The page shows `message` to the user as it is. */
-export const refused = (message: string): Refused => ({ kind: 'refused', message });
+export { type Refused, refused } from '#contract/text/refused.ts';
 
 /** Sends the user to another tab, because leaving this page would lose their unsent work. */
 export const signedOut = refused('You’re signed out. Sign in from another tab, then try again here.');

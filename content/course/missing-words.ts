@@ -1,4 +1,5 @@
 /** Names what a grade still lacks, alike for learners and instructors. Pure, and shared with the browser. */
+import { withAnd } from '#contract/text/lists.ts';
 
 const phrases = {
   pass: 'a timed pass',
@@ -15,7 +16,5 @@ const phrases = {
 
 export type Missing = keyof typeof phrases;
 
-const withAnd = new Intl.ListFormat('en-GB');
-
 /** "a timed pass and the one-sentence explanation". */
-export const missingWords = (missing: readonly Missing[]): string => withAnd.format(missing.map((one) => phrases[one]));
+export const missingWords = (missing: readonly Missing[]): string => withAnd(missing.map((one) => phrases[one]));

@@ -1,4 +1,5 @@
 /** Measures a learner's work against each kind of demand that a requirement can make. Pure. */
+import { withAnd } from '#contract/text/lists.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
@@ -86,15 +87,13 @@ function twoAnalyses(work: Work, kata: string): Progress {
   return { have: Math.min(accepted, 2), need: 2, evidence, missing };
 }
 
-const withAnd = new Intl.ListFormat('en-GB');
-
 function explanations(work: Work, slugs: readonly string[], katas: readonly Kata[]): Progress {
   const evidence = explanationsOf(work, slugs);
   const missing = () => {
     const left = evidence.filter(({ counting }) => counting.kind === 'does-not-count');
     if (left.length === 0) return `Your written work is ${awaited(evidence)}.`;
     const titles = left.map(({ kata }) => katas.find(({ slug }) => slug === kata)?.title ?? kata);
-    return `Explain ${withAnd.format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
+    return `Explain ${withAnd(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
   };
   return { have: thatCount(evidence).length, need: slugs.length, evidence, missing };
 }

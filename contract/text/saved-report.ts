@@ -1,5 +1,6 @@
 /** The result of reading a saved report, and the limits on it. The browser imports this file, too. */
 import { reportLimit } from '../access/body-limits.ts';
+import { type Refused, refused } from './refused.ts';
 
 /** A single-file page carries all its images. */
 export const fileLimitBytes = reportLimit.bytes;
@@ -23,11 +24,7 @@ export interface Report {
   bodyWords: number;
 }
 
-export type Refused = { kind: 'refused'; message: string };
 export type Reading = { kind: 'read'; report: Report } | Refused;
-
-/** A refusal, with the sentence that the operator sees. */
-export const refused = (message: string): Refused => ({ kind: 'refused', message });
 
 export const saveAsPage =
   'Open the report in your browser and save it as “Webpage, Complete”, or copy its text into a .txt file.';

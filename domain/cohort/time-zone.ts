@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { findZone, listZones, presentName, zoneWords } from '#contract/teaching/zones.ts';
 import { computesWith } from '#contract/teaching/moment-of.ts';
+import { withOr } from '#contract/text/lists.ts';
 
 /**
  * The places that people mean by an abbreviation, likeliest first. Intl's readings will not do: it takes BST for Dhaka,
@@ -61,7 +62,7 @@ const isAbbreviation = (name: string): boolean => /^[A-Z]{2,4}$/i.test(name) && 
 
 function refusalOf(meant: readonly string[]): string {
   if (meant.length === 0) return 'Unknown time zone. Choose one from the list, such as Europe/Lisbon.';
-  const choices = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(meant.map(zoneWords));
+  const choices = withOr(meant.map(zoneWords));
   return `Choose a time zone by its place, so that dates follow its summer time. Did you mean ${choices}?`;
 }
 

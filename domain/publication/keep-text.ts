@@ -1,7 +1,8 @@
 /** Stores, removes and restores an incident's text, for the site and for the command. */
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { encodeText } from '#contract/text/codec.ts';
-import { openingOf, type Refused, refused, type Report, summaryOf } from '#contract/text/saved-report.ts';
+import { type Refused, refused } from '#contract/text/refused.ts';
+import { openingOf, type Report, summaryOf } from '#contract/text/saved-report.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';

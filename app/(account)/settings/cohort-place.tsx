@@ -4,6 +4,7 @@
 import { useRouter } from 'next/navigation';
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { answerSharingByForm, leaveCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import type { DescribedMembership } from '#server/cohorts/cohort/agreement.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
@@ -22,8 +23,6 @@ import {
 } from '#ui/sharing/what-instructors-see.ts';
 import { Moment } from '#ui/time/moment.tsx';
 
-const listed = new Intl.ListFormat('en-GB');
-
 export function CohortPlace({ place, onDone }: { place: DescribedMembership; onDone: (message: string) => void }) {
   const router = useRouter();
   const agreeing = useForm(answerSharingByForm, ({ message }) => {
@@ -40,7 +39,7 @@ export function CohortPlace({ place, onDone }: { place: DescribedMembership; onD
           </h3>
           {kind !== 'instructs' && instructors.length > 0 && (
             <p className="text-ink-2">
-              Taught by <bdi>{visibleText(listed.format(instructors))}</bdi>.
+              Taught by <bdi>{visibleText(withAnd(instructors))}</bdi>.
             </p>
           )}
         </div>

@@ -1,6 +1,7 @@
 /** How to download your data, and how to leave. */
 import { Download } from 'lucide-react';
 import { visibleText } from '#content/words/visible-text.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { selectOwnRequest } from '#server/people/erasure/queries.ts';
 import { mayAskForErasure } from '#server/people/erasure/requests.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -8,8 +9,6 @@ import { listOperatorNames, whyNoDownload } from '#server/summaries/own-data/dow
 import { buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { ErasureRequest } from './erasure-request.tsx';
-
-const anyOf = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 export async function OwnData({ actor }: { actor: Actor }) {
   const [obstacle, request, mayAsk, operators] = await Promise.all([
@@ -37,7 +36,7 @@ export async function OwnData({ actor }: { actor: Actor }) {
         {operators.length > 0 && !actor.operator && (
           <>
             {' '}
-            (<bdi>{visibleText(anyOf.format(operators))}</bdi>)
+            (<bdi>{visibleText(withOr(operators))}</bdi>)
           </>
         )}{' '}
         decides, because some data may have to be kept.

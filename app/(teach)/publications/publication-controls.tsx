@@ -2,7 +2,8 @@
 /** Uploads, removes and restores one report, and says what happened. */
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
-import { refused, fileLimitBytes, fileTooLarge } from '#contract/text/saved-report.ts';
+import { refused } from '#contract/text/refused.ts';
+import { fileLimitBytes, fileTooLarge } from '#contract/text/saved-report.ts';
 import { removePublication, undoPublication } from '#server/work/publication/actions.ts';
 import type { PublicationRow } from '#server/work/publication/queries.ts';
 import type { Uploaded } from '#server/work/publication/upload.ts';

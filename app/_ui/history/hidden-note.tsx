@@ -2,6 +2,7 @@
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { Link } from '../controls/link.tsx';
 import { smallIcon } from '../signs/icon.ts';
 
@@ -18,7 +19,7 @@ export function HiddenNotes({ hidings, titleOf }: HiddenNotesProps) {
   const byCause = Map.groupBy(hidings, ({ kata, exam, forOthers }) => (exam === undefined || forOthers ? kata : exam));
   return [...byCause].map(([cause, all]) => {
     const { kata, exam, forOthers } = all[0]!;
-    const titles = new Intl.ListFormat('en-GB').format(all.map((one) => titleOf(one.kata)));
+    const titles = withAnd(all.map((one) => titleOf(one.kata)));
     if (exam === undefined)
       return (
         <Note key={cause} cause={cause} href={`/katas/${kata}`} way="Continue attempt">

@@ -5,6 +5,7 @@ import { judgeClaim, type ClaimResult, type Claims } from '#content/katas/outage
 import type { Question } from '#content/katas/outage-postmortem/questions.ts';
 import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { Status, type Sign } from '#ui/signs/status.tsx';
 import { ProseText } from './prose-text.tsx';
 import './claims.css';
@@ -50,8 +51,6 @@ export function KeyReply({ question, claims, questionKey: { claimKey, answer, qu
   );
 }
 
-const withOr = new Intl.ListFormat('en-GB', { type: 'disjunction' });
-
 function Result({ verdict, chosen, right }: ClaimResult) {
   const { tone, glyph, word } = signs[verdict];
   return (
@@ -75,7 +74,7 @@ function Result({ verdict, chosen, right }: ClaimResult) {
       )}
       {verdict !== 'right' && (
         <p className="text-ink-2">
-          The best fit is {withOr.format(right.map(({ name }) => `“${name}”`))}.
+          The best fit is {withOr(right.map(({ name }) => `“${name}”`))}.
           {verdict === 'defensible' && ' A sound argument for this claim is worth as much.'}
         </p>
       )}

@@ -1,5 +1,6 @@
 import { visibleText } from '#content/words/visible-text.ts';
+import { withAnd } from '#contract/text/lists.ts';
 
 /** "A, B and C". Each name is isolated, so that right-to-left text in one cannot reorder the words around it. */
 export const listedNames = (names: readonly string[]): string =>
-  new Intl.ListFormat('en-GB').format(names.map((name) => `\u2068${visibleText(name)}\u2069`));
+  withAnd(names.map((name) => `\u2068${visibleText(name)}\u2069`));

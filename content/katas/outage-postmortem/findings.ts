@@ -3,6 +3,7 @@
  * sentence.
  */
 import { counted } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { isClaimed, type Claims } from './claims.ts';
 import { questions } from './questions.ts';
 import { standsIn } from './quotation.ts';
@@ -48,11 +49,10 @@ export type Finding = { blocks: boolean; message: string } & (
 );
 
 export const figure = new Intl.NumberFormat('en');
-export const listed = new Intl.ListFormat('en-GB', { type: 'conjunction' });
 
 /** "questions 2 and 5". */
 export const numbered = (noun: string, numbers: readonly number[]): string =>
-  `${noun}${numbers.length === 1 ? '' : 's'} ${listed.format(numbers.map(String))}`;
+  `${noun}${numbers.length === 1 ? '' : 's'} ${withAnd(numbers.map(String))}`;
 
 /** The finding for a field that is too long. */
 export const tooLong = (field: string, size: number, limit: number): string =>
@@ -69,7 +69,7 @@ export function answersFinding(words: readonly number[]): Finding {
   const answered = words.length - open.length;
   const about = { check: 'answers', answered, open } as const;
   if (open.length === 0) return { ...about, state: 'held', blocks: false, message: 'All six questions are answered.' };
-  const numbers = listed.format(open.map(String));
+  const numbers = withAnd(open.map(String));
   const which = open.length === 1 ? `Question ${numbers} needs an answer` : `Questions ${numbers} need answers`;
   const message = `${which} of at least ${leastWordsPerAnswer} words. Even a no needs a reason.`;
   return { ...about, state: 'missing', blocks: true, message };

@@ -4,7 +4,8 @@
  */
 import { wasCut } from '#content/prose/cut-to-limit.ts';
 import { counted } from '#contract/text/counted.ts';
-import { figure, leastWordsPerAnswer, listed, numbered, quotationWords, totalWords, type Finding } from './findings.ts';
+import { withAnd } from '#contract/text/lists.ts';
+import { figure, leastWordsPerAnswer, numbered, quotationWords, totalWords, type Finding } from './findings.ts';
 import { checkAnalysis, fieldLimits, type Analysis } from './structure.ts';
 
 /** One sentence each. Empty if the analysis passes every check. */
@@ -26,7 +27,7 @@ export function shortcomingsOf(analysis: Analysis): string[] {
 function stated(finding: Finding): string {
   switch (finding.check) {
     case 'answers': {
-      const numbers = listed.format(finding.open.map(String));
+      const numbers = withAnd(finding.open.map(String));
       const which = finding.open.length === 1 ? `Answer ${numbers} has` : `Answers ${numbers} have`;
       return `${which} fewer than ${leastWordsPerAnswer} words.`;
     }

@@ -3,11 +3,11 @@
  */
 import { join } from 'node:path';
 import { z } from 'zod';
+import { refused } from '#contract/text/refused.ts';
 import {
   fileLimitBytes,
   fileTooLarge,
   printable,
-  refused,
   textLimitBytes,
   type Reading,
   type SavedFile,

@@ -4,12 +4,12 @@
  */
 import PostalMime from 'postal-mime';
 import { countWords } from '#content/prose/prose.ts';
+import { refused } from '#contract/text/refused.ts';
 import {
   inWords,
   leastWords,
   openingOf,
   printable,
-  refused,
   saveAsPage,
   saveWhenLoaded,
   textLimitBytes,

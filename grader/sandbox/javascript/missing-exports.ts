@@ -1,5 +1,6 @@
 /** Explains a missing export, and what the learner wrote instead if the printed module shows it. */
 import type { ExportKind } from '#contract/judge/judge-session.ts';
+import { withAnd } from '#contract/text/lists.ts';
 
 interface Module {
   /** As the parser prints it. */
@@ -16,7 +17,7 @@ export function missingExports(missing: readonly string[], module: Module): stri
     (name) => `${module.wanted[name] === 'array' ? 'an' : 'a'} ${module.wanted[name]} named ${name}`,
   );
   const advice = missing.map((name) => adviceFor(name, module)).find((sentence) => sentence !== undefined);
-  const complaint = `Your code must export ${new Intl.ListFormat('en-GB').format(described)}.`;
+  const complaint = `Your code must export ${withAnd(described)}.`;
   return advice ? `${complaint} ${advice}` : complaint;
 }
 

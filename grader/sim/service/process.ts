@@ -7,12 +7,10 @@
  */
 import type { JudgePromise, PromiseMaker } from '#contract/judge/judge-session.ts';
 import { grouped } from '#contract/text/counted.ts';
+import { Misuse } from '../misuse.ts';
 import type { WorldContext, Programs } from './world-context.ts';
 import type { Cause, Action, Life, Reply, Request, Turn } from './history.ts';
 import type { Types } from './service.ts';
-
-/** Thrown while a call's arguments are read, if they break the contract. It ends the execution as a crash. */
-export class Misuse extends Error {}
 
 /** How a client library settles a request's promise. */
 export interface Settling<Value> {

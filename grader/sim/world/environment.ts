@@ -8,9 +8,10 @@
 import type { ProgramRealm } from '#contract/judge/judge-session.ts';
 import { described } from '../described.ts';
 import type { Inspector } from '../inspector.ts';
+import { Misuse } from '../misuse.ts';
 import { draw } from './draw.ts';
 import type { Guard } from './guard.ts';
-import { Misuse, type Protocol, type Referee, type WorldSchedule } from './schedule.ts';
+import type { Protocol, Referee, WorldSchedule } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
 
 /** The first of the nodes' places in `draw`. Links have the places below it. */

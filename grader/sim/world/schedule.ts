@@ -32,9 +32,6 @@ export interface Referee<M, D> {
   carry(flight: Flight<M, D>): void;
 }
 
-/** The submission used its environment in a way that the contract calls an error. */
-export class Misuse extends Error {}
-
 /** A node as the submission made it. Its handlers may do anything, and are called in a `try`. */
 export interface Instance<M> {
   start(): unknown;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { Misuse } from '../misuse.ts';
 import { lasting } from './faults.ts';
-import { Misuse, type Instance, type Observer, type Protocol, type NodeStep, type WorldSchedule } from './schedule.ts';
+import type { Instance, Observer, Protocol, NodeStep, WorldSchedule } from './schedule.ts';
 import { World } from './world.ts';
 
 /** Messages and disks that are plain numbers. */

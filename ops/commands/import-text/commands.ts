@@ -2,7 +2,8 @@
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
-import { openingOf, type Refused, summaryOf } from '#contract/text/saved-report.ts';
+import type { Refused } from '#contract/text/refused.ts';
+import { openingOf, summaryOf } from '#contract/text/saved-report.ts';
 import {
   keepText,
   nothingStored,

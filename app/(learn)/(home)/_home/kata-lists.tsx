@@ -8,6 +8,7 @@ import { familyRows } from '#content/standing/family-rows.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { nextDateOf } from '#server/cohorts/assignment/next-date.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { KataDate } from './kata/kata-date.tsx';
@@ -90,8 +91,6 @@ function neededFor({ summaries, needed, katas, next }: Home, kata: Kata): NextBe
   return step?.kind === 'begin' && !isBegun ? null : step;
 }
 
-const withOr = new Intl.ListFormat('en-GB', { type: 'disjunction' });
-
 function rowOf(home: Home, kata: Kata): Row {
   const { summaries, course } = home;
   const { slug } = kata;
@@ -113,7 +112,7 @@ function rowOf(home: Home, kata: Kata): Row {
           <GradeChanges grade={grade} />
         </Fragment>
       ))}
-      {isRestricted && <p className="text-13">In {withOr.format(languages)}</p>}
+      {isRestricted && <p className="text-13">In {withOr(languages)}</p>}
     </>
   );
   const optional = !kata.required && grades.length === 0 && (isVariant(kata) || !course.narrowed);

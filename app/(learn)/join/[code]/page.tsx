@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import { cache } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -23,8 +24,6 @@ export async function generateMetadata({ params }: JoinCodePageProps): Promise<M
   const found = await lookUp((await params).code);
   return titled(found.kind === 'refused' ? 'Join a cohort' : `Join ${found.name}`);
 }
-
-const listed = new Intl.ListFormat('en-GB');
 
 export default async function JoinCodePage({ params }: JoinCodePageProps) {
   const actor = await requireActor();
@@ -53,7 +52,7 @@ export default async function JoinCodePage({ params }: JoinCodePageProps) {
               </h1>
               {found.instructors.length > 0 && (
                 <p className="mt-1 text-ink-2">
-                  Taught by <bdi>{visibleText(listed.format(found.instructors))}</bdi>.
+                  Taught by <bdi>{visibleText(withAnd(found.instructors))}</bdi>.
                 </p>
               )}
               <WhatJoiningMeans />

@@ -2,6 +2,7 @@
 /** An assignment's earlier adjustments. One Undo covers all the learners who were adjusted together. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import type { Batch, AssignmentChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Moment } from '#ui/time/moment.tsx';
@@ -49,5 +50,5 @@ export function Batches({ cohort, assignment: { id, batches }, today, reload }: 
 function whoIn({ ids, names }: Batch): string {
   if (names.length === 0) return counted(ids.length, 'former learner');
   const others = ids.length > names.length ? [counted(ids.length - names.length, 'other')] : [];
-  return new Intl.ListFormat('en-GB').format([...names.map(visibleText), ...others]);
+  return withAnd([...names.map(visibleText), ...others]);
 }

@@ -1,10 +1,9 @@
 /** Which workers have each optional language, or how to add it. */
 import { commandLine } from '#contract/command/command-line.ts';
 import { languageTraits, languages, optionalLanguages } from '#contract/language/languages.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import type { Figures } from '#server/summaries/installation/figures.ts';
 import { Fact, Section } from './section.tsx';
-
-const and = new Intl.ListFormat('en-GB');
 
 export function Languages({ workers }: Pick<Figures, 'workers'>) {
   const builtIn = languages.filter((one) => !optionalLanguages.includes(one)).map((one) => languageTraits[one].name);
@@ -39,5 +38,5 @@ export function Languages({ workers }: Pick<Figures, 'workers'>) {
 function whichWorkers(having: readonly number[], all: number): string {
   if (having.length === 0) return 'No worker';
   if (having.length === all) return 'Every worker';
-  return `${having.length === 1 ? 'Worker' : 'Workers'} ${and.format(having.map(String))}`;
+  return `${having.length === 1 ? 'Worker' : 'Workers'} ${withAnd(having.map(String))}`;
 }

@@ -3,6 +3,7 @@ import { takesLanguage, type Assignment } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { assignmentsOn, labelOf, type OwnCourse } from './own-course.ts';
 
 /** "TypeScript or Python". Null if all of the kata's languages earn the assignment's points. */
@@ -11,7 +12,7 @@ export function earningWords(assignment: Assignment, { languages }: Kata): strin
   if (earning.length === languages.length) return null;
   // The site may no longer offer the assignment's only language.
   const names = (earning.length > 0 ? earning : assignment.languages).map((one) => languageTraits[one].name);
-  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
+  return withOr(names);
 }
 
 /** The languages that earn points in the most of the kata's assignments: all of them, unless one says otherwise. */

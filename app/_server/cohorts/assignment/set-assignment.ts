@@ -8,6 +8,7 @@ import { applying, defaultTerms, fieldOf, termNames, termsFrom, termsSchema } fr
 import type { TermName, Terms } from '#content/course/terms.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { missing, refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -97,8 +98,7 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
   return done('Saved.');
 }
 
-const labelsOf = (names: readonly TermName[]): string =>
-  new Intl.ListFormat('en-GB').format(names.map((name) => `“${fieldOf(name).label}”`));
+const labelsOf = (names: readonly TermName[]): string => withAnd(names.map((name) => `“${fieldOf(name).label}”`));
 
 /** A running sitting carries its own time and rules, but takes its languages from the course. */
 function ruleBroken(before: Terms, after: Terms, { languages }: Kata): string | null {

@@ -1,6 +1,7 @@
 /** Grants minutes to any number of an exam's running sittings. The window's close is no limit. */
 import { z } from 'zod';
 import { counted } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -95,5 +96,5 @@ function answerOf(
 function named(sittings: readonly Sitting[]): string {
   const names = sittings.slice(0, namesMax).map(({ name }) => isolated(name));
   const others = sittings.length > namesMax ? [counted(sittings.length - namesMax, 'other')] : [];
-  return new Intl.ListFormat('en-GB').format([...names, ...others]);
+  return withAnd([...names, ...others]);
 }

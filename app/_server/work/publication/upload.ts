@@ -1,10 +1,11 @@
 /** Answers the upload of a saved report. */
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#contract/text/saved-report.ts';
+import { fileLimitBytes, fileTooLarge } from '#contract/text/saved-report.ts';
 import { boundedBytes } from '#domain/bounded-body.ts';
 import { type Done, type Doubted, keepText } from '#domain/publication/keep-text.ts';
 import { readApart } from '#domain/publication/reading/read-apart.ts';
 import { database } from '#server/database.ts';
+import { type Refused, refused } from '#server/refusal.ts';
 import { missing } from '#server/refusal.ts';
 import { turnAwayAsJson } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';

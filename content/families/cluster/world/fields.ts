@@ -1,6 +1,6 @@
 /** Reads the fields of a node's messages, disk and state, which are hostile. `what` names the field in a `Misuse`. */
 import { described } from '#grader/sim/described.ts';
-import { Misuse } from '#grader/sim/world/schedule.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 
 /** Reads a term, id or index. Throws `Misuse` unless it is a safe integer of at least 0. */
 export function count(raw: unknown, what: string): number {

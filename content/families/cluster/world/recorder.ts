@@ -1,11 +1,11 @@
 /** Runs the submission on a cluster, and records each node's fields and disk after each of its events. */
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 import {
   type Call,
   type Instance,
   isStart,
-  Misuse,
   type Observer,
   type Protocol,
   type NodeStep,

@@ -1,6 +1,7 @@
 /** The members of `Environment` that both variants have. */
 import { described } from '#grader/sim/described.ts';
-import { Misuse, type Process, type Timer } from '#grader/sim/service/process.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
+import type { Process, Timer } from '#grader/sim/service/process.ts';
 import { draw } from '#grader/sim/world/draw.ts';
 import type { ElectionTypes } from './coordination.ts';
 import { idOf } from './schedule.ts';

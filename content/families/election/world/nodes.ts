@@ -1,7 +1,8 @@
 /** An election's nodes while it runs: it starts and stops their programs, and keeps track of who leads. */
 import { seen, type Subject } from '#grader/kit/world/subject.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 import type { Turn } from '#grader/sim/service/history.ts';
-import { Misuse, type Process } from '#grader/sim/service/process.ts';
+import type { Process } from '#grader/sim/service/process.ts';
 import type { World } from '#grader/sim/service/world.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { environmentOf } from './environment.ts';

@@ -3,7 +3,7 @@
  * judge's own. A reader throws `Misuse` for a value that the contract does not allow.
  */
 import { described } from '#grader/sim/described.ts';
-import { Misuse } from '#grader/sim/service/process.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 import type { Compare, LeaseID, Operation } from '../api.d.ts';
 import { type Call, noLease } from './calls.ts';
 import { writtenTwice } from './keys.ts';

@@ -1,6 +1,6 @@
 /** Checks the arguments of a program's calls. They are primitives and functions, so reading them runs none of its code. */
 import { described } from '#grader/sim/described.ts';
-import { Misuse } from '#grader/sim/service/process.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 import type { CreateMode, Watcher } from '../api.d.ts';
 import type { Operation } from './calls.ts';
 

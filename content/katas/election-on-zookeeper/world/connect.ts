@@ -1,7 +1,7 @@
 /** `Environment.connect`, and the object that it gives the program. */
 import { described } from '#grader/sim/described.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 import type { Request } from '#grader/sim/service/history.ts';
-import { Misuse } from '#grader/sim/service/process.ts';
 import type { State } from '../api.d.ts';
 import { type Asked, readCreate, readDelete, readLook, sizes } from './arguments.ts';
 import type { Value } from './calls.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Misuse } from '#grader/sim/world/schedule.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 import { raft, readLog } from '../world/protocol.ts';
 
 /** A message or state whose fields count their reads, and give another value from the second read on. */

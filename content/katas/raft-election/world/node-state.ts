@@ -2,7 +2,8 @@
 import { count, orMisuse, printable } from '#content/families/cluster/world/fields.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { described } from '#grader/sim/described.ts';
-import { isStart, Misuse } from '#grader/sim/world/schedule.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
+import { isStart } from '#grader/sim/world/schedule.ts';
 import { readLog, readRole, readVote } from './protocol.ts';
 import type { KnownNode, TurnOf } from './turn.ts';
 

@@ -2,7 +2,8 @@
 import { count, isCount, length, truth } from '#content/families/cluster/world/fields.ts';
 import type { NodeClass } from '#content/families/cluster/world/instances.ts';
 import { described } from '#grader/sim/described.ts';
-import { Misuse, type Protocol } from '#grader/sim/world/schedule.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
+import type { Protocol } from '#grader/sim/world/schedule.ts';
 import type { Entry, Message, Persistent } from '../api.d.ts';
 import type { Memory } from './turn.ts';
 

@@ -2,8 +2,9 @@
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
+import { Misuse } from '../../misuse.ts';
 import type { Fate } from '../network.ts';
-import { Misuse, type Process } from '../process.ts';
+import type { Process } from '../process.ts';
 import type { ServiceOf, Types } from '../service.ts';
 import { World } from '../world.ts';
 

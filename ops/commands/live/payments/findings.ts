@@ -1,5 +1,6 @@
 /** What a payments run found: each request's answer, the money that moved, and the rules that these break. */
 import { isDeepStrictEqual } from 'node:util';
+import { withOr } from '#contract/text/lists.ts';
 import { canonicalJson } from '#grader/check/canonical-json.ts';
 import type { Judged } from '../outcome.ts';
 import { paid, type ScriptStep } from './script.ts';
@@ -36,7 +37,6 @@ export const movedTwice = 'money-moves-once-per-key';
 
 const movedBy = (creates: readonly Create[]): Movement[] => creates.flatMap(({ moved }) => moved ?? []);
 const answered = ({ requests }: Played) => requests.flatMap(({ answer }) => (answer.kind === 'answered' ? answer : []));
-const either = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 export function findingsOf(played: readonly Played[]): Findings {
   const payments = Map.groupBy(
@@ -92,10 +92,7 @@ function checkStep(played: Played): Violation | undefined {
   if (played.requests.some(({ answer }) => answer.kind === 'unanswered'))
     return broken('every-request-answered', 'the handler did not answer within 10 minutes');
   if (wrong !== undefined)
-    return broken(
-      rule,
-      `the handler answered ${wrong} instead of ${either.format(statuses.map(String)) || 'charging'}`,
-    );
+    return broken(rule, `the handler answered ${wrong} instead of ${withOr(statuses.map(String)) || 'charging'}`);
   if (charge === 'paid' && !got.some((status) => paid.includes(status)))
     return broken('first-request-is-charged', 'no request succeeded');
   if (charge === 'none' && played.requests.some(({ creates }) => creates.length > 0))

@@ -1,5 +1,6 @@
 /** Shows an open invitation before the user joins. */
 import { visibleText } from '#content/words/visible-text.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import type { OpenedLink } from '#server/cohorts/roster/look-up.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { JoinLayout } from '#ui/sharing/join-layout.tsx';
@@ -12,8 +13,6 @@ interface InvitedProps {
   actor: Actor | null;
 }
 
-const listed = new Intl.ListFormat('en-GB');
-
 export function Invited({ link: { cohort, instructors, name, email }, code, actor }: InvitedProps) {
   const title = (
     <>
@@ -22,7 +21,7 @@ export function Invited({ link: { cohort, instructors, name, email }, code, acto
   );
   const from = instructors.length > 0 && (
     <>
-      , from <bdi>{visibleText(listed.format(instructors))}</bdi>
+      , from <bdi>{visibleText(withAnd(instructors))}</bdi>
     </>
   );
   const lead = (

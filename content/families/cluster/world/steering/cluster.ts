@@ -2,15 +2,15 @@
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
-import {
-  type Call,
-  type Ending,
-  type Instance,
-  Misuse,
-  type Observer,
-  type Protocol,
-  type NodeStep,
-  type WorldSchedule,
+import { Misuse } from '#grader/sim/misuse.ts';
+import type {
+  Call,
+  Ending,
+  Instance,
+  Observer,
+  Protocol,
+  NodeStep,
+  WorldSchedule,
 } from '#grader/sim/world/schedule.ts';
 import { SteeredWorld } from '#grader/sim/world/steered-world.ts';
 import { Instances, type NodeClass } from '../instances.ts';

@@ -5,7 +5,7 @@
 import { depthMax } from '#contract/folder/limits.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { described } from '#grader/sim/described.ts';
-import { Misuse } from '#grader/sim/world/schedule.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
 import type { Json } from '../../kit.d.ts';
 
 /** The value that is being read: its name in an error, its limit, and the fewest characters that it has so far. */

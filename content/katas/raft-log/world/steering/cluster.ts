@@ -2,7 +2,8 @@
 import { orMisuse } from '#content/families/cluster/world/fields.ts';
 import { Cluster } from '#content/families/cluster/world/steering/cluster.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
-import { type Call, Misuse, type NodeStep } from '#grader/sim/world/schedule.ts';
+import { Misuse } from '#grader/sim/misuse.ts';
+import type { Call, NodeStep } from '#grader/sim/world/schedule.ts';
 import type { Message, Persistent } from '../../api.d.ts';
 import { Caller, withMoments } from '../caller.ts';
 import { readMemory, replicaClass, replication } from '../protocol.ts';

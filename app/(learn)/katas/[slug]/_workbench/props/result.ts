@@ -3,6 +3,7 @@ import { isGivenUp } from '#content/standing/evidence.ts';
 import { stepNames, type FamilyStep } from '#content/standing/family-steps.ts';
 import type { RequirementStanding, WhyNot } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { ordinalWord } from '#ui/attempt/mode-words.ts';
@@ -51,8 +52,6 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
   return sentences.join(' ');
 }
 
-const withAnd = new Intl.ListFormat('en-GB');
-
 /** "You solved it in time. The standard’s second requirement is met." Null if the attempt adds neither. */
 export function reachedSentence(
   steps: readonly FamilyStep['id'][],
@@ -60,7 +59,7 @@ export function reachedSentence(
   attempt: string,
 ): string | null {
   const ways = steps.filter((id) => id !== 'solved').map((id) => stepNames[id].toLowerCase());
-  const sentences = steps.length === 0 ? [] : [`${`You solved it ${withAnd.format(ways)}`.trim()}.`];
+  const sentences = steps.length === 0 ? [] : [`${`You solved it ${withAnd(ways)}`.trim()}.`];
   const served = requirements.find(({ evidence }) =>
     evidence.some((one) => one.kind === 'attempt' && one.attempt.id === attempt && one.counting.kind === 'counts'),
   );

@@ -5,6 +5,7 @@ import { momentOf, oddHourOf, wallAt } from '#contract/teaching/moment-of.ts';
 import { ranOutWords } from '#contract/teaching/reopening.ts';
 import { shortWindowWords } from '#contract/teaching/window-length.ts';
 import { counted } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { timeOf } from '#contract/text/wall-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Entry, ManagedCourse } from '#server/cohorts/assignment/select-course.ts';
@@ -59,7 +60,7 @@ function earlierNote({ supervised, opens, closes }: Terms, { kata, entry }: Edit
     !supervised && kata.asksSentence && 'its points no longer need the one-sentence explanation',
     supervised && entry.terms.supervised && 'all code katas close from its opening until a learner has sat it',
   ].filter(isSaid);
-  const listed = new Intl.ListFormat('en-GB').format(changes);
+  const listed = withAnd(changes);
   return listed && `This assignment is from an earlier version, so if you save a change, ${listed}.`;
 }
 

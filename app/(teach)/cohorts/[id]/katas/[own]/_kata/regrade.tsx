@@ -1,5 +1,6 @@
 /** Regrades an own kata in two steps: the newest version judges earlier failures, and the instructor applies the gains. */
 import { counted } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import type { ManagedKata } from '#server/cohorts/kata/select-managed.ts';
 import { readRegradeState, type RegradeState } from '#server/cohorts/kata/select-use.ts';
 import { PointChanges } from '#ui/grade/point-changes.tsx';
@@ -30,7 +31,7 @@ export async function Regrade({ kata }: { kata: ManagedKata }) {
 }
 
 const gainsOf = ({ counts: { pass, stages, settled } }: RegradeState): string =>
-  new Intl.ListFormat('en-GB').format(
+  withAnd(
     [
       pass > 0 && `${counted(pass, 'submission')} would pass`,
       stages > 0 && `${counted(stages, 'submission')} would earn more stages`,
