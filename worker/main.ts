@@ -34,7 +34,7 @@ import { judgeJob } from './jobs/judge-job.ts';
 import { buryDeadLetters, rejudgeDue, sendLost } from './jobs/lost-jobs.ts';
 import { startTasks } from './katas/tasks.ts';
 import { backoff } from './outage/backoff.ts';
-import { createCalmLog } from './outage/calm-log.ts';
+import { createQuietLog } from './outage/quiet-log.ts';
 import { createHeartbeat } from './status/heartbeat.ts';
 import { watchLanguages } from './status/languages.ts';
 
@@ -73,7 +73,7 @@ const logger = createLog('worker');
 const tell = (line: string): void => logger.info(line);
 const alert = (line: string): void => logger.error(line);
 /** For problems from which the worker recovers by itself. */
-const log = createCalmLog((line) => logger.warn(line));
+const log = createQuietLog((line) => logger.warn(line));
 
 const database = createPrisma(databaseUrl, 'worker');
 const store = createJobStore(database, workerId);
@@ -90,7 +90,7 @@ const heartbeat = createHeartbeat(database, workerId, { languages, isAlone: sett
 const seedKey = Promise.withResolvers<Uint8Array>();
 const stopping = new AbortController();
 /** Stopping kills sandboxes in the middle of a job, which is not a failure. */
-const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(line)));
+const judgeLog = createQuietLog((line) => void (stopping.signal.aborted || alert(line)));
 /** One more than jobs can fill, so that a kata's check or regrade keeps none from a sandbox process. */
 const spares = extraSlots + 1;
 const judge = createJudge({ katas, children, spares, log: judgeLog, seedKey: () => seedKey.promise });

@@ -87,7 +87,7 @@ async function applyPolicies(transaction: Prisma.TransactionClient, person: Pers
     rosters.map(({ cohortId: cohort }) => ({ kind: 'invitation-removed', detail: { email: erasedName }, by, cohort })),
   );
   for (const policy of policiesFor(person)) {
-    switch (policy.fate) {
+    switch (policy.treatment) {
       case 'deleted':
         await transaction.$executeRaw`delete from ${tableOf(policy)} where ${policy.where}`;
         break;

@@ -41,7 +41,7 @@ async function withoutPolicy(url: string): Promise<string[]> {
         or atttypid in ('uuid'::regtype, 'uuid[]'::regtype) and attname <> 'id')`,
   );
   const losesRows = (table: string) =>
-    policies.some((one) => one.fate === 'deleted' && one.column.startsWith(`${table}.`));
+    policies.some((one) => one.treatment === 'deleted' && one.column.startsWith(`${table}.`));
   return columns
     .filter(({ target, cascades }) => target === null || target === 'Account' || (losesRows(target) && !cascades))
     .map(({ name }) => name)

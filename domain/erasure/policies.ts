@@ -23,9 +23,9 @@ export type Policy = {
   /** Its line in the preview. Working state has none, because it changes while the operator reads. */
   label?: string;
 } & (
-  | { fate: 'deleted' | 'untouched' }
-  | { fate: 'unnamed'; set: Prisma.Sql }
-  | { fate: 'rewritten'; rewrite(transaction: Prisma.TransactionClient): Promise<void> }
+  | { treatment: 'deleted' | 'untouched' }
+  | { treatment: 'unnamed'; set: Prisma.Sql }
+  | { treatment: 'rewritten'; rewrite(transaction: Prisma.TransactionClient): Promise<void> }
 );
 
 const quoted = (names: string[]): Prisma.Sql => raw(names.map((name) => `"${name}"`).join('.'));
@@ -50,7 +50,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     column,
     where,
     label,
-    fate: 'deleted',
+    treatment: 'deleted',
   });
   const under = (column: Column, parents: Prisma.Sql, label?: string) =>
     deleted(column, sql`${nameOf(column)} in (${parents})`, label);
@@ -58,18 +58,18 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
   const detached = (column: Column, label?: string, ofOthers = sql`true`): Policy => ({
     column,
     label,
-    fate: 'unnamed',
+    treatment: 'unnamed',
     where: sql`${nameOf(column)} = ${they} and ${ofOthers}`,
     set: sql`${nameOf(column)} = null`,
   });
   const loggedName = (side: 'by' | 'about', label: string): Policy => ({
     ...detached(`Change.${side}Id`, label),
-    fate: 'unnamed',
+    treatment: 'unnamed',
     set: raw(`"${side}Id" = null, "${side}Name" = '${erasedName}'`),
   });
   const loggedAddress = (field: string): Policy => ({
     column: 'Change.detail',
-    fate: 'unnamed',
+    treatment: 'unnamed',
     where: sql`kind like 'invitation-%' and detail->>${field}::text is not null
       and ("aboutId" = ${they} or detail->>${field}::text = any(${spellings}::text[]))`,
     set: sql`detail = detail || ${JSON.stringify({ [field]: erasedName })}::jsonb`,
@@ -84,14 +84,14 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     ...['email', 'from', 'to'].map(loggedAddress),
     {
       column: 'Change.detail',
-      fate: 'unnamed',
+      treatment: 'unnamed',
       where: sql`"aboutId" = ${they} and detail->>'reason' is not null`,
       set: sql`detail = detail - 'reason'`,
     },
     {
       // A suite's error may quote anybody's output, and nothing records whose.
       column: 'KataVersion.failure',
-      fate: 'unnamed',
+      treatment: 'unnamed',
       where: sql`failure is not null and kata in (
         select kata from "Attempt" where "accountId" = ${they} union select kata from "Run" where "accountId" = ${they})`,
       set: sql`failure = failure || ${JSON.stringify({ message: erasedFailure })}::jsonb`,
@@ -99,7 +99,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     {
       column: 'CompletionRecord.evidence',
       label: 'Records of completion that name them as a reviewer',
-      fate: 'rewritten',
+      treatment: 'rewritten',
       where: namesReviewer(id),
       rewrite: (transaction) => unnameReviewer(transaction, id),
     },
@@ -146,7 +146,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     {
       column: 'Invitation.email',
       label: 'Roster entries with their address that another account accepted',
-      fate: 'untouched',
+      treatment: 'untouched',
       where: sql`${toThem} and "accountId" <> ${they}`,
     },
 

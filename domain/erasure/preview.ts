@@ -30,9 +30,11 @@ export async function previewErasure(reading: Prisma.TransactionClient, accountI
   const [{ counts }] = await reading.$queryRaw<
     [{ counts: number[] }]
   >`select array[${Prisma.join(counting)}] as counts`;
-  const lines = (...fates: Policy['fate'][]): PreviewLine[] =>
+  const lines = (...treatments: Policy['treatment'][]): PreviewLine[] =>
     shown
-      .flatMap(({ fate, label }, index) => (fates.includes(fate) ? { label: label!, count: counts[index]! } : []))
+      .flatMap(({ treatment, label }, index) =>
+        treatments.includes(treatment) ? { label: label!, count: counts[index]! } : [],
+      )
       .filter(({ count }) => count > 0)
       .sort((one, other) => other.count - one.count);
   const teaches = { role: 'instructor', assistant: false, leftAt: null } as const;

@@ -22,7 +22,7 @@ export function* maskedBreach(
 ): Steps<Scheduled | undefined> {
   const plainers = play.without();
   for (const [nth, [removed, plainer]] of plainers.entries()) {
-    // This one still has the stage that spoilt the schedule, and a plainer one follows.
+    // Skip a schedule that still runs the spoiling stage, unless no plainer schedule is left.
     if (played.stages.findIndex(({ id }) => id === removed) > spoiler && nth < plainers.length - 1) continue;
     const outcome = yield* playOnce(played, plainer, seed, tallyLog(played.subject.meter));
     if (outcome.kind === 'crashed') continue;

@@ -5,14 +5,14 @@
 import { z } from 'zod';
 import { createLog } from '#contract/log/log.ts';
 import { createPrisma } from '#prisma/client.ts';
-import { createCalmLog } from '../outage/calm-log.ts';
+import { createQuietLog } from '../outage/quiet-log.ts';
 import { runDueRounds } from './rounds.ts';
 
 const lookMs = 5000;
 
 const env = z.object({ DATABASE_URL: z.string() }).parse(process.env);
 const log = createLog('grades');
-const warn = createCalmLog((line) => log.warn(line));
+const warn = createQuietLog((line) => log.warn(line));
 const database = createPrisma(env.DATABASE_URL, 'worker', 1);
 
 // A score waits until its answer is stored, so stopping at any moment loses nothing.

@@ -8,7 +8,7 @@ import { readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { createLog } from '#contract/log/log.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { createPrisma } from '#prisma/client.ts';
-import { createCalmLog } from '../outage/calm-log.ts';
+import { createQuietLog } from '../outage/quiet-log.ts';
 import { deliverNext, sweepMail } from './deliver.ts';
 import { lettersOf } from './letters.ts';
 import { createSend } from './smtp.ts';
@@ -23,7 +23,7 @@ const settings = readSmtpUrl(env.SMTP_URL, env.PUBLIC_URL);
 if (settings === null) throw new Error('SMTP_URL is not valid.');
 
 const log = createLog('mail');
-const warn = createCalmLog((line) => log.warn(line));
+const warn = createQuietLog((line) => log.warn(line));
 const database = createPrisma(env.DATABASE_URL, 'worker');
 const delivering = { database, letters: lettersOf(env.PUBLIC_URL), send: createSend(settings), log };
 

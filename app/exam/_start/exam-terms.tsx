@@ -44,7 +44,7 @@ export function ExamTerms({ kata, offer }: { kata: Kata | null; offer: ExamOffer
             You get the contract’s types, but no task or hints. {kata && <WithCode>{memoryTask(kata)}</WithCode>}
           </Rule>
         ) : (
-          <Rule lead={offer.hints ? 'Hints are on.' : 'No hints.'}>
+          <Rule lead={offer.hintsOff ? 'No hints.' : 'Hints are on.'}>
             You get the task, the contract and a fresh file.
           </Rule>
         )}

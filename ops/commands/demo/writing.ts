@@ -1,4 +1,4 @@
-/** Submitted texts and their fates: accepted, returned and resubmitted, or awaiting review. */
+/** Submitted texts and their outcomes: accepted, returned and resubmitted, or awaiting review. */
 import type { Prose } from '#contract/attempt/draft.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';

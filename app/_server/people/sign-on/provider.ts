@@ -23,7 +23,7 @@ export interface Failure {
   claims?: string;
 }
 
-/** Without a step of its own, it takes the one at which it is caught. */
+/** If the failure names no step, `failureOf` adds the step at which the error was caught. */
 export class ProviderError extends Error {
   readonly failure: Omit<Failure, 'step'> & { step?: SignOnStep };
   constructor(failure: ProviderError['failure']) {

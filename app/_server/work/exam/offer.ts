@@ -30,7 +30,7 @@ export interface ExamOffer {
   languages: readonly Language[];
   minutes: number;
   mode: Exclude<Mode, 'practice'>;
-  hints: boolean;
+  hintsOff: boolean;
   asksForCode: boolean;
   extraMinutes: number;
   /** With the extra time. A trial has no window. */
@@ -96,7 +96,7 @@ const termsOf = async (actor: Actor, cohort: ExamOffer['cohort'], assignment: As
   languages: startLanguages(assignment, isNamed).filter((one) => isOffered(actor, one)),
   minutes: assignment.examMinutes!,
   mode: examModeOf(assignment),
-  hints: assignment.examHints,
+  hintsOff: !assignment.examHints,
   asksForCode: await asksForRoomCode(cohort.id, assignment.id),
   readMs: now().getTime(),
 });

@@ -21,7 +21,7 @@ export function MendList({
 }: MendActions & { lines: readonly Line[]; wanted: number | null }) {
   const [first, more] = useShown(lines, 30);
   const shown = [...first, ...lines.slice(first.length).filter(({ row }) => row.row === wanted)];
-  const bad = lines.filter(({ fate }) => fate.kind === 'problem');
+  const bad = lines.filter(({ outcome }) => outcome.kind === 'problem');
   return (
     <div className="mb-6">
       <ul aria-label="Rows to fix" className="border-b border-line">
@@ -42,8 +42,8 @@ export function MendList({
 }
 
 function MendLine({ line, details, onType, onSkip }: MendActions & { line: Line }) {
-  const { row, fate } = line;
-  const skipped = fate.kind === 'skipped';
+  const { row, outcome } = line;
+  const skipped = outcome.kind === 'skipped';
   const toggle = skipped ? 'Include' : 'Skip';
   const note = `row-${row.row}-note`;
   const field = (which: keyof Edit, label: string, width: string) => ({
@@ -55,7 +55,7 @@ function MendLine({ line, details, onType, onSkip }: MendActions & { line: Line 
     spellCheck: false,
     autoComplete: 'off',
     'aria-label': `${label} in row ${row.row}`,
-    'aria-invalid': (fate.kind === 'problem' && fate.problem.field === which) || undefined,
+    'aria-invalid': (outcome.kind === 'problem' && outcome.problem.field === which) || undefined,
     'aria-describedby': note,
   });
   return (
@@ -80,8 +80,8 @@ function MendLine({ line, details, onType, onSkip }: MendActions & { line: Line 
       <span id={note} className="text-13 wrap-anywhere max-wide:col-start-2">
         {skipped ? (
           <bdi className="text-ink-3">{row.aside ? `Set aside: ${visibleText(row.aside.reason)}` : 'Skipped'}</bdi>
-        ) : fate.kind === 'problem' ? (
-          <span className="text-shu">{fate.problem.message}</span>
+        ) : outcome.kind === 'problem' ? (
+          <span className="text-shu">{outcome.problem.message}</span>
         ) : (
           <Held small>Ready</Held>
         )}

@@ -36,7 +36,7 @@ export function PreviewRows({ sheet, review, wanted, onWant, onChange }: Preview
     onWant(row);
   };
   const actions = { details, onEdit, onSkip };
-  const people = foundAside.filter(({ row, fate }) => fate.kind === 'skipped' && row.email.includes('@'));
+  const people = foundAside.filter(({ row, outcome }) => outcome.kind === 'skipped' && row.email.includes('@'));
   return (
     <>
       {mend.length > 0 && (

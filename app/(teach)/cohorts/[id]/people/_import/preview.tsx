@@ -52,7 +52,7 @@ export function Preview({ sheet, review, mails, phase, onChange, onChoose, onImp
 
   const blocked = importing || pending !== null || bad > 0 || rows.length + dropped.length === 0;
   const send = () => {
-    const first = mend.find(({ fate }) => fate.kind === 'problem');
+    const first = mend.find(({ outcome }) => outcome.kind === 'problem');
     if (first) setWanted({ row: first.row.row });
     else if (asks) focus('[role=group]');
     else if (!blocked) onImport();
@@ -60,14 +60,14 @@ export function Preview({ sheet, review, mails, phase, onChange, onChoose, onImp
   const onKeyDown = (event: KeyboardEvent) => {
     if (isShortcut(event.nativeEvent, 'Ctrl+Enter')) send();
   };
-  const setAside = aside.filter(({ fate }) => fate.kind === 'skipped').length;
+  const setAside = aside.filter(({ outcome }) => outcome.kind === 'skipped').length;
   const tally = [
     `${rows.length} ready`,
     bad > 0 && `${counted(bad, 'row')} to fix`,
     setAside > 0 && `${setAside} set aside`,
   ];
   const newcomers = [...mend, ...aside, ...review.ready].filter(
-    ({ fate }) => fate.kind === 'ready' && fate.state === 'new',
+    ({ outcome }) => outcome.kind === 'ready' && outcome.state === 'new',
   ).length;
   const emailed = sheet.withoutMail || newcomers === 0 ? 'No one' : counted(newcomers, 'person', 'people');
   const next = asks

@@ -84,11 +84,13 @@ export function RowTable({
 }
 
 function Row({ line, details, onEdit, onSkip }: RowActions & { line: Line }) {
-  const { row, fate } = line;
-  const skipped = fate.kind === 'skipped';
-  const person = fate.kind === 'ready' ? fate.person : null;
+  const { row, outcome } = line;
+  const skipped = outcome.kind === 'skipped';
+  const person = outcome.kind === 'ready' ? outcome.person : null;
   const name = row.name || person?.name || (row.email.includes('@') ? nameFromAddress(row.email) : '');
-  const status = <bdi>{fate.kind === 'ready' ? words[fate.state] : visibleText(row.aside?.reason ?? 'skipped')}</bdi>;
+  const status = (
+    <bdi>{outcome.kind === 'ready' ? words[outcome.state] : visibleText(row.aside?.reason ?? 'skipped')}</bdi>
+  );
   const look = skipped ? 'text-ink-3' : 'text-ink-2';
   const toggle = skipped ? 'Include' : 'Skip';
   return (
@@ -100,7 +102,7 @@ function Row({ line, details, onEdit, onSkip }: RowActions & { line: Line }) {
         ) : (
           <bdi className={skipped && !row.aside ? 'line-through' : ''}>{visibleText(name)}</bdi>
         )}
-        {fate.kind === 'ready' && fate.state === 'renamed' && (
+        {outcome.kind === 'ready' && outcome.state === 'renamed' && (
           <span className="font-normal text-ink-3">
             , was <bdi>{visibleText(person!.name)}</bdi>
           </span>

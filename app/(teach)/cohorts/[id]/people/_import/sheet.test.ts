@@ -29,9 +29,9 @@ it('an instructor can skip a ready row, and include one that was set aside', () 
 it('the preview reports a duplicate on the row that the instructor included or edited', () => {
   const sheet = open(list);
   const included = withSkipped(sheet, reviewSheet(sheet, []).aside, false);
-  expect(reviewSheet(included, []).mend).toMatchObject([{ row: { row: 5 }, fate: { kind: 'problem' } }]);
+  expect(reviewSheet(included, []).mend).toMatchObject([{ row: { row: 5 }, outcome: { kind: 'problem' } }]);
   const edited = withEdit(sheet, 2, { email: 'alan@example.test' });
-  expect(reviewSheet(edited, []).mend).toMatchObject([{ fate: { problem: { message: 'Same email as row 4.' } } }]);
+  expect(reviewSheet(edited, []).mend).toMatchObject([{ outcome: { problem: { message: 'Same email as row 4.' } } }]);
 });
 
 it('edits survive when the instructor chooses another column', () => {

@@ -45,7 +45,7 @@ export const withEdit = (sheet: Sheet, row: number, edit: Edit): Sheet => ({
 });
 
 export function withSkipped(sheet: Sheet, lines: readonly Line[], skip: boolean): Sheet {
-  const opened = lines.filter(({ fate }) => fate.kind === 'problem').map(({ row }) => [row.row, {}] as const);
+  const opened = lines.filter(({ outcome }) => outcome.kind === 'problem').map(({ row }) => [row.row, {}] as const);
   const skipped = Object.fromEntries(lines.map(({ row }) => [row.row, skip]));
   return {
     ...sheet,
@@ -56,7 +56,7 @@ export function withSkipped(sheet: Sheet, lines: readonly Line[], skip: boolean)
 
 export interface Line {
   row: ReadRow;
-  fate:
+  outcome:
     | { kind: 'skipped' }
     | { kind: 'problem'; problem: Problem }
     | { kind: 'ready'; state: RowState; person: Person | null };
@@ -103,13 +103,14 @@ export function reviewSheet({ reading, edits, skipped, whole, namesakes }: Sheet
   const rows = sound.map(({ aside: _, ...row }) => (namesakes.includes(row.row) ? { ...row, namesake: true } : row));
   const { known, missing: absent } = namesakes.length === 0 ? named : compareRoster(rows, people);
 
-  const fates = new Map<ReadRow, Line['fate']>();
-  for (const [index, problem] of problems.entries()) if (problem) fates.set(kept[index]!, { kind: 'problem', problem });
+  const outcomes = new Map<ReadRow, Line['outcome']>();
+  for (const [index, problem] of problems.entries())
+    if (problem) outcomes.set(kept[index]!, { kind: 'problem', problem });
   for (const [index, row] of sound.entries())
-    fates.set(row, { kind: 'ready', state: stateOf(row, known[index]!), person: known[index]! });
-  const lines = all.map((row): Line => ({ row, fate: fates.get(row) ?? { kind: 'skipped' } }));
-  const groupOf = ({ row, fate }: Line) =>
-    fate.kind === 'problem' || edits[row.row] ? 'mend' : row.aside ? 'aside' : 'ready';
+    outcomes.set(row, { kind: 'ready', state: stateOf(row, known[index]!), person: known[index]! });
+  const lines = all.map((row): Line => ({ row, outcome: outcomes.get(row) ?? { kind: 'skipped' } }));
+  const groupOf = ({ row, outcome }: Line) =>
+    outcome.kind === 'problem' || edits[row.row] ? 'mend' : row.aside ? 'aside' : 'ready';
   const { mend = [], aside = [], ready = [] } = Object.groupBy(lines, groupOf);
 
   const find = byAddress(people);
@@ -120,7 +121,8 @@ export function reviewSheet({ reading, edits, skipped, whole, namesakes }: Sheet
   const dropped = [...reasons].flatMap(([person, reason]) => (mayDrop(person, stay) ? { person, reason } : []));
   const missing = absent.filter((person) => !reasons.has(person));
   // A skipped row keeps its place in the table.
-  const rank = ({ row, fate }: Line) => order.indexOf(fate.kind === 'ready' ? fate.state : stateOf(row, find(row)));
+  const rank = ({ row, outcome }: Line) =>
+    order.indexOf(outcome.kind === 'ready' ? outcome.state : stateOf(row, find(row)));
   // A list that names few existing people is taken as an addition.
   const stayed = known.filter((person) => person?.invitation).length;
   return {

@@ -5,7 +5,7 @@ import { minuteMs } from '#contract/time-units.ts';
  * A log that stays readable during an outage. Errors such as Prisma's span many lines, with the cause in the last, and
  * repeat on every try. This writes each as one line, and suppresses repeats for `quietMs`.
  */
-export function createCalmLog(
+export function createQuietLog(
   write: (line: string) => void,
   { quietMs = minuteMs, now = () => performance.now() } = {},
 ): (line: string) => void {

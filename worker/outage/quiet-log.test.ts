@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { createCalmLog } from './calm-log.ts';
+import { createQuietLog } from './quiet-log.ts';
 
 it('the log reduces an error to one line, and repeats it at most once a minute', () => {
   let now = 0;
   const written: string[] = [];
-  const log = createCalmLog((line) => written.push(line), { quietMs: 60_000, now: () => now });
+  const log = createQuietLog((line) => written.push(line), { quietMs: 60_000, now: () => now });
   for (; now < 120_000; now += 20_000) {
     log('worker: \nInvalid `findMany()` invocation:\n\n\nCannot reach the database\n');
     log(`worker: submission ${now}: passed`);
