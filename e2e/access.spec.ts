@@ -39,7 +39,7 @@ const subjects: [string, string][] = [
   ['/writings/[id]/again', 'GitHub, 21 October 2018'],
   ['/writings/', 'Sentence, Raft leader election'],
   ['/reviews/explanations/', clocks],
-  ['/reviews/', `${ownerName} · Explanation, Raft leader election`],
+  ['/reviews/', `${ownerName} · Sentence, Raft leader election`],
   ['/join/', cohortName],
   ['/invited/', 'Invitation'],
   ['/confirm/', 'Confirm your address'],

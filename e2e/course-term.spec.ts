@@ -135,7 +135,7 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
     await workbench.judge(correctElection, 'passed');
     await page.goto(`/reviews/explanations/${payments}?cohort=${cohort}`);
     await page.getByRole('button', { name: 'Accept 1 ticked' }).click();
-    await expect(page.getByText('You accepted 1 explanation')).toBeVisible();
+    await expect(page.getByText('You accepted 1 sentence')).toBeVisible();
     await learner.goto('/');
     await expect(learner.getByRole('region', { name: 'Your course', exact: true })).toContainText('60 of 100 points');
     await expect(learner.locator('[data-date=submitted-late]')).toBeVisible();

@@ -71,7 +71,7 @@ test('an instructor filters the queue, reuses a remark and accepts a page of exp
     await takeScreenshots(page, 'review-explanations', expectAccessible, { thorough: true });
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('heading', { name: 'That was the last page' })).toBeVisible();
-    await expect(page.getByText('You accepted 1 explanation.')).toBeVisible();
+    await expect(page.getByText('You accepted 1 sentence.')).toBeVisible();
     await expect(page.getByRole('navigation', { name: 'Main' }).getByText('Reviews 2 waiting')).toBeVisible();
     const accepted = await database.review.findMany({ where: { reviewerId: account.id, outcome: 'accepted' } });
     expect(accepted.map(({ writingId }) => writingId)).toEqual([ids[2]]);

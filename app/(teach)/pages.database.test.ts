@@ -68,7 +68,7 @@ describe('reviews', () => {
 
     const page = await readReview(writing.id);
     const entries = page.each('li').filter((line) => line.startsWith('Somebody'));
-    expect(entries).toEqual(['3 h', '9 min', '5 min'].map((age) => `Somebody${age}Explanation, Raft leader election`));
+    expect(entries).toEqual(['3 h', '9 min', '5 min'].map((age) => `Somebody${age}Sentence, Raft leader election`));
     expect(entries.flatMap(page.targetsOf)).toEqual([previous, here, next]);
     expect(page.targetsOf('Review a page at once')).toEqual([together]);
     expect(page.text).toContain(sentence);
@@ -125,10 +125,10 @@ describe('reviews', () => {
     expect(first.text).toContain('Untick any to leave it out Accept 2 ticked');
     expect(first.targetsOf('Open')).toEqual([older, newer].map((id) => `/reviews/${id}?${filter}&page=first`));
     const second = await readExplanations(`after=${older}`);
-    expect(second.text).toContain('1 of 2 waiting explanations in Autumn');
+    expect(second.text).toContain('1 of 2 waiting sentences in Autumn');
     expect(second.targetsOf('Open')).toEqual([`/reviews/${newer}?${filter}&page=${older}`]);
     const beyond = await readExplanations(`after=${newer}`);
-    expect(beyond.text).toContain('That was the last page 2 explanations');
+    expect(beyond.text).toContain('That was the last page 2 sentences');
     expect(beyond.targetsOf('Review one by one')).toEqual([`/reviews?${filter}`]);
   });
 });

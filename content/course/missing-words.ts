@@ -9,6 +9,7 @@ const phrases = {
   analyses: 'timed analyses of two incidents',
   'second-analysis': 'a timed analysis of another incident',
   'new-analysis': 'a revised analysis',
+  // Released gradebook exports hold these two phrases, so they keep the older name for a sentence.
   sentence: 'the one-sentence explanation',
   'new-sentence': 'a revised explanation',
   review: 'an instructor’s review',

@@ -1,5 +1,6 @@
 /** Chooses the step that advances a standing most. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { writingNoun } from '#contract/text/writing-noun.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';
@@ -95,18 +96,16 @@ const assess = ({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
     .filter(({ counting, writing }) => counting.kind === 'waits' && awaitsWriter(writing))
     .map(({ writing }) => assessStep(writing, katas));
 
-const nounOf = (kind: WritingItem['kind']): string => (kind === 'explanation' ? 'sentence' : kind);
-
 /** Names the kata too, because a step also shows on other katas' pages. */
 const textName = ({ kind, kata }: Pick<WritingItem, 'kind' | 'kata'>, katas: readonly Kata[]): string =>
-  `${nounOf(kind)} for ${titleOf(kata, katas)}`;
+  `${writingNoun(kind)} for ${titleOf(kata, katas)}`;
 
 const assessStep = ({ id, kind, kata }: WritingItem, katas: readonly Kata[]): NextBestStep => ({
   kind: 'assess',
   kata,
   title: `Check your ${textName({ kind, kata }, katas)}`,
   text: 'Compare it with what a good answer covers.',
-  act: `Check your ${nounOf(kind)}`,
+  act: `Check your ${writingNoun(kind)}`,
   href: hrefOf({ kind, id, kata }),
 });
 
@@ -131,9 +130,9 @@ function revise(standing: RequirementStanding, katas: readonly Kata[]): NextBest
 
 /** A writer who checked their own text has no feedback to read. */
 function revisionWords({ kind, review }: WritingItem): Pick<NextBestStep, 'text' | 'act'> {
-  const lead = `Your ${nounOf(kind)} needs another try.`;
+  const lead = `Your ${writingNoun(kind)} needs another try.`;
   return review.kind === 'returned' && review.by.kind === 'writer'
-    ? { text: `${lead} Add what your check found missing.`, act: `Revise your ${nounOf(kind)}` }
+    ? { text: `${lead} Add what your check found missing.`, act: `Revise your ${writingNoun(kind)}` }
     : { text: `${lead} Read the feedback, then submit a revision.`, act: 'Read feedback' };
 }
 

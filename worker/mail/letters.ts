@@ -1,5 +1,6 @@
 /** The words of every mail, as plain text. None holds anything of a learner's work, which an attempt may be hiding. */
 import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
+import { writingNoun } from '#contract/text/writing-noun.ts';
 import { confirmationDays } from '#domain/mail/confirmation.ts';
 
 export interface Letter {
@@ -56,8 +57,8 @@ export function lettersOf(site: string) {
     review: (name: string, kata: string, writing: { id: string; kind: string }) =>
       letter(
         name,
-        `${kata}: your ${writing.kind} has been reviewed`,
-        `An instructor has reviewed your ${writing.kind}. Read the review:\n${site}/writings/${writing.id}`,
+        `${kata}: your ${writingNoun(writing.kind)} has been reviewed`,
+        `An instructor has reviewed your ${writingNoun(writing.kind)}. Read the review:\n${site}/writings/${writing.id}`,
         wayOut,
       ),
     answer: (name: string, kata: string, submission: string) =>

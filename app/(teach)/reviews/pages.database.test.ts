@@ -137,7 +137,7 @@ it('a section narrows the queue and the page of explanations, whatever its name 
   expect(await listWaitingIds(term.instructor, { section })).toEqual([ids[0], ids[2]]);
   expect(review.targetsOf('Review a page at once')).toEqual([`/reviews/explanations/${kata}?${query}`]);
   const page = await readPage(ExplanationsPage, term.instructor, { params: { kata }, href });
-  expect(page.text).toContain(`2 of 2 waiting explanations, section ${section}`);
+  expect(page.text).toContain(`2 of 2 waiting sentences, section ${section}`);
   const none = await readPage(ReviewsPage, term.instructor, { href: '/?section=C' });
   expect(none.text).toContain('Nothing to review in this section');
 });

@@ -3,7 +3,7 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { incidentInSentence } from './incident-name.ts';
 import type { WrittenText } from './writing-text.tsx';
 
-/** "Analysis of GitHub, 21 October 2018", "Argument, Idempotent payments", "Explanation, Raft election" */
+/** "Analysis of GitHub, 21 October 2018", "Argument, Idempotent payments", "Sentence, Raft election" */
 export function writingName(
   {
     kind,
@@ -24,10 +24,6 @@ export function writingName(
     case 'argument':
       return `Argument, ${title}`;
     case 'explanation':
-      return `Explanation, ${title}`;
+      return `Sentence, ${title}`;
   }
 }
-
-/** The same for its writer, who knows an explanation as a sentence. */
-export const ownWritingName: typeof writingName = (writing, katas, titles) =>
-  writing.kind === 'explanation' ? `Sentence, ${katas.titleOf(writing.kata)}` : writingName(writing, katas, titles);

@@ -53,7 +53,7 @@ export const reviews: readonly KeyHelp[] = [
 ];
 
 export const explanations: readonly KeyHelp[] = [
-  { keys: ['J', 'K'], does: 'Next and previous explanation' },
+  { keys: ['J', 'K'], does: 'Next and previous sentence' },
   { keys: ['Space'], does: 'Leave it out, or tick it again' },
   { keys: ['O'], does: 'Open it for a full review' },
   { keys: ['Ctrl', '↵'], does: 'Accept the ticked ones and turn the page' },

@@ -40,7 +40,7 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
       {/\/exams\/[^/]+\/[^/]+$/.test(path) && <Section title="Marking" keys={marking} />}
       {path.includes('/rules/') && <Section title="Rule" keys={rule} />}
       {/^\/reviews\/[^/]+$/.test(path) && <Section title="Reviews" keys={reviews} />}
-      {path.startsWith('/reviews/explanations/') && <Section title="Explanations" keys={explanations} />}
+      {path.startsWith('/reviews/explanations/') && <Section title="Sentences" keys={explanations} />}
       {/^\/cohorts\/[^/]+$/.test(path) && <Section title="Cohort" keys={cohorts} />}
       <Button className="mt-5" onClick={onClose}>
         Close <kbd translate="no">Esc</kbd>

@@ -4,6 +4,7 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
+import { writingNoun } from '#contract/text/writing-noun.ts';
 import { stepsPassedText } from '#contract/verdict/steps.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
@@ -138,7 +139,7 @@ function WritingCells({ entry, katas }: { entry: WritingEntry; katas: KnownKatas
       </td>
       <th scope="row" className="what">
         <Link href={`/writings/${id}`}>
-          {katas.titleOf(kata)}, {kind === 'explanation' ? 'sentence' : kind}
+          {katas.titleOf(kata)}, {writingNoun(kind)}
         </Link>
       </th>
       <td className="text-ink-2">{counted(words, 'word')}</td>

@@ -15,7 +15,7 @@ import { selectOptionalWriting, type WritingDetail } from '#server/work/writing/
 import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
-import { ownWritingName } from '#ui/prose/writing-names.ts';
+import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Steps } from '#ui/standing/steps.tsx';
@@ -34,7 +34,7 @@ export async function generateMetadata({ params }: WritingPageProps): Promise<Me
   const writing = await selectOptionalWriting(actor, id);
   if (writing === null && (await selectExamHiding(actor, id))) return titled('Hidden work');
   if (writing === null) return (await isWithheld(actor, { writing: id })) ? withheldTitle : notFoundTitle;
-  return titled(ownWritingName(writing, publicKatas, await selectIncidentTitles(actor)));
+  return titled(writingName(writing, publicKatas, await selectIncidentTitles(actor)));
 }
 
 export default async function WritingPage({ params }: WritingPageProps) {
@@ -61,7 +61,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
         account={actor.id}
         writing={writing}
         draft={proseDraft(draft)}
-        name={ownWritingName(writing, publicKatas, await selectIncidentTitles(actor))}
+        name={writingName(writing, publicKatas, await selectIncidentTitles(actor))}
         quoted={quoted}
         after={isSettled(writing) && <After actor={actor} writing={writing} />}
       />

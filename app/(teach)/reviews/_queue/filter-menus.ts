@@ -44,7 +44,7 @@ type Option = { name: string; filter: QueueFilter; nested?: true };
 const kindNames = [
   ['analysis', 'Analyses'],
   ['argument', 'Arguments'],
-  ['explanation', 'Explanations'],
+  ['explanation', 'Sentences'],
 ] as const;
 
 /** Each menu keeps the others' choices. A choice without texts is left out, unless it is the first or the chosen one. */

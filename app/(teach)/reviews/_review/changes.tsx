@@ -44,7 +44,7 @@ function partsOf(text: WrittenText): Part[] {
     case 'argument':
       return [{ heading: 'Argument', text: text.argument }];
     case 'explanation':
-      return [{ heading: 'Explanation', text: text.sentence }];
+      return [{ heading: 'Sentence', text: text.sentence }];
   }
 }
 

@@ -3,6 +3,7 @@
 import { useId, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { writingNoun } from '#contract/text/writing-noun.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { ReturnCost } from '#server/work/review/return-costs.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -80,7 +81,7 @@ function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & 
     <p className="mt-2 wrap-anywhere text-ink-2" id={id}>
       {costs.length === 0
         ? 'They have no grade for this kata in your cohort, so no points change.'
-        : mayCost && `A returned ${kind} earns no points until ${until}.`}
+        : mayCost && `A returned ${writingNoun(kind)} earns no points until ${until}.`}
       {costs
         .filter(({ byMarks, outOf }) => !byMarks || outOf > 0)
         .map(({ cohort, before, after, outOf }, index) => (

@@ -134,6 +134,6 @@ it('accepting a page covers only texts that the instructor may review, and revea
 it('an instructor cannot accept an empty or overfull page', async () => {
   const actor = await someActor();
   const many = Array.from({ length: explanationsPerPage + 1 }, () => ({ id: randomUUID() }));
-  expect(await accept(actor, [])).toMatchObject({ message: 'Tick at least one explanation.' });
-  expect(await accept(actor, many)).toMatchObject({ message: 'You can accept up to 25 explanations at once.' });
+  expect(await accept(actor, [])).toMatchObject({ message: 'Tick at least one sentence.' });
+  expect(await accept(actor, many)).toMatchObject({ message: 'You can accept up to 25 sentences at once.' });
 });

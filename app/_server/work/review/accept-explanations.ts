@@ -20,8 +20,8 @@ const schema = z.object({
   /** Each version that the page showed, with its latest review at the time. */
   shown: z
     .array(z.object({ writing: z.uuid(missing.writing).toLowerCase(), seen: z.uuid().nullable() }))
-    .min(1, 'Tick at least one explanation.')
-    .max(explanationsPerPage, `You can accept up to ${explanationsPerPage} explanations at once.`),
+    .min(1, 'Tick at least one sentence.')
+    .max(explanationsPerPage, `You can accept up to ${explanationsPerPage} sentences at once.`),
 });
 type Page = z.infer<typeof schema>;
 

@@ -44,7 +44,7 @@ export function EntryHashes({ entry }: { entry: RecordEntry }) {
 }
 
 function nameOf(entry: RecordEntry): string {
-  if (entry.kind === 'explanation') return `${titleOf(entry.kata)}, explanation`;
+  if (entry.kind === 'explanation') return `${titleOf(entry.kata)}, sentence`;
   return `${entry.kind === 'attempt' ? titleOf(entry.kata) : incidentName(entry.incident)}, attempt ${entry.attempt.number}`;
 }
 

@@ -32,7 +32,7 @@ function titleOf(slug: string): string | undefined {
 export async function generateMetadata({ params }: ExplanationsPageProps): Promise<Metadata> {
   await requireTeacher();
   const title = titleOf((await params).kata);
-  return title === undefined ? notFoundTitle : titled('Review explanations', title);
+  return title === undefined ? notFoundTitle : titled('Review sentences', title);
 }
 
 export default async function ExplanationsPage({ params, searchParams }: ExplanationsPageProps) {

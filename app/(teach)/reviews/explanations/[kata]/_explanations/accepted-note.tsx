@@ -24,7 +24,7 @@ export function AcceptedNote({ accepted }: { accepted: Accepted | null }) {
     >
       <Glyph {...smallIcon} />
       <div className="min-w-0 wrap-anywhere">
-        <b>You accepted {counted(accepted.accepted, 'explanation')}.</b>
+        <b>You accepted {counted(accepted.accepted, 'sentence')}.</b>
         {others > 0 && ` The site skipped ${others}:`}
         <ul>
           {passedOver.map((each) => (

@@ -34,11 +34,11 @@ export function Explanations({ page, ...about }: ExplanationsProps) {
   const { title, total, oneByOne, rest } = about;
   return (
     <main id="main" tabIndex={-1} className="page w-full overflow-auto outline-none">
-      <NothingWaits title={total === 0 ? 'No explanation is waiting' : 'That was the last page'}>
+      <NothingWaits title={total === 0 ? 'No sentence is waiting' : 'That was the last page'}>
         <p className="mt-1 mb-4 text-ink-2">
           {total === 0
-            ? `New explanations of “${title}” appear here when they’re submitted.`
-            : `${counted(total, 'explanation')} of “${title}” still ${total === 1 ? 'needs' : 'need'} a review.`}
+            ? `New sentences on “${title}” appear here when they’re submitted.`
+            : `${counted(total, 'sentence')} on “${title}” still ${total === 1 ? 'needs' : 'need'} a review.`}
         </p>
         <AcceptedNote accepted={acceptance.accepted} />
         <Link href={total === 0 ? rest : oneByOne} className={buttonClass({ look: 'primary' })}>
@@ -58,7 +58,7 @@ function ExplanationsDesk({ title, cohort, section, total, page, oneByOne, accep
     <Desk
       head={null}
       tabs={[
-        { name: 'sentences', label: 'Explanations' },
+        { name: 'sentences', label: 'Sentences' },
         { name: 'key', label: 'Key and rubric' },
       ]}
       front={front}
@@ -69,11 +69,11 @@ function ExplanationsDesk({ title, cohort, section, total, page, oneByOne, accep
         </footer>
       }
     >
-      <Pane name="sentences" label="Explanations" className="desk-write">
+      <Pane name="sentences" label="Sentences" className="desk-write">
         <div className="pane-head flex-wrap gap-y-1 bg-panel py-1.5">
           <h1 className="text-13 tracking-normal">{title}</h1>
           <span className="min-w-0 flex-1 basis-40 text-12 wrap-anywhere text-ink-3">
-            {grouped(page.rows.length)} of {counted(total, 'waiting explanation')}
+            {grouped(page.rows.length)} of {counted(total, 'waiting sentence')}
             {cohort !== null && (
               <>
                 {' '}

@@ -54,7 +54,7 @@ function Sentence({ row, acceptance: { ticked, leaveOut } }: { row: ExplanationR
           )}
           {!isTicked && <span className="tag tag-ochre">{row.begun ? 'You’ve begun a review' : 'Left out'}</span>}
         </span>
-        <Link href={row.href} aria-label={`Open ${writer}’s explanation`} onClick={() => leaveOut(row.id, true)}>
+        <Link href={row.href} aria-label={`Open ${writer}’s sentence`} onClick={() => leaveOut(row.id, true)}>
           Open
         </Link>
       </p>
