@@ -1,6 +1,6 @@
 /** A world that follows its schedule until the observer stops it. From then on, its caller picks each event. */
 import type { Call, Ending, Flight } from './schedule.ts';
-import type { Slot, Timer } from './slot.ts';
+import type { Item, Slot, Timer } from './slot.ts';
 import { World } from './world.ts';
 
 type Taken = Generator<void, Ending | null>;
@@ -19,7 +19,7 @@ export class SteeredWorld<M, D> extends World<M, D> {
   /** Ends the schedule and every pause. Returns the messages in flight, oldest first and once per copy. */
   handOver(): Flight<M, D>[] {
     for (const slot of this.slots) slot.paused = false;
-    return [...this.drain(), ...this.slots.flatMap(({ backlog }) => backlog.splice(0))]
+    return [...this.#drain(), ...this.slots.flatMap(({ backlog }) => backlog.splice(0))]
       .filter((item) => item.what === 'deliver')
       .sort((a, b) => a.id - b.id);
   }
@@ -35,20 +35,36 @@ export class SteeredWorld<M, D> extends World<M, D> {
   fire(node: number): Taken {
     const { at, timer } = this.#timersOf(node).reduce((first, one) => (one.at < first.at ? one : first));
     this.now = Math.max(this.now, at);
-    return this.taking(timer);
+    return this.#taking(timer);
   }
 
   deliver(flight: Flight<M, D>): Taken {
-    return this.taking(flight);
+    return this.#taking(flight);
   }
 
   call(call: Call): Taken {
-    return this.taking(call);
+    return this.#taking(call);
   }
 
   strike(kind: 'crash' | 'restart', node: number): Taken {
     const at = this.now;
-    return this.taking({ what: 'fault', at, index: 0, fault: { kind, at, node } });
+    return this.#taking({ what: 'fault', at, index: 0, fault: { kind, at, node } });
+  }
+
+  /** Runs an event out of turn, once the observer has stopped `executing`. */
+  *#taking(item: Item<M, D>): Taken {
+    const ending = this.take(item);
+    if (!this.returned) return ending;
+    yield;
+    this.returned = false;
+    return this.settle();
+  }
+
+  /** Removes and returns everything in the queue. */
+  #drain(): Item<M, D>[] {
+    const items: Item<M, D>[] = [];
+    while (this.queue.nextAt() !== Infinity) items.push(this.queue.pop() as Item<M, D>);
+    return items;
   }
 
   #timersOf(node: number): { at: number; timer: Timer }[] {
