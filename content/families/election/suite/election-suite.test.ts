@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { randomOf } from '#grader/sim/random.ts';
+import { stop, trouble } from './schedules/building-blocks.ts';
 import { asData, fromData } from './schedules/data.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
@@ -14,6 +15,13 @@ const read = (data: ReturnType<typeof asData>) => fromData(data.map((entry, inde
 test('a schedule can be rebuilt from its data, even after shrinking', () => {
   for (const schedule of [...seeded, ...seeded.slice(0, 20).flatMap((one) => [...smallerSchedules(one)])])
     expect(read(JSON.parse(JSON.stringify(asData(schedule))))).toEqual(schedule);
+});
+
+test('a trouble’s fault is stored under its released names', () => {
+  const schedule = { ...seeded[0]!, troubles: [trouble({ fault: stop, faultAfterMs: 70 })] };
+  const data = asData(schedule);
+  expect(data.slice(-2)).toMatchObject([{ blowAfterMs: 70 }, { kind: 'then', blow: 'stop' }]);
+  expect(read(data)).toEqual(schedule);
 });
 
 test.each([
