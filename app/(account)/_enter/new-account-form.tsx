@@ -1,6 +1,5 @@
 'use client';
 /** Creates an account and signs in. The first account needs the token from the printed link. */
-import type { ReactNode } from 'react';
 import type { FormAction } from '#contract/site/form-state.ts';
 import { EmailField, Field, NewPasswordField } from '#ui/controls/field.tsx';
 import { Form } from '#ui/controls/form.tsx';
@@ -15,18 +14,15 @@ interface NewAccountFormProps {
   token?: string;
   /** Initial values, for an invited person. */
   known?: { name: string; email: string };
-  /** Further hidden fields. */
-  children?: ReactNode;
 }
 
-export function NewAccountForm({ action, act, to, token, known, children }: NewAccountFormProps) {
+export function NewAccountForm({ action, act, to, token, known }: NewAccountFormProps) {
   const form = useEnteringForm(action, () => to);
   const label = form.pending ? 'Creating account' : act;
   return (
     <NeedsScripts to="create an account">
       <Form form={form} act={label} look="primary" size="big" typed={['name', 'email', 'password']}>
         {token !== undefined && <input type="hidden" name="token" value={token} />}
-        {children}
         <Field
           label="Name"
           name="name"

@@ -1,7 +1,7 @@
 /**
  * What a cohort's instructors and the operator see of its learners. The join page, the question on the home page and
  * the settings all show these lists, so learners agree to exactly what the settings say. If you show instructors more,
- * add it here and ask learners again (contract/teaching/terms.ts). An exam asks for itself, beside its button.
+ * add it here and ask learners again. An exam asks for itself, beside its button.
  */
 
 /** Seen for every learner in an open cohort, whether or not they share their work. */

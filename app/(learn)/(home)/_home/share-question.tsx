@@ -9,7 +9,6 @@ import { Link } from '#ui/controls/link.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { useForm } from '#ui/controls/use-form.ts';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
-import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { neverSeen, reachOfSharing, seenOfSharedWork, whatStays } from '#ui/sharing/what-instructors-see.ts';
 
 /** `cohort` is the one to ask about, or null if there is nothing left to ask. */
@@ -43,7 +42,6 @@ export function ShareQuestion({ cohort }: { cohort: Question | null }) {
               </p>
             </>
           )}
-          <TermsField />
           <input type="hidden" name="cohort" value={cohort.id} />
           <p className="flex gap-2">
             <Button type="submit" name="shares" value="yes" aria-disabled={pending}>

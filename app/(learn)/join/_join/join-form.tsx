@@ -6,7 +6,6 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Form } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { useForm } from '#ui/controls/use-form.ts';
-import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { Joined } from './joined.tsx';
 
 interface JoinFormProps {
@@ -27,9 +26,7 @@ export function JoinForm({ code, name, children }: JoinFormProps) {
   return (
     <>
       {children}
-      <Form form={form} act="Join cohort" look="primary" hidden={{ code }} beside={later}>
-        <TermsField />
-      </Form>
+      <Form form={form} act="Join cohort" look="primary" hidden={{ code }} beside={later} />
     </>
   );
 }

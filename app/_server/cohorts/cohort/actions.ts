@@ -23,7 +23,6 @@ import {
   type Appointee,
 } from './members.ts';
 import { newCohortSchema } from './new-cohort.ts';
-import { withTerms } from './with-terms.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
@@ -78,7 +77,7 @@ export const archiveCohortByForm = cohortAction(
 
 /** Field `code`, as it was typed. */
 export const joinCohortByForm = formAction({
-  schema: withTerms(z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') })),
+  schema: z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') }),
   who: requireActor,
   limit: 'joining',
   async act(actor, { code }): Promise<Outcome> {
@@ -119,7 +118,7 @@ export const leaveCohortByForm = cohortAction(
 
 /** Fields `cohort` and `shares`, "yes" or "no": whether the learner accepts today's terms. */
 export const answerSharingByForm = cohortAction(
-  withTerms(z.object({ cohort, shares: yesOrNo })),
+  z.object({ cohort, shares: yesOrNo }),
   (actor, { cohort, shares }) => answerSharing(actor, cohort, shares === 'yes'),
   ({ shares }) =>
     shares === 'yes'

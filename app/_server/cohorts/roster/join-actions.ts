@@ -12,7 +12,6 @@ import { problems } from '#server/people/sign-on/problems.ts';
 import { refused } from '#server/refusal.ts';
 import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
 import { requireActor, anybody } from '#server/requests/session/session.ts';
-import { withTerms } from '../cohort/with-terms.ts';
 import { joinInvited, signOnInvited, signUpInvited } from './accept.ts';
 
 /**
@@ -20,7 +19,7 @@ import { joinInvited, signOnInvited, signUpInvited } from './accept.ts';
  * credentials.
  */
 export const signUpByLink = formAction({
-  schema: withTerms(z.object({ token: z.string(), name: nameSchema, email: emailSchema, password: newPasswordSchema })),
+  schema: z.object({ token: z.string(), name: nameSchema, email: emailSchema, password: newPasswordSchema }),
   who: anybody,
   may: () => mayChoosePassword(),
   limit: 'signUpByAddress',
@@ -35,7 +34,7 @@ export const signUpByLink = formAction({
 
 /** Fields `token` and `arrival` (sign-on/actions.ts). Creates the account, signs in and redirects to the home page. */
 export const signOnByLink = arrivalAction({
-  schema: withTerms(z.object({ token: z.string(), arrival: z.string().max(100, problems.stale) })),
+  schema: z.object({ token: z.string(), arrival: z.string().max(100, problems.stale) }),
   may: (_visitor, _input, { person }) => mayHaveNewAccount(person, { invited: true }),
   limit: 'signUpByAddress',
   async act(_visitor, { token }, { person }): Promise<Outcome> {
@@ -48,7 +47,7 @@ export const signOnByLink = arrivalAction({
 
 /** Field `token` (the link's code). Redirects to the home page once they have joined. */
 export const joinByLink = formAction({
-  schema: withTerms(z.object({ token: z.string() })),
+  schema: z.object({ token: z.string() }),
   who: requireActor,
   limit: 'joining',
   async act(actor, { token }): Promise<Outcome> {

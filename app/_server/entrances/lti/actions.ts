@@ -9,7 +9,6 @@ import { makeCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
 import { enrol } from '#server/cohorts/cohort/members.ts';
 import { newCohortSchema } from '#server/cohorts/cohort/new-cohort.ts';
-import { withTerms } from '#server/cohorts/cohort/with-terms.ts';
 import { database } from '#server/database.ts';
 import { refusalOfProof } from '#server/people/account/proof.ts';
 import { insertLinkedAccount, isLinked, linkAccount } from '#server/people/sign-on/identities.ts';
@@ -23,8 +22,8 @@ import { linkCourse, listChoices } from './link-course.ts';
 import { type LaunchStep, nextStep } from './steps.ts';
 
 const about = z.object({ launch: z.string() });
-const signUpSchema = withTerms(about.extend({ name: nameSchema, email: emailSchema }));
-const linkSchema = withTerms(about.extend({ current: proofSchema }));
+const signUpSchema = about.extend({ name: nameSchema, email: emailSchema });
+const linkSchema = about.extend({ current: proofSchema });
 const makeSchema = newCohortSchema.extend(about.shape);
 const pickSchema = about.extend({ cohort: z.uuid('Choose a cohort.') });
 
@@ -70,9 +69,7 @@ export const linkAccountByLaunch = stepAction('link-account', linkSchema, async 
   return linking.kind === 'linked' ? enrolLearner(launch, actor.id) : linking;
 });
 
-export const joinByLaunch = stepAction('join', withTerms(about), (launch, _input, { actor }) =>
-  enrolLearner(launch, actor.id),
-);
+export const joinByLaunch = stepAction('join', about, (launch, _input, { actor }) => enrolLearner(launch, actor.id));
 
 export const makeCohortByLaunch = stepAction('link-course', makeSchema, async (launch, given, { actor }) => {
   const { name, source, firstDay, timeZone } = given;

@@ -52,7 +52,6 @@ describe('accounts', () => {
     vi.stubEnv('SIGN_UP', 'closed');
     const { platform, cohort, learner } = await someClass(dialect);
     expect(await click(platform, { ...learner, claims: { email_verified: true } })).toBe('create-account');
-    expect(await post(signUpByLaunch, { ...learner.user, terms: 'older' })).toContain('terms have changed');
     expect(await post(signUpByLaunch, learner.user)).toBe(raft);
     const { id } = await me();
     expect(await database().account.findUnique({ where: { id }, include: { memberships: true } })).toMatchObject({

@@ -56,7 +56,6 @@ it('single sign-on admits one person per invitation while sign-up is closed, and
   await database().cohort.create({ data: { name: 'Autumn', joinCode: 'ABCDEFGH', invitations: { create } } });
   await signOn(provider.add());
   expect(await post(signUpBySignOn)).toContain('Sign-up is closed');
-  expect(await post(signOnByLink, { token, terms: '' })).toContain('terms have changed');
   expect(await post(signOnByLink, { token })).toBe('/');
   jar.clear();
   const { email } = provider.add();

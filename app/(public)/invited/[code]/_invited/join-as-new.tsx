@@ -4,14 +4,12 @@ import { NewAccountForm } from '#app/(account)/_enter/new-account-form.tsx';
 import { SignOnLink } from '#app/(account)/_enter/sign-on-link.tsx';
 import { signInPath } from '#contract/account/own-path.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
-import { currentTerms } from '#contract/teaching/terms.ts';
 import { signOnByLink, signUpByLink } from '#server/cohorts/roster/join-actions.ts';
 import { type Arrival, thisArrival } from '#server/people/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/people/sign-on/new-account.ts';
 import { asInvited } from '#server/people/sign-on/person.ts';
 import { ActionForm } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { TermsField } from '#ui/sharing/terms-field.tsx';
 
 interface JoinProps {
   code: string;
@@ -33,9 +31,7 @@ export async function JoinAsNew({ code, known }: JoinProps) {
     <>
       <h2>Create your account</h2>
       <SignOnLink to={here} />
-      <NewAccountForm action={signUpByLink} act="Join cohort" to="/" token={code} known={known}>
-        <TermsField />
-      </NewAccountForm>
+      <NewAccountForm action={signUpByLink} act="Join cohort" to="/" token={code} known={known} />
       <p className="text-13">
         <Link href={signInPath(here)}>I have an account</Link>
       </p>
@@ -55,7 +51,7 @@ async function JoinArrived({ code, known, arrival }: JoinProps & { arrival: Arri
           size="big"
           action={signOnByLink}
           act="Join cohort"
-          hidden={{ arrival: arrival.id, token: code, terms: currentTerms }}
+          hidden={{ arrival: arrival.id, token: code }}
         />
       ) : (
         <p className="note">{decision.message}</p>

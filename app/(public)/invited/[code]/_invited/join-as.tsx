@@ -1,7 +1,6 @@
 /** Joins as the signed-in user, who may not be the invited person. */
 import { joinByLink } from '#server/cohorts/roster/join-actions.ts';
 import { ActionForm } from '#ui/controls/form.tsx';
-import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { SignedInAs } from '#ui/shell/signed-in-as.tsx';
 import { SwitchAccount } from '#ui/shell/switch-account.tsx';
 
@@ -27,9 +26,7 @@ export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Pe
           </span>
         </p>
       )}
-      <ActionForm action={joinByLink} act="Join cohort" look="primary" size="big" hidden={{ token: code }}>
-        <TermsField />
-      </ActionForm>
+      <ActionForm action={joinByLink} act="Join cohort" look="primary" size="big" hidden={{ token: code }} />
       <SwitchAccount back={`/invited/${code}`} />
     </>
   );

@@ -1,7 +1,6 @@
 /** The steps that give a person an account, and a learner their place in the cohort. */
 import { ProofField, WithWaysIn } from '#app/(account)/settings/proof-field.tsx';
 import { signInPath } from '#contract/account/own-path.ts';
-import { currentTerms } from '#contract/teaching/terms.ts';
 import { joinByLaunch, linkAccountByLaunch, signUpByLaunch } from '#server/entrances/lti/actions.ts';
 import { type Launch, signedInSince } from '#server/entrances/lti/launches.ts';
 import { ownWaysIn } from '#server/people/account/proof.ts';
@@ -14,9 +13,7 @@ import { SignedInAs } from '#ui/shell/signed-in-as.tsx';
 import { SwitchAccount } from '#ui/shell/switch-account.tsx';
 import { Narrow, Welcome } from './layouts.tsx';
 
-/** `Welcome` shows the terms. */
-const formOf = ({ id }: Launch) =>
-  ({ look: 'primary', size: 'big', hidden: { launch: id, terms: currentTerms } }) as const;
+const formOf = ({ id }: Launch) => ({ look: 'primary', size: 'big', hidden: { launch: id } }) as const;
 
 const labelOf = ({ message }: Launch, act: string): string => (message.role === 'learner' ? `${act} and join` : act);
 

@@ -4,7 +4,6 @@ import { someAnalysis } from '#content/katas/outage-postmortem/testing/some-anal
 import { stories } from '#content/spotting/stories/stories.ts';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
-import { currentTerms as terms } from '#contract/teaching/terms.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import { somePlatform } from '#domain/platform/testing/some-platform.ts';
@@ -75,7 +74,7 @@ const someOwnKata = async ({ cohort: id }: Scene) => ({
   kata: await addOwnKata(database(), id, zebraFolder({ slug: `zebras-${randomUUID().slice(0, 8)}` })),
 });
 
-const guessed = { launch: randomUUID(), terms, cohort: randomUUID(), ...somebodyNew() };
+const guessed = { launch: randomUUID(), cohort: randomUUID(), ...somebodyNew() };
 const linked = (scene: Scene) => somePlatform(database(), scene.cohort, scene.owner);
 const url = 'http://127.0.0.1:1';
 const moodle = {
@@ -122,7 +121,7 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'sign-on/linkSignOn': ({ owner }) =>
     post(signOn.linkSignOn, { arrival: 'a guess', email: `${owner}@example.test`, password }),
   'sign-on/unlinkSignOn': () => post(signOn.unlinkSignOn, { current: password }),
-  'roster/signOnByLink': () => post(invited.signOnByLink, { arrival: 'a guess', token: 'a guess', terms }),
+  'roster/signOnByLink': () => post(invited.signOnByLink, { arrival: 'a guess', token: 'a guess' }),
   'lti/signUpByLaunch': () => post(lti.signUpByLaunch, guessed),
   'lti/linkAccountByLaunch': () => post(lti.linkAccountByLaunch, guessed),
   'lti/joinByLaunch': () => post(lti.joinByLaunch, guessed),
@@ -212,10 +211,9 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'record/withdrawOwnRecord': ({ record: token }) => record.withdrawOwnRecord(token),
   'cohort/makeCohortByForm': ({ cohort: source }) =>
     post(cohort.makeCohortByForm, { name: 'New', source, firstDay: '2027-09-06' }),
-  'cohort/joinCohortByForm': ({ joinCode }) => post(cohort.joinCohortByForm, { code: joinCode, terms }),
+  'cohort/joinCohortByForm': ({ joinCode }) => post(cohort.joinCohortByForm, { code: joinCode }),
   'cohort/leaveCohortByForm': ({ cohort: id }) => post(cohort.leaveCohortByForm, { cohort: id }),
-  'cohort/answerSharingByForm': ({ cohort: id }) =>
-    post(cohort.answerSharingByForm, { cohort: id, shares: 'yes', terms }),
+  'cohort/answerSharingByForm': ({ cohort: id }) => post(cohort.answerSharingByForm, { cohort: id, shares: 'yes' }),
   'cohort/appointInstructorByForm': ({ cohort: id, owner }) =>
     post(cohort.appointInstructorByForm, { cohort: id, email: `${owner}@example.test` }),
   'cohort/renameCohortByForm': ({ cohort: id }) => post(cohort.renameCohortByForm, { cohort: id, name: 'Spring' }),
@@ -242,8 +240,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'roster/removeInvitationByForm': ({ invitation }) => post(roster.removeInvitationByForm, { invitation }),
   'roster/mailInvitationsByForm': ({ cohort: id }) => post(roster.mailInvitationsByForm, { cohort: id }),
   'roster/mailInvitationByForm': ({ invitation }) => post(roster.mailInvitationByForm, { invitation }),
-  'roster/signUpByLink': ({ code }) => post(invited.signUpByLink, { ...somebodyNew(), token: code, terms }),
-  'roster/joinByLink': ({ code }) => post(invited.joinByLink, { token: code, terms }),
+  'roster/signUpByLink': ({ code }) => post(invited.signUpByLink, { ...somebodyNew(), token: code }),
+  'roster/joinByLink': ({ code }) => post(invited.joinByLink, { token: code }),
   'assignment/saveAssignment': ({ cohort }) =>
     assignment.saveAssignment({
       cohort,

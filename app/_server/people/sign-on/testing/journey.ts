@@ -2,7 +2,6 @@
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
-import { currentTerms } from '#contract/teaching/terms.ts';
 import { hashPassword } from '#domain/account/password.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -66,7 +65,6 @@ export async function post(
   const data = new FormData();
   for (const [name, value] of Object.entries({
     arrival: (await thisArrival())?.id ?? '',
-    terms: currentTerms,
     ...fields,
   }))
     data.set(name, value);
