@@ -1,8 +1,7 @@
 /** Shows what a doubtful file holds, and asks whether to store it. */
-import { useId } from 'react';
 import type { Doubted } from '#domain/publication/keep-text.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 
 interface DoubtDialogProps {
   /** The incident's title. */
@@ -13,13 +12,12 @@ interface DoubtDialogProps {
 }
 
 export function DoubtDialog({ title, doubted, onConfirm, onClose }: DoubtDialogProps) {
-  const heading = useId();
   const { doubts, offered, opening, stored } = doubted;
   const facts = { Report: title, 'Stored now': stored ?? 'nothing', 'This file': offered, 'It begins': opening };
+  const question = stored === null ? 'Store this text?' : 'Replace the stored text?';
   return (
-    <Modal label={{ id: heading }} onClose={onClose} className="w-[36rem] text-left whitespace-normal">
-      <div className="grid gap-3 p-5 text-14 wrap-anywhere">
-        <h2 id={heading}>{stored === null ? 'Store this text?' : 'Replace the stored text?'}</h2>
+    <Dialog title={question} onClose={onClose} className="w-[36rem]">
+      <div className="mt-3 grid gap-3 text-14 wrap-anywhere">
         {doubts.map(({ kind, message }) => (
           <p key={kind}>{message}</p>
         ))}
@@ -40,6 +38,6 @@ export function DoubtDialog({ title, doubted, onConfirm, onClose }: DoubtDialogP
           </Button>
         </p>
       </div>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,8 +1,7 @@
 /** Chooses two versions to compare. It is a plain form, so each comparison has its own URL. */
-import { ChevronDown } from 'lucide-react';
 import Form from 'next/form';
 import { Button } from '../controls/button.tsx';
-import { smallIcon } from '../signs/icon.ts';
+import { Select } from '../controls/select.tsx';
 import './compare.css';
 
 export interface Choice {
@@ -27,9 +26,7 @@ interface CompareFormProps {
 
 export function CompareForm({ action, choices, left, right, part, onChange }: CompareFormProps) {
   const chosen = (side: 'left' | 'right', id: string | undefined) =>
-    onChange
-      ? { value: id ?? '', onChange: (event: { target: { value: string } }) => onChange(side, event.target.value) }
-      : { defaultValue: id };
+    onChange ? { value: id ?? '', onChoose: (next: string) => onChange(side, next) } : { defaultValue: id };
   return (
     <Form action={action} className="compare-form">
       <Pick label="Compare" name="left" choices={choices} {...chosen('left', left)} />
@@ -48,26 +45,23 @@ interface PickProps {
   choices: readonly Choice[];
   value?: string;
   defaultValue?: string;
-  onChange?(event: { target: { value: string } }): void;
+  onChoose?(id: string): void;
 }
 
 const Pick = ({ label, choices, ...select }: PickProps) => (
   <label className="compare-pick">
     <span>{label}</span>
-    <span className="select">
-      <select {...select}>
-        {groupsOf(choices).map(([group, members]) =>
-          group === undefined ? (
-            members.map(option)
-          ) : (
-            <optgroup key={group} label={group}>
-              {members.map(option)}
-            </optgroup>
-          ),
-        )}
-      </select>
-      <ChevronDown {...smallIcon} />
-    </span>
+    <Select box="min-w-0" {...select}>
+      {groupsOf(choices).map(([group, members]) =>
+        group === undefined ? (
+          members.map(option)
+        ) : (
+          <optgroup key={group} label={group}>
+            {members.map(option)}
+          </optgroup>
+        ),
+      )}
+    </Select>
   </label>
 );
 

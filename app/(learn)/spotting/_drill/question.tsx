@@ -7,7 +7,7 @@ import type { ConceptId } from '#content/concepts/concept.ts';
 import { submitSpotting } from '#server/work/spotting/actions.ts';
 import type { SpottingNow } from '#server/work/spotting/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { Choices, Meanings, type Choice } from './choices.tsx';
 import { conceptAt } from './concept-keys.ts';
@@ -94,11 +94,7 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
       {result === null ? (
         <>
           <Choices concepts={concepts} picks={question.picks} picked={picked} onPick={pick} />
-          {refusal && (
-            <p role="alert" className="note note-ochre mt-4">
-              <RefusalText message={refusal} />
-            </p>
-          )}
+          <RefusalNote message={refusal} className="mt-4" />
           <p className="mt-4 flex items-center gap-3 max-wide:sticky max-wide:bottom-0 max-wide:-mx-4 max-wide:border-t max-wide:border-line max-wide:bg-page max-wide:px-4 max-wide:py-2">
             <Button look="primary" aria-disabled={!ready || pending} onClick={answer}>
               Answer{' '}

@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import { makeOwnRecord } from '#server/summaries/record/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 
 export function MakeRecord() {
   const router = useRouter();
@@ -31,11 +31,7 @@ export function MakeRecord() {
       <Button look="primary" aria-disabled={pending} onClick={make}>
         Create record
       </Button>
-      {refusal && (
-        <p role="alert" className="note note-ochre mt-3">
-          <RefusalText message={refusal} />
-        </p>
-      )}
+      <RefusalNote message={refusal} className="mt-3" />
     </>
   );
 }

@@ -1,6 +1,7 @@
 'use client';
 /** The learner's valid record: a link to open or copy, and a button to withdraw it after confirming. */
 import { useState } from 'react';
+import { copyText } from '#ui/browser/copy-text.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
@@ -18,12 +19,8 @@ export function OwnRecord({ token, issuedAtMs, reachable }: OwnRecordProps) {
   const [withdrawing, setWithdrawing] = useState(false);
   const path = `/records/${token}`;
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(new URL(path, location.href).href);
-      setSaid('Copied');
-    } catch {
-      setSaid('Couldn’t copy the link. Open the record and copy it from the address bar.');
-    }
+    const copied = await copyText(new URL(path, location.href).href);
+    setSaid(copied ? 'Copied' : 'Couldn’t copy the link. Open the record and copy it from the address bar.');
   };
   return (
     <>

@@ -1,14 +1,13 @@
 'use client';
 /** Asks for confirmation, because withdrawing a record is permanent. */
 import { useRouter } from 'next/navigation';
-import { useId, useState, useTransition } from 'react';
+import { useState, useTransition } from 'react';
 import { withdrawOwnRecord } from '#server/summaries/record/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 
 export function WithdrawRecord({ token, onClose }: { token: string; onClose: () => void }) {
-  const heading = useId();
   const router = useRouter();
   const [refusal, setRefusal] = useState<string | null>(null);
   const [pending, startTransition] = useTransition();
@@ -26,27 +25,20 @@ export function WithdrawRecord({ token, onClose }: { token: string; onClose: () 
     });
   };
   return (
-    <Modal label={{ id: heading }} onClose={onClose} className="w-[30rem]">
-      <div className="p-5">
-        <h2 id={heading}>Withdraw this record?</h2>
-        <p className="mt-2 text-14 text-ink-2">
-          The link will only show that the record was withdrawn. This can’t be undone. Your work isn’t affected, and you
-          can create a new record with a new link.
-        </p>
-        {refusal && (
-          <p role="alert" className="note note-ochre mt-3">
-            <RefusalText message={refusal} />
-          </p>
-        )}
-        <p className="mt-4 flex gap-2">
-          <Button look="primary" aria-disabled={pending} onClick={withdraw}>
-            Withdraw record
-          </Button>
-          <Button data-first-focus onClick={onClose}>
-            Keep record
-          </Button>
-        </p>
-      </div>
-    </Modal>
+    <Dialog title="Withdraw this record?" onClose={onClose} className="w-[30rem]">
+      <p className="mt-2 text-14 text-ink-2">
+        The link will only show that the record was withdrawn. This can’t be undone. Your work isn’t affected, and you
+        can create a new record with a new link.
+      </p>
+      <RefusalNote message={refusal} className="mt-3" />
+      <p className="mt-4 flex gap-2">
+        <Button look="primary" aria-disabled={pending} onClick={withdraw}>
+          Withdraw record
+        </Button>
+        <Button data-first-focus onClick={onClose}>
+          Keep record
+        </Button>
+      </p>
+    </Dialog>
   );
 }

@@ -1,11 +1,10 @@
 'use client';
 /** Opens a comparison with another submission for the same kata. */
-import { ChevronDown } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import type { SubmissionRow } from '#server/work/submission/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { Select } from '#ui/controls/select.tsx';
 import { outcomes } from '#ui/signs/status.tsx';
 import { momentLabel } from '#ui/time/moment-label.ts';
 import '#ui/history/compare.css';
@@ -30,18 +29,15 @@ export function CompareWith({ id, others }: { id: string; others: readonly Other
     <span className="compare-form">
       <label className="compare-pick">
         <span className="sr-only">Compare with</span>
-        <span className="select">
-          <select value={chosen} onChange={(event) => setChosen(event.target.value)}>
-            {others.map((other) => (
-              <option key={other.id} value={other.id}>
-                {awake ? momentLabel(new Date(other.createdAt), new Date()) : other.id.slice(-4)}
-                {other.shown && `, ${other.headway ?? outcomes[other.shown].word}`}
-                {other.shown === 'passed' && other.summary && `. ${other.summary}`}
-              </option>
-            ))}
-          </select>
-          <ChevronDown {...smallIcon} />
-        </span>
+        <Select box="min-w-0" value={chosen} onChoose={setChosen}>
+          {others.map((other) => (
+            <option key={other.id} value={other.id}>
+              {awake ? momentLabel(new Date(other.createdAt), new Date()) : other.id.slice(-4)}
+              {other.shown && `, ${other.headway ?? outcomes[other.shown].word}`}
+              {other.shown === 'passed' && other.summary && `. ${other.summary}`}
+            </option>
+          ))}
+        </Select>
       </label>
       <Button onClick={compare}>Compare</Button>
     </span>

@@ -4,7 +4,6 @@
  * account.
  */
 import { useRouter } from 'next/navigation';
-import { useId } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import {
   dismissOperatorByForm,
@@ -14,7 +13,7 @@ import {
 } from '#server/people/account/people-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Form } from '#ui/controls/form.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 import { useForm } from '#ui/controls/use-form.ts';
 import { Moment } from '#ui/time/moment.tsx';
 import type { ListedAccount } from './listed-account.ts';
@@ -53,34 +52,28 @@ function changesFor({ removedMs, demo, operator }: ListedAccount): Change[] {
 }
 
 export function ManageAccount({ account, onClose }: { account: ListedAccount; onClose: () => void }) {
-  const heading = useId();
   const { id, name, email, role, sinceMs, removedMs } = account;
   return (
-    <Modal label={{ id: heading }} onClose={onClose} className="w-[32rem] text-left text-14 whitespace-normal">
-      <div className="p-5">
-        <h2 id={heading} className="wrap-anywhere">
-          <bdi>{visibleText(name)}</bdi>
-        </h2>
-        <p className="mt-1 wrap-anywhere text-ink-2">
-          <bdi>{email}</bdi>
-          <br />
-          {role}, joined <Moment ms={sinceMs} />
-          {removedMs !== null && (
-            <>
-              , removed <Moment ms={removedMs} />
-            </>
-          )}
-        </p>
-        {changesFor(account).map((change) => (
-          <ChangeForm key={change} change={change} accountId={id} onClose={onClose} />
-        ))}
-        <p className="mt-4 border-t border-line pt-4">
-          <Button data-first-focus look="ghost" className="-ml-3" onClick={onClose}>
-            Cancel
-          </Button>
-        </p>
-      </div>
-    </Modal>
+    <Dialog title={<bdi>{visibleText(name)}</bdi>} onClose={onClose} className="w-[32rem] text-14">
+      <p className="mt-1 wrap-anywhere text-ink-2">
+        <bdi>{email}</bdi>
+        <br />
+        {role}, joined <Moment ms={sinceMs} />
+        {removedMs !== null && (
+          <>
+            , removed <Moment ms={removedMs} />
+          </>
+        )}
+      </p>
+      {changesFor(account).map((change) => (
+        <ChangeForm key={change} change={change} accountId={id} onClose={onClose} />
+      ))}
+      <p className="mt-4 border-t border-line pt-4">
+        <Button data-first-focus look="ghost" className="-ml-3" onClick={onClose}>
+          Cancel
+        </Button>
+      </p>
+    </Dialog>
   );
 }
 

@@ -3,11 +3,10 @@
  * The concurrent pairs that the submission returned, folded because there are hundreds. Pointing at one marks both of
  * its events, and says how they really relate.
  */
-import { ChevronRight } from 'lucide-react';
 import { useId, useMemo, useState, type KeyboardEvent } from 'react';
 import { counted } from '#contract/text/counted.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { Fold } from '#ui/controls/fold.tsx';
 import { causality } from '../story/happened-before.ts';
 import { pairInWords } from './pair-in-words.ts';
 
@@ -39,12 +38,9 @@ export function ConcurrentPairs({ trace, pairs, onPoint }: ConcurrentPairsProps)
     event.preventDefault();
     point(goal);
   };
+  const title = `${counted(pairs.length, 'concurrent pair')} returned by your code`;
   return (
-    <details className="verdict-fold">
-      <summary className="verdict-fold-head" id={`${id}-head`}>
-        <ChevronRight {...smallIcon} />
-        {counted(pairs.length, 'concurrent pair')} returned by your code
-      </summary>
+    <Fold title={title}>
       <p className="min-h-16 text-13 text-ink-2" role="status">
         {pointed ? pairInWords(trace, direct, ...pointed) : 'Point at a pair to see whether it really is concurrent.'}
       </p>
@@ -53,7 +49,7 @@ export function ConcurrentPairs({ trace, pairs, onPoint }: ConcurrentPairsProps)
           className="pairs font-mono"
           role="listbox"
           tabIndex={0}
-          aria-labelledby={`${id}-head`}
+          aria-label={title}
           aria-activedescendant={at === null ? undefined : `${id}-${at}`}
           onKeyDown={step}
           onFocus={() => at === null && point(0)}
@@ -78,6 +74,6 @@ export function ConcurrentPairs({ trace, pairs, onPoint }: ConcurrentPairsProps)
       {pairs.length > shownMax && (
         <p className="text-12 text-ink-3">and {counted(pairs.length - shownMax, 'more pair')}</p>
       )}
-    </details>
+    </Fold>
   );
 }

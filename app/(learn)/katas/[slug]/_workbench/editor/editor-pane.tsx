@@ -1,11 +1,12 @@
 'use client';
 /** The editor, with its language choice, menu, argument and status line. */
-import { ChevronDown, Info } from 'lucide-react';
+import { Info } from 'lucide-react';
 import { useState, type ReactNode, type Ref } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languageSchema, fileNameIn, languageTraits, type Language } from '#contract/language/languages.ts';
 import { panelItem } from '#ui/controls/disclosure.tsx';
 import { CodeEditor } from '#ui/editor/code-editor.tsx';
+import { Select } from '#ui/controls/select.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { AwaitedLanguage } from '../texts/awaited-language.tsx';
 import { ArgumentEditor } from './argument-editor.tsx';
@@ -122,21 +123,19 @@ export function EditorPane(props: EditorPaneProps) {
 
 function LanguageSelect({ languages, solution }: { languages: readonly Language[]; solution: Solution }) {
   return (
-    <span className="select">
-      <select
-        aria-label="Language"
-        value={solution.language}
-        disabled={!solution.isOpen}
-        onChange={(event) => solution.choose(languageSchema.parse(event.target.value))}
-      >
-        {languages.map((name) => (
-          <option key={name} value={name}>
-            {languageTraits[name].name}
-          </option>
-        ))}
-      </select>
-      <ChevronDown {...smallIcon} />
-    </span>
+    <Select
+      box="flex-none"
+      aria-label="Language"
+      value={solution.language}
+      disabled={!solution.isOpen}
+      onChoose={(name) => solution.choose(languageSchema.parse(name))}
+    >
+      {languages.map((name) => (
+        <option key={name} value={name}>
+          {languageTraits[name].name}
+        </option>
+      ))}
+    </Select>
   );
 }
 

@@ -1,8 +1,7 @@
 'use client';
 /** Asks before the starter replaces a draft. Ctrl+Z or the editor's menu reverses it. */
-import { useId } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
+import { Dialog } from '#ui/controls/dialog.tsx';
 
 interface ResetDialogProps {
   file: string;
@@ -11,21 +10,17 @@ interface ResetDialogProps {
 }
 
 export function ResetDialog({ file, onReset, onClose }: ResetDialogProps) {
-  const id = useId();
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[30rem]">
-      <div className="p-5">
-        <h2 id={id}>Start over with a fresh {file}?</h2>
-        <p className="mt-2 text-ink-2">
-          This replaces your code in this language. You can undo it, and your submissions aren’t affected.
-        </p>
-        <p className="mt-4 flex gap-2">
-          <Button look="primary" onClick={onClose}>
-            Keep my code
-          </Button>
-          <Button onClick={onReset}>Start over</Button>
-        </p>
-      </div>
-    </Modal>
+    <Dialog title={`Start over with a fresh ${file}?`} onClose={onClose} className="w-[30rem]">
+      <p className="mt-2 text-ink-2">
+        This replaces your code in this language. You can undo it, and your submissions aren’t affected.
+      </p>
+      <p className="mt-4 flex gap-2">
+        <Button look="primary" onClick={onClose}>
+          Keep my code
+        </Button>
+        <Button onClick={onReset}>Start over</Button>
+      </p>
+    </Dialog>
   );
 }

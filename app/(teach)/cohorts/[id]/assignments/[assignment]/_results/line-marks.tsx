@@ -1,6 +1,7 @@
 /** How many texts got each mark on each rubric line, and how each reviewer marks. */
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Written } from '#server/summaries/results/written.ts';
+import { type Column, LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { markNames, markOrder } from '#ui/prose/review/marks.ts';
 
 export function LineMarks({ lines, reviewers }: Written) {
@@ -9,16 +10,7 @@ export function LineMarks({ lines, reviewers }: Written) {
   return (
     <>
       <table className="ledger" aria-label="Marks per line">
-        <thead>
-          <tr>
-            <th scope="col">Line</th>
-            {markOrder.map((mark) => (
-              <th key={mark} scope="col" className="num">
-                {markNames[mark]}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <LedgerHead columns={['Line', ...markOrder.map((mark): Column => [markNames[mark], 'num'])]} />
         <tbody>
           {lines.map((line, index) => (
             <tr key={index}>
@@ -36,17 +28,7 @@ export function LineMarks({ lines, reviewers }: Written) {
       </table>
       {reviewers.length > 1 && (
         <table className="ledger mt-4" aria-label="Marks per reviewer">
-          <thead>
-            <tr>
-              <th scope="col">Reviewer</th>
-              <th scope="col" className="num">
-                Texts
-              </th>
-              <th scope="col" className="num">
-                Mean marks
-              </th>
-            </tr>
-          </thead>
+          <LedgerHead columns={['Reviewer', ['Texts', 'num'], ['Mean marks', 'num']]} />
           <tbody>
             {reviewers.map(({ name, texts, mean }, index) => (
               <tr key={index}>
