@@ -10,7 +10,7 @@ export function ExamLine({ grade, prefix }: { grade: OwnGrade; prefix?: string }
   if (exam === null) return null;
   const { lead, rest } = examWords({ ...grade, exam }, wordsOf, prefix);
   return (
-    <span className="wrap-anywhere" data-exam={exam.state}>
+    <span className="wrap-anywhere">
       <b>{lead}</b> {rest}
     </span>
   );

@@ -13,7 +13,7 @@ export function GradeChanges({ grade }: { grade: OwnGrade }) {
   const isMoved = movedMinutes > 0 && (owed || lateness === 'late');
   if (!adjustedPoints && !adjustedDue && !isMoved) return null;
   return (
-    <p className="w-full text-13 wrap-anywhere text-ink-2" data-adjusted>
+    <p className="w-full text-13 wrap-anywhere text-ink-2">
       {adjustedPoints && (
         <>
           An instructor set your points{forAssignment(grade)}, so further work doesn’t change them.{' '}

@@ -35,7 +35,6 @@ function Figures({ timing, attempt, clock, drafted }: TimerProps & { timing: Tim
         role="timer"
         aria-label={isStopped ? 'Time is up' : spoken(countdown, timing)}
         title={granted ?? undefined}
-        data-countdown={countdown.kind}
       >
         <b>{isStopped ? clockText(0) : timerText(countdown)}</b>
         <span className="timer-of">

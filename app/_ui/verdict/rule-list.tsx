@@ -31,7 +31,7 @@ export function RuleList({ verdict, notes }: { verdict: Verdict; notes: RuleNote
   const shown = rulesShown(verdict);
   const groups = ruleGroups(verdict, notes);
   return (
-    <div data-rules>
+    <div>
       {groups.map((group) => (
         <Group key={group.heading} group={group} shown={shown} />
       ))}

@@ -6,7 +6,7 @@ import { CopyButton } from '../_forms/copy-button.tsx';
 export function JoinCode({ code, link }: { code: string; link: string }) {
   return (
     <>
-      <p className="font-mono text-36 leading-tight tracking-wide select-all" data-join-code translate="no">
+      <p className="font-mono text-36 leading-tight tracking-wide select-all" translate="no">
         {code}
       </p>
       <p className="mt-2 text-13 wrap-anywhere">

@@ -9,11 +9,7 @@ export function IncidentList({ rows }: { rows: readonly IncidentRow[] }) {
   return (
     <ul>
       {rows.map((row) => (
-        <li
-          key={row.slug}
-          data-far={row.far.kind}
-          className="flex items-baseline justify-between gap-4 border-t border-line py-2 text-13"
-        >
+        <li key={row.slug} className="flex items-baseline justify-between gap-4 border-t border-line py-2 text-13">
           <span className="min-w-0">
             <Link href={`/katas/outage-postmortem/${row.slug}`} className="font-medium wrap-anywhere">
               <bdi>{row.title}</bdi>

@@ -50,7 +50,7 @@ export function RecordSheet({ record, site }: { record: CheckedRecord; site: str
           Each piece of code passed an automatic test of hundreds of simulated runs. {whoAssessed(entries)} The site
           does not check identity or supervise attempts.
         </p>
-        <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`} data-holds={holds}>
+        <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`}>
           <Glyph {...smallIcon} />
           <span>
             {holds

@@ -6,7 +6,7 @@ import { smallIcon } from '#ui/signs/icon.ts';
 
 export function NotShared({ place: { name, own, cohort }, hasSat }: { place: LearnerPlace; hasSat: boolean }) {
   return (
-    <div className="note max-w-[68ch]" data-not-shared>
+    <div className="note max-w-[68ch]">
       <EyeOff {...smallIcon} />
       <p>
         <b>Not shared.</b>{' '}
