@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ordinal } from '#contract/text/counted.ts';
-import { at, Citation, finding, vectorText } from './finding.ts';
+import { at, Citation, finding } from './finding.ts';
 
 test('a finding lists the events that it cites as its causes, and marks each in its sentence', () => {
   const found = finding`Process ${2} sent ${at(4)} what ${new Citation(1, 'event 1')} was about, and received it ${at(9)}.`;
@@ -14,8 +14,7 @@ test('a finding lists the events that it cites as its causes, and marks each in 
   ]);
 });
 
-test('a finding writes ordinals and vectors as people do', () => {
+test('a finding writes ordinals as people do', () => {
   const ordinals = [1, 2, 3, 4, 11, 12, 13, 21, 102, 111].map(ordinal);
   expect(ordinals).toEqual(['1st', '2nd', '3rd', '4th', '11th', '12th', '13th', '21st', '102nd', '111th']);
-  expect(vectorText([1, 0])).toBe('[1, 0]');
 });

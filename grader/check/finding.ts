@@ -56,6 +56,3 @@ export function finding(texts: TemplateStringsArray, ...parts: (string | number 
   });
   return { message, causes: citations.map(({ event }) => event), cited, by: citations.at(-1)?.by };
 }
-
-/** "[2, 0, 1]". */
-export const vectorText = (vector: readonly number[]): string => `[${vector.join(', ')}]`;

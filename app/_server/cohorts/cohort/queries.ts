@@ -29,7 +29,7 @@ export type CohortDetail = CohortRow & Members & { leads: boolean };
 export type Members = {
   members: Member[];
   /** The learners who left or were dismissed, and whose grades or exams stay. */
-  former: (Member & { leftAt: Date })[];
+  former: Member[];
 };
 
 export type Member = {
@@ -52,7 +52,7 @@ export type Member = {
 
 export const hasGrades = ({ removed, shares, examined }: Member): boolean => !removed && (shares || examined);
 
-type MemberRow = Omit<Member, 'joinedAt'> & { joinedMs: number; leftMs: number | null };
+type MemberRow = Omit<Member, 'joinedAt'> & { joinedMs: number; hasLeft: boolean };
 
 const present = { leftAt: null };
 
@@ -114,17 +114,16 @@ export async function readMembers(id: string, among?: readonly string[]): Promis
   const query = Prisma.sql`
     select a.id, a.name, a.email, m.role::text, m.assistant, ${ms('m."joinedAt"')} as "joinedMs",
       a."removedAt" is not null as removed, m.role = 'learner' and ${sharesGrades} as shares, examined,
-      m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", ${ms('m."leftAt"')} as "leftMs"
+      m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", m."leftAt" is not null as "hasLeft"
     from "Membership" m join "Account" a on a.id = m."accountId"
     cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(id, among)}) as examined) as exams
     where m."cohortId" = ${id}::uuid and ${isAmong('m."accountId"', among)} and ${isAmong('a.id', among)}
       and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null or examined)
     order by m.role desc, m."joinedAt", a.id`;
   const detail: Members = { members: [], former: [] };
-  for (const { joinedMs, leftMs, ...row } of await readBulk<MemberRow>(database(), query)) {
+  for (const { joinedMs, hasLeft, ...row } of await readBulk<MemberRow>(database(), query)) {
     const member = { ...row, joinedAt: new Date(joinedMs) };
-    if (leftMs === null) detail.members.push(member);
-    else detail.former.push({ ...member, leftAt: new Date(leftMs) });
+    (hasLeft ? detail.former : detail.members).push(member);
   }
   return detail;
 }
