@@ -24,6 +24,13 @@ const nameOf = (text: string, values: readonly unknown[]): string =>
   values.length > preparedValuesMax ? '' : hash('sha1', text, 'base64url');
 const lasting = { idleTimeoutMillis: 120_000, maxLifetimeSeconds: 1800 };
 
+/**
+ * Left to choose, PostgreSQL plans most saves anew, which takes longer than running them. A kept plan knows no values,
+ * so leave a condition out instead of writing `$1 is null or …`. It also checks `= any($1)` element by element: unless
+ * an index serves a long list, write `in (select unnest($1))`.
+ */
+const planningOnce = 'set plan_cache_mode = force_generic_plan';
+
 /** Prisma makes a new pool each time that it connects. */
 class Adapter extends PrismaPg {
   pool: pg.Pool | undefined;
@@ -37,8 +44,8 @@ class Adapter extends PrismaPg {
 
 /** A client with its own pool of at most `max` connections, opened on first use. End it with `$disconnect()`. */
 export function createPrisma(databaseUrl: string, program: Program = 'command', max = poolSize): Database {
-  const options = { ...poolOptions(databaseUrl, program), max };
   const prepares = program !== 'command';
+  const options = { ...poolOptions(databaseUrl, program, prepares ? planningOnce : ''), max };
   const adapter = prepares
     ? new Adapter({ ...options, ...lasting }, { statementNameGenerator: ({ sql, args }) => nameOf(sql, args) })
     : new Adapter(options);

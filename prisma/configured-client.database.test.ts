@@ -48,7 +48,7 @@ async function expectUsualAnswers(url: string, program: Program): Promise<void> 
         current_setting('transaction_isolation') as isolation, current_setting('idle_session_timeout') as idle,
         current_setting('synchronous_commit') as commits, current_setting('statement_timeout') as statement,
         current_setting('idle_in_transaction_session_timeout') as stall, current_setting('transaction_timeout') as whole,
-        current_setting('client_connection_check_interval') as watch
+        current_setting('client_connection_check_interval') as watch, current_setting('plan_cache_mode') as plans
       from "Account" where email = ${email}`;
     expect(answers).toEqual([
       {
@@ -65,6 +65,7 @@ async function expectUsualAnswers(url: string, program: Program): Promise<void> 
         stall: '10s',
         whole: { site: '2min', worker: '1min', command: '1h' }[program],
         watch: '2s',
+        plans: program === 'command' ? 'auto' : 'force_generic_plan',
       },
     ]);
   } finally {

@@ -44,12 +44,12 @@ type Connected = (error: Error | null, client?: pg.Client) => void;
 
 /** Counts as connected only once it has our settings, so no query can run without them. */
 export class ConfiguredClient extends pg.Client {
-  readonly #limiting: string;
+  readonly #own: string;
 
-  /** `limiting` is a statement that sets time limits. Backups, restores and migrations take as long as they need. */
-  constructor(config: pg.ClientConfig, limiting = '') {
+  /** `own` sets a pool's time limits and planning. Backups, restores and migrations take as long as they need. */
+  constructor(config: pg.ClientConfig, own = '') {
     super(config);
-    this.#limiting = limiting;
+    this.#own = own;
   }
 
   override connect(): Promise<pg.Client>;
@@ -66,7 +66,7 @@ export class ConfiguredClient extends pg.Client {
     this.on('error', () => {});
     await super.connect();
     try {
-      await this.query(`${configuring}; ${this.#limiting}`);
+      await this.query(`${configuring}; ${this.#own}`);
       return this;
     } catch (error) {
       this.connection.stream.destroy();

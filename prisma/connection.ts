@@ -27,10 +27,10 @@ const probeMs = 10_000;
 export class Connection extends ConfiguredClient {
   #overdue: NodeJS.Timeout | undefined;
 
-  constructor(config: pg.ClientConfig, program: Program) {
+  constructor(config: pg.ClientConfig, program: Program, planning = '') {
     super(
       { ...config, connectionTimeoutMillis: 0, keepAlive: true, keepAliveInitialDelayMillis: probeMs },
-      limiting(program),
+      `${limiting(program)}; ${planning}`,
     );
     // Every caller connects at once, so the wait starts here.
     const settled = new Promise((resolve) => this.once('connect', resolve).once('end', resolve));
@@ -57,11 +57,11 @@ export class Connection extends ConfiguredClient {
   }
 }
 
-/** Options for a pool of such connections, as both Prisma's adapter and pg-boss take them. */
-export function poolOptions(databaseUrl: string, program: Program) {
+/** Options for a pool of such connections, as both Prisma's adapter and pg-boss take them. Each first runs `planning`. */
+export function poolOptions(databaseUrl: string, program: Program, planning?: string) {
   class Client extends Connection {
     constructor(config: pg.ClientConfig = {}) {
-      super(config, program);
+      super(config, program, planning);
     }
   }
   return { connectionString: databaseUrl, connectionTimeoutMillis: poolMs, Client };

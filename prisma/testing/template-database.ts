@@ -12,8 +12,6 @@ await withScratchPostgres(
     // Tests open thousands of connections, and each would hash the password 4,096 times.
     const { password } = new URL(databaseUrl);
     await query(databaseUrl, `set scram_iterations = 1; alter role current_user password '${password}'`);
-    // Their tables are tiny, so planning a statement at each use would take longer than running it.
-    await query(databaseUrl, 'alter role current_user set plan_cache_mode = force_generic_plan');
     await applyMigrations(databaseUrl, null);
     console.log(databaseUrl);
     await once(process.stdin.resume(), 'end');

@@ -14,14 +14,16 @@ const isGuessed = ({ name, email }: Pick<Student, 'name' | 'email'>): boolean =>
 
 /**
  * Lists them by name, without instructors and removed accounts.
- * `among` narrows the roster to some rows' ids. Checks no policy.
+ * `among` narrows the roster to some rows' ids, in ascending order. Checks no policy.
  */
 export async function listStudents(
   { id: cohortId, members, former }: Members & { id: string },
   among?: string[],
 ): Promise<Enrolled[]> {
   const roster = { cohortId, OR: [{ accountId: null }, { account: { removedAt: null } }] };
-  const chosen = among && { OR: [{ accountId: { in: among } }, { accountId: null, id: { in: among } }] };
+  // The bounds spare PostgreSQL a search of the list for each row of the roster.
+  const listed = among && { gte: among[0], lte: among.at(-1), in: among };
+  const chosen = listed && { OR: [{ accountId: listed }, { accountId: null, id: listed }] };
   const invitations = await database().invitation.findMany({
     where: { ...roster, AND: chosen },
     select: {

@@ -137,7 +137,6 @@ function lastOutcome({ last, progress: column }: Pick<Totals, 'last' | 'progress
  */
 async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
   if (attempts.length === 0) return new Map();
-  // If PostgreSQL saw the array's length, it would plan anew each time, which takes longer than the query.
   const rows = await database().$select<Totals[]>`
     select attempt.id, submitted.*,
       (select s.verdict->>'part' from "Submission" s join "Attempt" a on a.id = s."attemptId"
@@ -153,7 +152,7 @@ async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
         ) as work order by at desc limit 1) as language,
       (select complete from "Writing" where "attemptId" = attempt.id and kind = 'argument'
         order by "createdAt" desc, id desc limit 1) as "argumentComplete"
-    from unnest((select ${attempts}::uuid[])) as attempt (id),
+    from unnest(${attempts}::uuid[]) as attempt (id),
     lateral (
       select count(*)::int as submissions, bool_or(by = 'deadline') as "byDeadline",
         (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,

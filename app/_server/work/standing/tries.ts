@@ -84,6 +84,7 @@ async function readResults(ids: readonly string[], hashes: string[]): Promise<[s
     select ${tryHash} as hash, language, outcome, "brokenRules", progress, outline, "judgedPart", steps from "Submission"
     where id in (
       select (array_agg(id))[1] from "Submission"
-      where "accountId" = any(${uuids(ids)}) and ${tryHash} = any(${hashes}::text[]) group by ${tryHash})`;
+      where "accountId" = any(${uuids(ids)}) and ${tryHash} in (select unnest(${hashes}::text[]))
+      group by ${tryHash})`;
   return rows.map(({ hash, ...row }) => [hash, judgedTryIn(row)]);
 }

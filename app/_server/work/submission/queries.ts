@@ -120,8 +120,8 @@ export async function listSubmissions(
       select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent"
       from "Submission"
       where "accountId" = ${owner}::uuid and ${seen}
-        and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
-        and (${attempt ?? null}::uuid is null or "attemptId" = ${attempt ?? null}::uuid)
+        ${kata === undefined ? Prisma.empty : Prisma.sql`and kata = ${kata}`}
+        ${attempt === undefined ? Prisma.empty : Prisma.sql`and "attemptId" = ${attempt}::uuid`}
         ${before ? Prisma.sql`and ("createdAt", id) < (${before.createdAt}::timestamptz, ${before.id}::uuid)` : Prisma.empty}
         and ${unhidden} ${forWorkbench ? Prisma.sql`and not ${isBeforeClock}` : Prisma.empty}
       order by "createdAt" desc, id desc
