@@ -193,8 +193,10 @@ export default {
 
     // Commands start the site and the worker as processes, and import neither.
     may(ops, contract, prisma, '^grader/', publicContent, folderFiles, domain, '^[^/]+[.]json$'),
-    // The one exception: the front is part of the site, and asks it which route is at an address, and who goes first.
+    // One exception: the front is part of the site, and asks it which route is at an address, and who goes first.
     { from: { path: '^ops/server/front/' }, to: { path: `${hotRoutes}(find-route|goes-first)[.]ts$` } },
+    // The other: a benchmark times the worker's own way of taking a job.
+    may('^ops/benchmarks/turns/', '^worker/jobs/job-store[.]ts$'),
     // A live run checks arguments, hashes and charges with the judge's own code.
     may('^ops/commands/live/payments/', world),
     may(trials, keys, samples, levels, '^content/testing/'),

@@ -56,44 +56,53 @@ export const lackedByAll = `array(
   except select unnest(languages) from "Worker" where "seenAt" > now() - interval '15 seconds')`;
 
 /**
- * Orders the jobs of the query `jobs`, which returns each one's `id`, `inHand` and `queuedAt`. `lacked` is one of the
- * two arrays above. The result has no parameters, and is to be used as `(…) as line`. Its columns:
+ * Describes the jobs of the query `jobs`, which returns at least each one's `id`, `inHand` (a worker has it) and
+ * `queuedAt`. The result has no parameters. It adds these columns:
  *
- * - `id`, and the `account` that owns the job;
+ * - `language`, and the `account` that owns the job;
  * - `isRun`, which a replay is too;
- * - `inHand`: a worker has it;
- * - `lacks`: its language if it waits and that is `lacked`, otherwise null. Such jobs come last, and hold nobody up;
- * - `turn`: 1 for the first unfinished job of its account and kind, 2 for the second, and so on;
- * - `overBudget`;
- * - `queuedAt`, and `begunAt`: when its account's last turn began;
- * - `ahead`: how many jobs are running or come before it.
+ * - `overBudget`, and `begunAt`: when its account's last turn began;
+ * - `ownDueAt`, which orders one account's jobs, and `dueAt`, which orders those of a turn.
  *
  * Each `limit 1` keeps its lookup per job. As a plain join, PostgreSQL might hash every submission ever made.
+ * `offset 0` keeps it from repeating a lookup at each mention.
+ */
+export const describedSql = (jobs: string): string => `
+  select job.*, "begunAt", coalesce("overBudget", false) as "overBudget", "queuedAt" + "dueAfter" as "ownDueAt",
+    greatest("queuedAt", "begunAt" + interval '${afterTurnMs} ms') + "dueAfter" as "dueAt"
+  from (
+    select job.*, submission."accountId" is null as "isRun", coalesce(submission.language, run.language) as language,
+      coalesce(submission."accountId", run."accountId", job.id) as account, ${dueAfter} as "dueAfter"
+    from (${jobs}) as job
+    left join lateral (
+      select own."accountId", language, "createdAt", "deadlineAt", sitting
+      from "Submission" as own,
+        lateral (select "deadlineAt", sitting from "Attempt" where id = "attemptId" limit 1) as attempt
+      where own.id = job.id limit 1) submission on true
+    left join lateral (
+      select "accountId", kata, language, "createdAt" from "Run"
+      where id = job.id and submission."accountId" is null limit 1) run on true
+    offset 0
+  ) as job
+  left join lateral (
+    select "accountId", case when "isRun" then "begunAt" else "submissionBegunAt" end as "begunAt",
+      "usedMs" > ${budgetMs} and "minuteFrom" > now() - interval '1 minute' as "overBudget"
+    -- Asked for equality, PostgreSQL would scan a class's few pages once per job, instead of using the index.
+    from "JudgingShare" where "accountId" >= account order by "accountId" limit 1) share on share."accountId" = account`;
+
+/**
+ * Orders the jobs of the same query. `lacked` is one of the two arrays above. It adds to `describedSql`:
+ *
+ * - `lacks`: its language if it waits and that is `lacked`, otherwise null. Such jobs come last, and hold nobody up;
+ * - `turn`: 1 for the first unfinished job of its account and kind, 2 for the second, and so on;
+ * - `ahead`: how many jobs are running or come before it.
  */
 export const turnsSql = (jobs: string, lacked: string): string => `
-  select id, account, "isRun", "inHand", lacks, turn, "overBudget", "queuedAt", "begunAt",
-    (row_number() over (
-      order by "inHand" desc, lacks is not null, "overBudget", turn,
-        greatest("queuedAt", "begunAt" + interval '${afterTurnMs} ms') + "dueAfter", "queuedAt", id
-    ) - 1)::int as ahead
+  select *, (row_number() over (
+    order by "inHand" desc, lacks is not null, "overBudget", turn, "dueAt", "queuedAt", id) - 1)::int as ahead
   from (
-    select unfinished.*, case when "isRun" then share."begunAt" else share."submissionBegunAt" end as "begunAt",
-      (row_number() over (
-        partition by account, "isRun" order by "inHand" desc, lacks is not null, "queuedAt" + "dueAfter", id))::int as turn,
-      coalesce(share."usedMs" > ${budgetMs} and share."minuteFrom" > now() - interval '1 minute', false) as "overBudget"
-    from (
-      select job.id, job."inHand", submission."accountId" is null as "isRun",
-        case when not job."inHand" and coalesce(submission.language, run.language) = any(${lacked})
-          then coalesce(submission.language, run.language) end as lacks,
-        coalesce(submission."accountId", run."accountId", job.id) as account,
-        job."queuedAt", ${dueAfter} as "dueAfter"
-      from (${jobs}) as job
-      left join lateral (
-        select own."accountId", language, "createdAt", "deadlineAt", sitting
-        from "Submission" as own, lateral (select * from "Attempt" where id = "attemptId" limit 1) as attempt
-        where own.id = job.id limit 1) submission on true
-      left join lateral (
-        select "accountId", kata, language, "createdAt" from "Run" where id = job.id limit 1) run on true
-    ) unfinished
-    left join "JudgingShare" share on share."accountId" = account
+    select *, (row_number() over (
+      partition by account, "isRun" order by "inHand" desc, lacks is not null, "ownDueAt", id))::int as turn
+    from (${describedSql(jobs)}) as job,
+      lateral (select case when not "inHand" and language = any(${lacked}) then language end as lacks) as lacking
   ) turns`;

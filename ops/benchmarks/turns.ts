@@ -1,6 +1,6 @@
 /**
  * `npm run bench:turns`: how long a learner waits for a verdict while another floods the judge with endless loops,
- * compared with an idle judge. The target is 3 s.
+ * compared with an idle judge. The target is 3 s. It also measures taking a job from a long queue.
  *
  *     npm run --silent bench:turns -- [--json]
  *
@@ -11,15 +11,15 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { PgBoss } from 'pg-boss';
 import { runCommand } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { grouped } from '#contract/text/counted.ts';
 import { ensureGenerated } from '../build/products.ts';
 import { root } from '../build/root.ts';
-import { withMeasuredSite, type MeasuredSite } from '../server/installation/measured-site.ts';
+import { withMeasuredSite } from '../server/installation/measured-site.ts';
+import { type Queue, withQueue } from './turns/queue.ts';
 
 const log = (line: string): void => console.error(line);
 
@@ -28,11 +28,6 @@ const solution = readFileSync(join(root, `content/katas/${kata}/solutions/roles.
 const rounds = 5;
 /** Each takes the judge five seconds. */
 const loops = 12;
-
-interface Queue {
-  database: PrismaClient;
-  boss: PgBoss;
-}
 
 let sources = 0;
 /** Submits each of these as a new account, and returns the ids. Every source is unique. */
@@ -92,16 +87,18 @@ async function measure(queue: Queue): Promise<{ idleMs: number[]; floodedMs: num
 await runCommand(async () => {
   const { flags } = parseFlags(process.argv.slice(2), { flags: { json: 'switch' } });
   await ensureGenerated(log);
-  async function withQueue({ database, databaseUrl }: MeasuredSite) {
-    const onlySends = { max: 1, migrate: false, schedule: false, supervise: false };
-    const boss = await new PgBoss({ connectionString: databaseUrl, ...onlySends }).start();
-    return measure({ database, boss }).finally(() => boss.stop({ graceful: false }));
-  }
-  const figures = await withMeasuredSite(log, withQueue, ['worker']);
+  const figures = await withMeasuredSite(log, (site) => withQueue(site, measure), ['worker']);
+  log('Draining two long queues …');
+  // Imported late: it needs the generated client.
+  const taking = await (await import('./turns/taking.ts')).measureTaking();
+  if (flags.json) return console.log(JSON.stringify({ ...figures, taking }));
   const worst = (times: number[]): string => `${Math.max(...times)} ms`;
   console.log(
-    flags.json
-      ? JSON.stringify(figures)
-      : `Slowest of ${rounds} verdicts: ${worst(figures.idleMs)} with an idle judge, ${worst(figures.floodedMs)} behind ${loops} infinite loops.`,
+    `Slowest of ${rounds} verdicts: ${worst(figures.idleMs)} with an idle judge, ${worst(figures.floodedMs)} behind ${loops} infinite loops.`,
   );
+  for (const { waiting, meanMs, firstMs } of [taking.short, taking.long])
+    console.log(
+      `Taking ${grouped(waiting)} jobs: ${meanMs.toFixed(1)} ms on average, ${firstMs.toFixed(0)} ms for the first.`,
+    );
+  console.log(`A job from the longer queue costs ${taking.ratio.toFixed(2)} times as much.`);
 });

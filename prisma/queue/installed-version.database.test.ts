@@ -53,7 +53,7 @@ it('our statements leave a job just as pg-boss’s own do, whether sent, taken, 
   const theirs = await send();
   const ours = randomUUID();
   async function takeBoth(): Promise<void> {
-    await database.$executeRaw(startingJob(sql`(${lockingJob(sql`${ours}::uuid`)})`));
+    await database.$executeRaw(startingJob(sql`(select id from (${lockingJob(sql`${ours}::uuid`)}) as job)`));
     await boss.fetch(jobQueue);
   }
   const steps = [

@@ -3,7 +3,7 @@
  * process, and from another snapshot than their rows.
  */
 import { deadJobQueue, jobQueue } from '#contract/job/queue.ts';
-import { turnsSql } from '#contract/job/turns.ts';
+import { describedSql, lackedByAll, turnsSql } from '#contract/job/turns.ts';
 
 /** Only a list of states matches pg-boss's index of unfinished jobs. */
 const isUnfinished = `state in ('created', 'retry', 'active')`;
@@ -15,6 +15,16 @@ export const unfinishedJobs = `
 
 /** The queue, in the order in which workers take from it. */
 export const lineSql = (lacked: string): string => turnsSql(unfinishedJobs, lacked);
+
+/** The unfinished jobs, in no order, without those that wait for a language that no live worker has. */
+export const servedJobs = `
+  select "inHand" from (${describedSql(unfinishedJobs)}) as job
+  where "inHand" or (language = any(${lackedByAll})) is not true`;
+
+/** The jobs and dead letters whose worker has stopped renewing their heartbeat. */
+export const lapsedJobs = `
+  select id from pgboss.job where name in ('${jobQueue}', '${deadJobQueue}') and state = 'active'
+    and heartbeat_on + heartbeat_seconds * interval '1s' < now()`;
 
 /** The `id`, as text, of each job that has failed on every try and is yet to get its internal error. */
 export const unburiedJobs = `select data->>'id' as id from pgboss.job where name = '${deadJobQueue}' and ${isUnfinished}`;

@@ -6,7 +6,7 @@
 import { jobChannel, jobQueue, type Job } from '#contract/job/queue.ts';
 import { Prisma } from '../generated/client.ts';
 
-/** A literal, so that PostgreSQL can keep a plan for it. */
+/** A literal, so that a kept plan knows that this queue holds nearly all of the table's rows. */
 const queue = Prisma.raw(`'${jobQueue}'`);
 
 /** As `send`, if the relation `given` has a row. It also wakes the workers. */
@@ -22,10 +22,11 @@ export const queueingJob = (job: Job, given: Prisma.Sql): Prisma.Sql => Prisma.s
 
 /**
  * Locks a waiting job and returns its `id`, unless another worker has it. `fetch` cannot be told which job to take.
+ * `wasSorted` says that other jobs may be parked behind it (lanes.ts).
  * Unlike `fetch`, this ignores `pauseQueue`, which nothing here calls.
  */
 export const lockingJob = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`
-  select id from pgboss.job
+  select id, singleton_key is not null as "wasSorted" from pgboss.job
   where name = ${queue} and id = ${id} and state < 'active' and start_after <= now()
   for update skip locked`;
 

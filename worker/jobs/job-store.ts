@@ -3,7 +3,7 @@
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
 import { pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews } from '#contract/job/queue.ts';
-import { lackedWith } from '#contract/job/turns.ts';
+import { lackedWith, turnsSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { hourMs } from '#contract/time-units.ts';
@@ -13,7 +13,9 @@ import { sweepSpareDrafts } from '#domain/attempt/spare-drafts.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { lineSql, unfinishedJobs } from '#prisma/queue/reads.ts';
+import { frontJobs, isBeforeEdge, ownLane, releasingNext, sortingJobs } from '#prisma/queue/lanes.ts';
+import { unfinishedJobs } from '#prisma/queue/reads.ts';
+import { analyseOutgrown } from '#prisma/queue/statistics.ts';
 import { completingJob, lockingJob, startingJob } from '#prisma/queue/writes.ts';
 import { unlessMended } from '../katas/unless-mended.ts';
 
@@ -136,17 +138,25 @@ const fetchedId = Prisma.sql`(select id from fetched)`;
 
 /**
  * Two workers that choose at once see the same order. The second skips the row that the first has locked, and gets the
- * next learner.
+ * next learner. An `edge` is the last job read from a lane that suits this slot, and a job is taken only if none behind
+ * an edge could come first.
  */
-const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): Prisma.Sql => Prisma.sql`
-  with unfinished as materialized (${Prisma.raw(lineSql(lackedWith(own)))}),
+const takingTurn = (whose: Whose, workerId: string, lacked: string, depth: number): Prisma.Sql => Prisma.sql`
+  with front as materialized (${frontJobs(depth)}),
+  edge as (
+    select key, "queuedAt" from front where "hidesMore" and (language = any(${Prisma.raw(lacked)})) is not true
+      ${whose === 'runners' ? Prisma.sql`and "isRun" is not false` : Prisma.empty}
+  ), unfinished as materialized (${Prisma.raw(turnsSql('select id, "inHand", "queuedAt" from front', lacked))}),
   line as (select * from unfinished where not "inHand" and lacks is null),
   chosen as materialized (
-    select job.id, line.account from (select * from line order by ahead) as line,
-      lateral (${lockingJob(Prisma.sql`line.id`)}) as job
-    where ${admits[whose]}
-      -- An attempt's end locks its waiting submissions, and its process may stall.
-      and (line."isRun" or exists (select from "Submission" where id = job.id for no key update skip locked))
+    select job.id, line.account, case when "wasSorted" then ${Prisma.raw(ownLane)} end as "ownLane"
+    from (
+      select * from line
+      where ${admits[whose]} and not exists (select from edge where not (${isFirstTurn} and ${isBeforeEdge}))
+      order by ahead
+    ) as line, lateral (${lockingJob(Prisma.sql`line.id`)}) as job
+    -- An attempt's end locks its waiting submissions, and its process may stall.
+    where line."isRun" or exists (select from "Submission" where id = job.id for no key update skip locked)
     order by line.ahead limit 1
   ), fetched as (${startingJob(Prisma.sql`(select id from chosen)`)}
   ), submission as (${takingRow('submission', fetchedId, workerId)}
@@ -158,22 +168,48 @@ const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): P
     on conflict ("accountId") do update set "begunAt" = excluded."begunAt",
       "submissionBegunAt" = coalesce(excluded."submissionBegunAt", share."submissionBegunAt")
   )
-  select id, "retryCount", (select account from chosen), (select count(*) > 1 from line) as more,
+  select id, "retryCount", account, "ownLane", "sawAll", (select count(*) > 1 from line) as more,
     exists (select from line where "isRun" and line.id <> fetched.id) as "moreRuns",
     kind, kata, language, source, "fromMemory", "order", ${withoutFlush}
-  from fetched left join (select * from submission union all select * from run) as taken on true`;
+  from (select not exists (select from edge) as "sawAll") as always
+    left join (fetched join chosen using (id)) on true
+    left join (select * from submission union all select * from run) as taken on true`;
 
-type Row = Omit<TakenJob, 'input'> & (TakenRow | { kind: null });
+type StartedRow = Omit<TakenJob, 'input'> & { ownLane: string | null } & (TakenRow | { kind: null });
+type Row = StartedRow | { id: null; sawAll: boolean };
+
+/** How many jobs of each lane a worker reads at first. A shorter queue is never sorted into lanes. */
+const firstDepth = 16;
 
 /**
  * Starts the job whose turn it is (contract/job/turns.ts), which this worker must then finish or fail. Returns null if
  * there is none that it can judge.
  */
 export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<TakenJob | null> {
-  const [row] = await database.$queryRaw<Row[]>(takingTurn(whose, workerId, languages?.() ?? []));
-  if (row === undefined) return null;
-  const { id, retryCount, account, more, moreRuns } = row;
-  return { id, retryCount, account, more, moreRuns, input: row.kind === null ? null : inputOf(id, row) };
+  const lacked = lackedWith(languages?.() ?? []);
+  for (let depth = firstDepth; ; depth *= 2) {
+    const [row] = await database.$queryRaw<[Row]>(takingTurn(whose, workerId, lacked, depth));
+    if (row.id !== null) return withNextReleased(database, row);
+    if (row.sawAll) return null;
+    await analyseOutgrown(database);
+    await database.$executeRaw(sortingJobs(2 * depth));
+  }
+}
+
+/** A statement of its own, because the one that took the job cannot see what another worker parked meanwhile. */
+async function withNextReleased(database: PrismaClient, row: StartedRow): Promise<TakenJob> {
+  const { id, retryCount, account } = row;
+  // A hall's first turns fill "JudgingShare" while the queue drains.
+  if (row.ownLane !== null) await analyseOutgrown(database);
+  const released = row.ownLane !== null && (await database.$executeRaw(releasingNext(row.ownLane))) > 0;
+  return {
+    id,
+    retryCount,
+    account,
+    more: row.more || released,
+    moreRuns: row.moreRuns || (released && row.kind !== 'submission'),
+    input: row.kind === null ? null : inputOf(id, row),
+  };
 }
 
 /** Past the array's end, PostgreSQL gives null. */

@@ -12,7 +12,7 @@ import { withTestDatabase } from '#prisma/testing/database.ts';
 import { createHeartbeat } from '../status/heartbeat.ts';
 import { createJobStore, takeTurn, type JobStore } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
-import { bury, sendLost } from './lost-jobs.ts';
+import { bury, retryLapsed, sendLost } from './lost-jobs.ts';
 
 let database: PrismaClient;
 let boss: PgBoss;
@@ -202,7 +202,7 @@ describe('a dead worker’s job', () => {
 
   /** What the surviving workers do periodically. */
   async function supervise(): Promise<void> {
-    await boss.supervise(jobQueue);
+    await retryLapsed(database, boss);
     await Promise.all([someWorker(), someWorker()].map(({ store }) => store.handBackAbandoned()));
   }
 

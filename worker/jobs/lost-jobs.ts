@@ -1,4 +1,4 @@
-/** The queue's safety nets: for a row that lost its job, and a job that fails on every try. */
+/** The queue's safety nets: for a row that lost its job, a job that lost its worker, and one that fails on every try. */
 import { fromPrisma, type PgBoss, type SendOptions } from 'pg-boss';
 import { commandLine } from '#contract/command/command-line.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -7,7 +7,8 @@ import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { unburiedJobs, unfinishedJobs } from '#prisma/queue/reads.ts';
+import { releasingStranded } from '#prisma/queue/lanes.ts';
+import { lapsedJobs, unburiedJobs, unfinishedJobs } from '#prisma/queue/reads.ts';
 import type { JobStore } from './job-store.ts';
 import { nameOf } from './judge-job.ts';
 
@@ -22,9 +23,10 @@ const youngestMs = minuteMs;
 
 /**
  * Resends lost jobs, oldest first, and returns how many. Any number of workers may do this at once: a job has its row's
- * id, and the queue accepts only the first job with a given id.
+ * id, and the queue accepts only the first job with a given id. It also releases jobs that are parked behind none.
  */
 export async function sendLost({ database, boss, now }: Searching): Promise<number> {
+  await database.$executeRaw(releasingStranded);
   const before = new Date(now().getTime() - youngestMs);
   // A finished job does not count, because its row is still waiting. A pending dead letter will end the row by itself.
   const lost = await database.$queryRaw<Job[]>`
@@ -57,6 +59,12 @@ async function sendAgain(
   // pg-boss keeps a finished job for a while, and refuses another with the same id.
   if (earlier?.completedOn) await boss.deleteJob(jobQueue, job.id, { db });
   return (await boss.send(jobQueue, job, { ...options, id: job.id, db })) !== null;
+}
+
+/** Returns dead workers' jobs to the queue. pg-boss's round plans a dozen statements, so it runs only if there are any. */
+export async function retryLapsed(database: PrismaClient, boss: Pick<PgBoss, 'supervise'>): Promise<void> {
+  const lapsed = await database.$queryRawUnsafe<unknown[]>(lapsedJobs);
+  if (lapsed.length > 0) await boss.supervise();
 }
 
 /** Buries each job that reaches the dead-letter queue from now on. Polling is the fallback for NOTIFY. */

@@ -1,8 +1,7 @@
 /** Checks and regrades cohorts' own katas, one task at a time, and behind learners' jobs. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { lackedByAll } from '#contract/job/turns.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { lineSql } from '#prisma/queue/reads.ts';
+import { servedJobs } from '#prisma/queue/reads.ts';
 import { checkUpload } from './check-upload.ts';
 import { regradeKata } from './regrade-kata.ts';
 import {
@@ -103,6 +102,6 @@ async function seeThrough(task: Task, work: TaskWork, context: TaskContext, stop
 /** Jobs that are being judged do not count, or a large site would never find a moment. Nor do those that no worker can take. */
 async function learnerWaits(database: PrismaClient): Promise<boolean> {
   const [row] = await database.$queryRaw<{ waits: boolean }[]>`
-    select exists (select from (${Prisma.raw(lineSql(lackedByAll))}) as line where not "inHand" and lacks is null) as waits`;
+    select exists (select from (${Prisma.raw(servedJobs)}) as job where not "inHand") as waits`;
   return row!.waits;
 }

@@ -16,7 +16,7 @@ export let boss: PgBoss;
 export function withTestQueue(): void {
   withTestDatabase({
     async begun(databaseUrl) {
-      database = createPrisma(databaseUrl);
+      database = createPrisma(databaseUrl, 'worker');
       boss = new PgBoss({ connectionString: databaseUrl, max: 2, migrate: false, schedule: false, supervise: false });
       await boss.start();
     },

@@ -1,12 +1,11 @@
 /** Judges stored failures with today's suite, one at a time, and only while no learner's job is waiting. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { lackedByAll } from '#contract/job/turns.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { judgeOnceMore } from '#domain/regrade/judge-once-more.ts';
 import type { Judge } from '#grader/judge.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { lineSql } from '#prisma/queue/reads.ts';
+import { servedJobs } from '#prisma/queue/reads.ts';
 import type { StoredFailure } from './stored-failures.ts';
 
 export interface Regrading {
@@ -56,7 +55,7 @@ async function untilNobodyWaits(database: PrismaClient, signal: AbortSignal): Pr
  */
 export async function someoneWaits(database: PrismaClient): Promise<boolean> {
   const [row] = await database.$queryRaw<{ waits: boolean }[]>`
-    select exists (select from (${Prisma.raw(lineSql(lackedByAll))}) as line where lacks is null)
+    select exists (select from (${Prisma.raw(servedJobs)}) as job)
       and exists (select from "Worker" where "seenAt" > now() - interval '15 seconds') as waits`;
   return row!.waits;
 }

@@ -1,0 +1,44 @@
+/** Sends jobs without a site. */
+import { PgBoss } from 'pg-boss';
+import { jobQueue } from '#contract/job/queue.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+
+export interface Queue {
+  database: PrismaClient;
+  boss: PgBoss;
+}
+
+export async function withQueue<T>(
+  { database, databaseUrl }: { database: PrismaClient; databaseUrl: string },
+  action: (queue: Queue) => Promise<T>,
+): Promise<T> {
+  const onlySends = { max: 1, migrate: false, schedule: false, supervise: false };
+  const boss = await new PgBoss({ connectionString: databaseUrl, ...onlySends }).start();
+  return action({ database, boss }).finally(() => boss.stop({ graceful: false }));
+}
+
+export interface Burst {
+  learners: number;
+  jobsEach?: number;
+  language?: Language;
+}
+
+/** Queues empty submissions from new learners, all at once, as a deadline does. */
+export async function sendBurst({ database, boss }: Queue, burst: Burst): Promise<void> {
+  const { learners, jobsEach = 1, language = 'typescript' } = burst;
+  const submissions = await database.$queryRaw<{ id: string }[]>`
+    with account as (
+      insert into "Account" (id, name, email)
+      select gen_random_uuid(), 'Somebody', gen_random_uuid() || '@example.test' from generate_series(1, ${learners}::int)
+      returning id
+    ), attempt as (
+      insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "contentHash")
+      select gen_random_uuid(), id, 'logical-clocks', 'practice', 1, now(), '' from account returning *
+    )
+    insert into "Submission" (id, "accountId", "attemptId", kata, language, source)
+    select gen_random_uuid(), "accountId", id, kata, ${language}, '' from attempt, generate_series(1, ${jobsEach}::int)
+    returning id`;
+  const jobs = submissions.map(({ id }) => ({ id, data: { kind: 'submission', id } }));
+  await boss.insert(jobQueue, jobs);
+}
