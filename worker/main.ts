@@ -19,7 +19,7 @@ import { jobChannel, jobKinds, type Job } from '#contract/job/queue.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import { describeError } from '#contract/log/log-text.ts';
 import { createLog } from '#contract/log/log.ts';
-import { minuteMs } from '#contract/time-units.ts';
+import { hourSeconds, minuteMs } from '#contract/time-units.ts';
 import { readSeedKey } from '#domain/seed-key.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import { createJudge } from '#grader/judge.ts';
@@ -31,7 +31,7 @@ import { estimatePasting } from './jobs/estimate-pasting.ts';
 import { extraSlots, startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { judgeJob } from './jobs/judge-job.ts';
-import { buryDeadLetters, rejudgeDue, sendLost } from './jobs/lost-jobs.ts';
+import { buryDeadLetters, rejudgeDue, retryLapsed, sendLost } from './jobs/lost-jobs.ts';
 import { startTasks } from './katas/tasks.ts';
 import { backoff } from './outage/backoff.ts';
 import { createQuietLog } from './outage/quiet-log.ts';
@@ -58,6 +58,7 @@ const environment = z.object({
 const graceMs = 5000;
 const deadlinesMs = 1000;
 const beatMs = 3000;
+const lapsedMs = 5000;
 const abandonedMs = 2000;
 const rejudgeMs = 15_000;
 /** How often the worker looks for jobs that the queue failed to deliver. */
@@ -100,9 +101,10 @@ const boss = new PgBoss({
   migrate: false,
   schedule: false,
   useListenNotify: true,
-  // How often pg-boss looks for jobs whose heartbeat has lapsed.
-  superviseIntervalSeconds: 5,
-  monitorIntervalSeconds: 5,
+  // pg-boss makes a round each minute. This lets `retryLapsed` ask for another at any time.
+  monitorIntervalSeconds: 1,
+  // No job of ours depends on another.
+  flowIntervalSeconds: hourSeconds,
 });
 boss.on('error', (error) => log(`worker: queue: ${error.message}`));
 
@@ -148,6 +150,7 @@ async function start(): Promise<void> {
   seedKey.resolve(await retrying(() => readSeedKey(database)));
   // Deadlines need no sandbox, whose children may take minutes to warm up on a busy machine.
   every(deadlinesMs, () => sweepDeadlines(context, stopping.signal));
+  every(lapsedMs, () => retryLapsed(database, boss));
   await buryDeadLetters(boss, store, alert);
   await judge.warm();
   heartbeat.describe({ warm: true, walls: await judge.walls() });
