@@ -41,7 +41,7 @@ export default async function ExamPage({ searchParams }: ExamPageProps) {
       </p>
       <WaitingPanel kata={seat.kata} cohort={cohort} rendered={waiting}>
         <p className="text-13 text-ink-2">Check number</p>
-        <p className="text-[3rem] leading-tight font-semibold tracking-wider tabular-nums" data-check-number>
+        <p className="text-[3rem] leading-tight font-semibold tracking-wider tabular-nums">
           {checkNumberOf(sessionId!)}
         </p>
         <p className="wrap-anywhere text-ink-2">

@@ -12,7 +12,6 @@ import { Form } from '#ui/controls/form.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { useForm } from '#ui/controls/use-form.ts';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
-import { TermsField } from '#ui/sharing/terms-field.tsx';
 import {
   neverSeen,
   reachOfSharing,
@@ -79,7 +78,6 @@ export function CohortPlace({ place, onDone }: { place: DescribedMembership; onD
               {reachOfSharing.outside}
             </p>
           )}
-          <TermsField />
         </Form>
       )}
     </section>

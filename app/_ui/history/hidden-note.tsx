@@ -22,18 +22,18 @@ export function HiddenNotes({ hidings, titleOf }: HiddenNotesProps) {
     const titles = withAnd(all.map((one) => titleOf(one.kata)));
     if (exam === undefined)
       return (
-        <Note key={cause} cause={cause} href={`/katas/${kata}`} way="Continue attempt">
+        <Note key={cause} href={`/katas/${kata}`} way="Continue attempt">
           <b>Hidden while your from-memory attempt is open.</b> Your earlier attempts, code and written work for{' '}
           {titles} will reappear when it ends.
         </Note>
       );
     const name = <bdi>{visibleText(exam)}</bdi>;
     return forOthers ? (
-      <Note key={cause} cause={cause} href={`/katas/${kata}`} way="See your points">
+      <Note key={cause} href={`/katas/${kata}`} way="See your points">
         <b>Hidden until the exam “{name}” is over for everyone.</b> Your work on {titles} will reappear then.
       </Note>
     ) : (
-      <Note key={cause} cause={cause} href="/exam" way="Go to the exam">
+      <Note key={cause} href="/exam" way="Go to the exam">
         <b>Hidden until you have sat your exam “{name}”.</b> Earlier work on {titles} will reappear then, or when the
         exam’s window closes.
       </Note>
@@ -41,9 +41,9 @@ export function HiddenNotes({ hidings, titleOf }: HiddenNotesProps) {
   });
 }
 
-function Note({ cause, href, way, children }: Record<'cause' | 'href' | 'way', string> & { children: ReactNode }) {
+function Note({ href, way, children }: Record<'href' | 'way', string> & { children: ReactNode }) {
   return (
-    <div className="note max-w-[60ch]" data-hidden={cause}>
+    <div className="note max-w-[60ch]">
       <EyeOff {...smallIcon} />
       <div>
         <p className="wrap-anywhere">{children}</p>

@@ -1,11 +1,10 @@
 'use client';
 /** All that stands at one line or step: its conversations, and a field to start one. */
-import { ChevronDown } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Conversation, ConversationPlace, Side } from '#contract/teaching/conversation.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { Select } from '#ui/controls/select.tsx';
 import { CommentForm } from './comment-form.tsx';
 import { Thread } from './thread.tsx';
 import { useUnsent } from './unsent.ts';
@@ -70,16 +69,13 @@ function Start({ talk, place, unsent, onLeave, onSent }: StartProps) {
       {talk.cohorts.length > 1 ? (
         <label className="thread-state justify-start">
           <span className="flex-none">{learns ? 'To the instructors of' : 'As an instructor of'}</span>
-          <span className="select min-w-0">
-            <select className="w-full truncate" value={cohort.id} onChange={({ target }) => choose(target.value)}>
-              {talk.cohorts.map(({ id, name }) => (
-                <option key={id} value={id}>
-                  {visibleText(name)}
-                </option>
-              ))}
-            </select>
-            <ChevronDown {...smallIcon} />
-          </span>
+          <Select box="min-w-0" value={cohort.id} onChoose={choose}>
+            {talk.cohorts.map(({ id, name }) => (
+              <option key={id} value={id}>
+                {visibleText(name)}
+              </option>
+            ))}
+          </Select>
         </label>
       ) : (
         <p className="text-12 wrap-anywhere text-ink-3">

@@ -74,7 +74,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
       attempt={start.continues ? 'Continue, or start afresh' : nextAttemptName(attempts[0])}
       form={
         kata.own?.withdrawn ? (
-          <p className="mt-2 text-13 text-ink-2" data-withdrawn>
+          <p className="mt-2 text-13 text-ink-2">
             This kata has been withdrawn, so it takes no new attempts. Your work and your points are kept.
           </p>
         ) : page.terms.lock ? (

@@ -4,7 +4,6 @@
  */
 import { afterEach, beforeEach, expect, onTestFinished, vi } from 'vitest';
 import { type FormState, idle } from '#contract/site/form-state.ts';
-import { currentTerms } from '#contract/teaching/terms.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { issuerOf } from '#domain/platform/identity.ts';
@@ -71,7 +70,7 @@ export async function post(
   fields: object = {},
 ): Promise<string> {
   const data = new FormData();
-  for (const [name, value] of Object.entries({ launch, terms: currentTerms, ...fields })) data.set(name, value);
+  for (const [name, value] of Object.entries({ launch, ...fields })) data.set(name, value);
   try {
     return ((await action(idle, data)) as { message: string }).message;
   } catch (error) {

@@ -10,7 +10,7 @@ import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 export function RefusedNote({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
   const { title, text, act, to } = wordsOf(kata, why);
   return (
-    <div className="mx-auto mt-12 flex max-w-[44ch] flex-col items-center text-center" data-refused={why.kind}>
+    <div className="mx-auto mt-12 flex max-w-[44ch] flex-col items-center text-center">
       <EmptyRing />
       <h1 className="mt-4 text-20 tracking-normal">{title}</h1>
       <p className="mt-1 wrap-anywhere text-ink-2">{text}</p>
