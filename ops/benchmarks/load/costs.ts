@@ -2,7 +2,7 @@
  * Measures the CPU time of each kind of request. The kernel counts it per process, so the kinds can be told apart only
  * in batches of one kind.
  */
-import type { Step } from './people/habits.ts';
+import type { HabitStep } from './people/habits.ts';
 import { endExam, setExam } from './exam.ts';
 import { openSignIn } from './people/arrive.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -41,7 +41,7 @@ const settleMs = 150;
 type Requests = (() => Promise<unknown>)[];
 
 /** One learner's part of a batch. A round stays well within an account's rate limits. */
-const batches: Record<Step, (learner: Learner, workbench: Workbench) => Requests> = {
+const batches: Record<HabitStep, (learner: Learner, workbench: Workbench) => Requests> = {
   save: ({ edit, solution }, workbench) =>
     Array.from({ length: 100 }, () => () => {
       workbench.change(edit(solution));

@@ -4,6 +4,7 @@ import { halfBuiltKatas } from '#content/testing/half-built/programs.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
 import { languages } from '#contract/language/languages.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { habitsNames } from './people/habits.ts';
 
 function whole(least: number, most: number, usual: number) {
@@ -11,8 +12,7 @@ function whole(least: number, most: number, usual: number) {
   return z.coerce.number(message).int(message).min(least, message).max(most, message).default(usual);
 }
 
-const oneOf = <Name extends string>(names: readonly Name[]) =>
-  z.enum(names, `must be ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names)}`);
+const oneOf = <Name extends string>(names: readonly Name[]) => z.enum(names, `must be ${withOr(names)}`);
 
 /** A lesson mixes the katas, but a hall sits one exam. */
 const examKata = 'idempotent-payments';

@@ -11,7 +11,7 @@ import {
   perSecond,
   shareOfServerRuns,
   shareOfSolutions,
-  type Step,
+  type HabitStep,
   steps,
 } from './people/habits.ts';
 import { examTargetsMs } from './targets.ts';
@@ -36,8 +36,8 @@ export const coresPerMachine = 16;
 const classSizes = [100, 500, 4000];
 
 /** Milliseconds per second, for one learner who takes these steps, and sends this many jobs per run. */
-function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[], jobsPerRun: number): CpuTime {
-  const rate = (step: Step): number => perSecond(habitsByName[habits], step) * (step === 'run' ? jobsPerRun : 1);
+function demandOf(costs: Costs, habits: HabitsName, taken: readonly HabitStep[], jobsPerRun: number): CpuTime {
+  const rate = (step: HabitStep): number => perSecond(habitsByName[habits], step) * (step === 'run' ? jobsPerRun : 1);
   return cpuTimeOf((part) => taken.reduce((sum, step) => sum + rate(step) * costs[step].cpuMs[part], 0));
 }
 

@@ -4,11 +4,11 @@ import type { Language } from '#contract/language/languages.ts';
 import type { Random } from '#grader/sim/random.ts';
 
 export const steps = ['save', 'page', 'run', 'submission'] as const;
-export type Step = (typeof steps)[number];
+export type HabitStep = (typeof steps)[number];
 
 export interface Habits {
   /** The shortest and longest intervals, in seconds. */
-  every: Record<Step, readonly [number, number]>;
+  every: Record<HabitStep, readonly [number, number]>;
   /** When learners arrive for a lesson of this length, in seconds from its start. They begin work at once. */
   arrival(seconds: number): readonly [number, number];
 }
@@ -48,13 +48,13 @@ export const shareOfHalfBuilt = 3 / 4;
 export const shareOfServerRuns = (language: Language): number => (isFurtherLanguage(language) ? 1 : 1 / 10);
 
 /** For one learner. */
-export const perSecond = ({ every }: Habits, step: Step): number => 2 / (every[step][0] + every[step][1]);
+export const perSecond = ({ every }: Habits, step: HabitStep): number => 2 / (every[step][0] + every[step][1]);
 
 /**
  * The milliseconds before each step of one kind. Learners are already at work, so the first step comes after a fraction
  * of an interval, and a lesson shorter than the interval still shows the steady rate.
  */
-export function* intervals({ every }: Habits, step: Step, random: Random): Generator<number, never> {
+export function* intervals({ every }: Habits, step: HabitStep, random: Random): Generator<number, never> {
   const next = (): number => random.between(every[step][0] * 1000, every[step][1] * 1000);
   yield next() * random.fraction();
   for (;;) yield next();

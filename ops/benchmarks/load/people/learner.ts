@@ -4,7 +4,7 @@ import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Source } from '#ops/commands/demo/programs.ts';
 import { checkGapMs } from './checker.ts';
-import { type Habits, intervals, shareOfServerRuns, type Step, steps } from './habits.ts';
+import { type Habits, intervals, shareOfServerRuns, type HabitStep, steps } from './habits.ts';
 import { digestOf, noteError } from './ledger.ts';
 import { chooseProgram, type Programs } from './programs.ts';
 import type { Seat } from './seat.ts';
@@ -61,7 +61,7 @@ export async function work(
     return text;
   }
 
-  const take: Record<Step, (random: Random) => Promise<void>> = {
+  const take: Record<HabitStep, (random: Random) => Promise<void>> = {
     // We assume one hesitation in each burst of typing, so Go's editor asks for two checks per save.
     async save() {
       workbench.check(edit(program));
@@ -76,7 +76,7 @@ export async function work(
   };
 
   /** As in the browser, a step waits only for the previous one of its kind. */
-  async function keepUp(step: Step, random: Random): Promise<void> {
+  async function keepUp(step: HabitStep, random: Random): Promise<void> {
     let from = performance.now();
     for (const ms of intervals(habits, step, random)) {
       if (!(await pause(from + ms - performance.now(), over))) return;
