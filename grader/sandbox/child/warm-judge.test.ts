@@ -56,6 +56,7 @@ describe('ordinary code', () => {
     ['per-node', "const one = 'x', two = `${one}${one}`;"],
     ['per-node', 'const big = 7n ** 300n;'],
     ['ineligible', 'class Refusal extends Error {}'],
+    ['ineligible', "function later(): never { throw new Error('later is not written yet'); }"],
     ['void', "if (typeof TypeError !== 'function') null.x;"],
   ])('ordinary code passes on the %s route: %s', async (route, more) => {
     expect(await judge.grade(toy(toySolution(more)))).toMatchObject({ route, verdict: { kind: 'passed' } });

@@ -75,13 +75,15 @@ const catches = (node: AnyNode): boolean =>
   node.type === 'TryStatement' || node.type === 'ImportExpression' || ('async' in node && node.async);
 
 /**
- * Code that will probably use something withheld. Isolation does not depend on this check: it saves the isolate from
- * retiring.
+ * Code that will probably use something withheld, or throw a starter's placeholder. Isolation does not depend on this
+ * check: it saves the isolate from retiring.
  */
 function wouldRetire(node: AnyNode): boolean {
   switch (node.type) {
     case 'Identifier':
       return globals.includes(node.name);
+    case 'Literal':
+      return typeof node.value === 'string' && node.value.endsWith(' is not written yet');
     case 'MemberExpression':
       return node.property.type === 'Identifier' && methods.includes(node.property.name);
     case 'ClassDeclaration':
