@@ -7,7 +7,7 @@ import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */
 export const waiting = '';
-/** The command that follows `waiting`. */
+/** The command that follows `waiting`. It is the default, because a call without arguments is cheaper. */
 export const goOn = '';
 /**
  * Replaces `goOn` if a microtask left a rejection unhandled, which only the host sees. The JSON of its `CrashSite`

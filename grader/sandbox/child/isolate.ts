@@ -7,14 +7,7 @@ import type { AdmittedSuite } from '../bundle.ts';
 import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
 import { programFile } from '../module-wrapper.ts';
 import type { Outcome } from '../outcome.ts';
-import {
-  goOn,
-  type RealmCommand,
-  type RealmReply,
-  rejected,
-  type SuiteDescription,
-  waiting,
-} from '../realm-protocol.ts';
+import { type RealmCommand, type RealmReply, rejected, type SuiteDescription, waiting } from '../realm-protocol.ts';
 import { openSuiteIsolate, type SuiteIsolate } from './suite-isolate.ts';
 import { driveRealm } from './drive-realm.ts';
 import { hostProgram } from './host-program.ts';
@@ -29,7 +22,7 @@ export interface LoadedScript {
   suite?: AdmittedSuite | undefined;
 }
 
-export type Entry = ivm.Reference<(command: string, module?: unknown, counter?: unknown) => string>;
+export type Entry = ivm.Reference<(command?: string, module?: unknown, counter?: unknown) => string>;
 
 /** Compiles a judge script and asks it to describe its suite. Throws if either fails. */
 export async function loadScript(
@@ -177,8 +170,8 @@ async function ask(
     const before = escaped;
     escaped = undefined;
     try {
-      const next = before ? rejected + JSON.stringify(describeThrownOut(before.thrown)) : goOn;
-      text = entry.applySync(undefined, [next]) as unknown as string;
+      const rejection = before && rejected + JSON.stringify(describeThrownOut(before.thrown));
+      text = entry.applySync(undefined, rejection ? [rejection] : undefined) as unknown as string;
     } catch (thrown) {
       text = escaping(thrown);
     }

@@ -42,7 +42,7 @@ export function openRealm(
   suite: Playable,
   facade?: Facade,
   seal = harden,
-): (command: string, submission?: Submission, counter?: SharedArrayBuffer) => string {
+): (command?: string, submission?: Submission, counter?: SharedArrayBuffer) => string {
   const { allocation, output, errors, platform, world } = installGlobals(suite.instead);
   seal();
 
@@ -172,7 +172,7 @@ export function openRealm(
 
   let answering: Generator<void, RealmReply> | undefined;
   let isWaiting = false;
-  return (command, submission, counter) => {
+  return (command = goOn, submission, counter) => {
     const goesOn = command === goOn || command.startsWith(rejected);
     if (goesOn && command !== goOn) {
       // A rejection that a decoy caused is not the program's fault.
