@@ -137,6 +137,10 @@ const v8Flags = [
   '--max-inlined-bytecode-size-cumulative=300',
   // At the default of 3,000 it also optimises code that has nearly finished its work: 5 % to 10 % of a verdict.
   '--invocation-count-for-turbofan=20000',
+  // Copies of a loop's body take longer to compile than they save: 2 % to 3 % of a verdict.
+  '--no-maglev-loop-peeling',
+  '--no-turbo-loop-peeling',
+  '--no-turboshaft-loop-unrolling',
   // Helper threads find no free core in a rush, and meanwhile the verdict runs slow code. Doing their work in line saves
   // up to a tenth of a JavaScript verdict in a fresh isolate.
   '--no-concurrent-recompilation',
