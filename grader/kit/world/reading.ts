@@ -1,6 +1,7 @@
 /**
  * Reads values from the program. Any of them may be hostile: a getter, a proxy, an array with holes or with two billion
- * entries. Each is read exactly once, into the judge's own primitives and arrays.
+ * entries. Each is read exactly once, into the judge's own primitives and arrays. These are hot paths, so they use
+ * `try` instead of `Subject.touch`.
  */
 import { described } from '#grader/sim/described.ts';
 import type { Subject } from './subject.ts';
@@ -24,11 +25,13 @@ export function readParts<Name extends string>(
 ): Record<Name, unknown> {
   if (value === null || (typeof value !== 'object' && typeof value !== 'function'))
     throw new Malformed(`${what} is ${described(value)}, not an object`);
-  return subject.touch(() => {
+  try {
     const parts = {} as Record<Name, unknown>;
     for (const name of names) parts[name] = (value as Anything)[name];
     return parts;
-  });
+  } catch (thrown) {
+    throw subject.crash(thrown);
+  }
 }
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
@@ -44,16 +47,24 @@ export function readCount(what: string, value: unknown): number {
  * `most` entries.
  */
 export function readList(subject: Subject, what: string, value: unknown, most: number): unknown[] {
-  const listLike = subject.touch(() => Array.isArray(value) || ArrayBuffer.isView(value));
+  let listLike: boolean;
+  let length: unknown;
+  try {
+    listLike = Array.isArray(value) || ArrayBuffer.isView(value);
+    if (listLike) length = (value as Anything)['length'];
+  } catch (thrown) {
+    throw subject.crash(thrown);
+  }
   if (!listLike) throw new Malformed(`${what} is ${described(value)}, not an array`);
-  const length = subject.touch(() => (value as unknown as Anything)['length']);
   if (typeof length !== 'number' || !Number.isSafeInteger(length) || length < 0 || length > most)
     throw new Malformed(`${what} has ${described(length)} entries, but the maximum is ${most}`);
-  return subject.touch(() => {
+  try {
     const entries: unknown[] = [];
     for (let index = 0; index < length; index++) entries.push((value as Anything)[index]);
     return entries;
-  });
+  } catch (thrown) {
+    throw subject.crash(thrown);
+  }
 }
 
 /** Reads an array of exactly `length` counts, or throws `Malformed`. */

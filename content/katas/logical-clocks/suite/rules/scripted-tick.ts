@@ -86,17 +86,28 @@ interface Missed {
  * say too little about each.
  */
 function suspectsOf(choice: Choice, runs: readonly (readonly Turn[])[], luckMax: number): Missed[] {
-  const isMade = (turn: Turn) => choice.isOpen(turn) && choice.isMade(turn);
   const missed = new Map<number, Turn[]>();
   for (const tick of runs[0]!.keys()) {
-    if (runs.some((turns) => isMade(turns[tick]!))) continue;
-    const open = runs.filter((turns) => choice.isOpen(turns[tick]!)).map((turns) => turns[tick]!);
+    const open = missedAt(tick, choice, runs);
     if (open.length > 0) missed.set(tick, open);
   }
   const stretches = Map.groupBy(missed.keys(), (tick, index) => tick - index).values();
+  const turnsIn = (ticks: number[]): number => ticks.reduce((sum, tick) => sum + missed.get(tick)!.length, 0);
   return [...[...missed.keys()].map((tick) => [tick]), ...stretches]
-    .map((ticks) => ({ ticks, open: ticks.flatMap((tick) => missed.get(tick)!) }))
-    .filter(({ open }) => (1 - choice.odds / 2) ** open.length < luckMax);
+    .filter((ticks) => (1 - choice.odds / 2) ** turnsIn(ticks) < luckMax)
+    .map((ticks) => ({ ticks, open: ticks.flatMap((tick) => missed.get(tick)!) }));
+}
+
+/** The turns that could have made the choice at this tick. Empty if any of them did. */
+function missedAt(tick: number, choice: Choice, runs: readonly (readonly Turn[])[]): Turn[] {
+  const open: Turn[] = [];
+  for (const turns of runs) {
+    const turn = turns[tick]!;
+    if (!choice.isOpen(turn)) continue;
+    if (choice.isMade(turn)) return [];
+    open.push(turn);
+  }
+  return open;
 }
 
 /** Odds may be uneven and may vary, so this expects only half of the simulation's own, or of equal odds if that is less. */
