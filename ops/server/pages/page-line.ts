@@ -2,6 +2,7 @@
  * Lets a page process work on a few requests at a time. If it began them all, a rush would finish together at its end,
  * nobody could go first, and the collector would copy every half-rendered page again and again.
  */
+import { performance as nodePerformance } from 'node:perf_hooks';
 
 /** Enough to keep one thread busy while some wait for the database. */
 export const placesMax = 4;
@@ -16,8 +17,8 @@ export type JoinLine = (begin: () => void, goesFirst: boolean) => () => void;
 
 /** Returns a function that says how much of the time since then the event loop has worked, from 0 to 1. */
 function watchEventLoop(): () => number {
-  const before = performance.eventLoopUtilization();
-  return () => performance.eventLoopUtilization(before).utilization;
+  const before = nodePerformance.eventLoopUtilization();
+  return () => nodePerformance.eventLoopUtilization(before).utilization;
 }
 
 export function createPageLine(watch = watchEventLoop): JoinLine {
