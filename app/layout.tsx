@@ -1,5 +1,5 @@
 import './globals.css';
-import type { Metadata, Viewport } from 'next';
+import type { Metadata } from 'next';
 import { cookies, headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { sessionCookie } from '#server/requests/session/session-cookie.ts';
@@ -25,26 +25,29 @@ export async function generateMetadata(): Promise<Metadata> {
     title: { default: 'Quorum Dojo', template: '%s · Quorum Dojo' },
     description:
       'Practise distributed systems patterns with timed code katas, judged on replayable executions with injected faults.',
-    icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' }, apple: '/apple-touch-icon.png' },
-    manifest: '/manifest.webmanifest',
     // No previewer is signed in, and Next copies all of this for every segment of every page.
     openGraph: (await cookies()).has(sessionCookie().name) ? null : preview,
   };
 }
 
-export const viewport: Viewport = {
-  colorScheme: 'light dark',
-  themeColor: [
-    { media: '(prefers-color-scheme: light)', color: '#ffffff' },
-    { media: '(prefers-color-scheme: dark)', color: '#141a21' },
-  ],
-};
+/** Not part of the metadata, which Next works out and sends again with every link that is followed. */
+const constantTags = (
+  <>
+    <link rel="icon" href="/icon.svg" type="image/svg+xml" />
+    <link rel="apple-touch-icon" href="/apple-touch-icon.png" />
+    <link rel="manifest" href="/manifest.webmanifest" />
+    <meta name="color-scheme" content="light dark" />
+    <meta name="theme-color" media="(prefers-color-scheme: light)" content="#ffffff" />
+    <meta name="theme-color" media="(prefers-color-scheme: dark)" content="#141a21" />
+  </>
+);
 
 /** The scheme a learner chose is in a cookie, so that the server's first bytes already carry it and nothing flashes. */
 export default async function RootLayout({ children }: { children: ReactNode }) {
   const theme = readTheme((await cookies()).get(themeCookie)?.value);
   return (
     <html lang="en" className={fontVariables} data-theme={theme === 'system' ? undefined : theme}>
+      <head>{constantTags}</head>
       <body>
         <NoScriptsBar />
         <OlderBrowserBar headers={await headers()} />

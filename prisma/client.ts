@@ -5,12 +5,16 @@ import { poolMs, poolOptions, poolSize } from './connection.ts';
 import { Prisma, PrismaClient } from './generated/client.ts';
 import type { Program } from './time-limits.ts';
 
+type Statement = { text: string; values?: unknown[] };
+
 export type Database = PrismaClient & {
   /**
    * As `$queryRaw`, on the same pool, but without Prisma's layers, which cost more CPU time than a small statement. It is
-   * for the reads that most pages make. A `bigint` or `numeric` arrives as text, and errors are the driver's.
+   * for those that a whole class causes. A `bigint` or `numeric` arrives as text, and errors are the driver's.
    */
   $select<Rows extends readonly unknown[]>(strings: TemplateStringsArray, ...values: unknown[]): Promise<Rows>;
+  /** The same for a statement that is already written, and with the driver's whole result. */
+  $send<Row extends object>(statement: Statement): Promise<pg.QueryResult<Row>>;
 };
 
 /** A long list of values gives a statement a text that may never come again. */
@@ -54,11 +58,11 @@ export function createPrisma(databaseUrl: string, program: Program = 'command', 
   // Outside production, the default format would capture a stack for every statement.
   const client = new PrismaClient({ adapter, transactionOptions, errorFormat: 'minimal' });
 
-  async function $select<Rows>(strings: TemplateStringsArray, ...parts: unknown[]): Promise<Rows> {
+  async function $send<Row extends object>({ text, values = [] }: Statement): Promise<pg.QueryResult<Row>> {
     if (adapter.pool === undefined || adapter.pool.ending) await client.$connect();
-    const { text, values } = Prisma.sql(strings, ...parts);
-    const { rows } = await adapter.pool!.query({ text, values, name: prepares ? nameOf(text, values) : '' });
-    return rows as Rows;
+    return adapter.pool!.query<Row>({ text, values, name: prepares ? nameOf(text, values) : '' });
   }
-  return Object.assign(client, { $select });
+  const $select = async <Rows>(strings: TemplateStringsArray, ...parts: unknown[]): Promise<Rows> =>
+    (await $send(Prisma.sql(strings, ...parts))).rows as Rows;
+  return Object.assign(client, { $select, $send });
 }

@@ -27,18 +27,7 @@ export interface Limiter {
 }
 
 /** Implements the one node-postgres method that RateLimiterPostgres calls, on the site's own pool. */
-const prismaAsPool = {
-  async query({ text, values = [] }: { text: string; values?: unknown[] }) {
-    const rows = await database().$queryRawUnsafe<Record<string, unknown>[]>(text, ...values);
-    return { rows: rows.map(withNumbers), rowCount: rows.length };
-  },
-};
-
-/** The library does arithmetic on `expire`, which Prisma returns as a bigint. */
-const withNumbers = (row: Record<string, unknown>): Record<string, unknown> =>
-  Object.fromEntries(
-    Object.entries(row).map(([name, value]) => [name, typeof value === 'bigint' ? Number(value) : value]),
-  );
+const pool = { query: (statement: Prisma.Sql) => database().$send(statement) };
 
 /**
  * Allows `tries` per window of `seconds`, which starts at the first try. It does not touch the database before then.
@@ -47,7 +36,7 @@ export const createLimiter = (name: string, tries: number, seconds: number): Lim
   limiterOf(
     () =>
       new RateLimiterPostgres({
-        storeClient: prismaAsPool,
+        storeClient: pool,
         storeType: 'pool',
         tableName: 'RateLimit',
         tableCreated: true,

@@ -33,7 +33,7 @@ export type Written = AttemptFacts & { replaced: boolean };
  * rows are locked. It also leaves out all but the first of each account.
  */
 export async function writeSaves(saves: readonly QuickSave[], waits: boolean): Promise<(Written | null)[]> {
-  const rows = await database().$queryRaw<(Written & { place: number })[]>(statement(saves, waits));
+  const { rows } = await database().$send<Written & { place: number }>(statement(saves, waits));
   const written = new Map(rows.map(({ place, ...row }) => [place, row]));
   return saves.map((_save, place) => written.get(place) ?? null);
 }

@@ -35,7 +35,7 @@ export async function answerPresence(session: Session | null, request: Request):
 }
 
 async function notePresence(session: Session, at: Date): Promise<Presence> {
-  const [row] = await database().$queryRaw<[Row]>(statement(session, at));
+  const [row] = await database().$select<[Row]>`${statement(session, at)}`;
   if (row.kind !== 'waiting') return { kind: row.kind };
   return { kind: 'waiting', serverNow: at.getTime(), deadlineAt: row.deadlineAt.getTime(), notice: noticeOf(row) };
 }
