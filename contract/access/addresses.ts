@@ -97,6 +97,8 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
 
   // Starts an exam or a trial, and holds a session that must wait. With nothing to start, the page leads home.
   '/exam': despiteExam(page({}, 'elsewhere')),
+  // Its answer says whether this account may start, as that of exam/postExamStart does.
+  'POST /api/exam/start': despiteExam(accountsApi),
   'POST /api/exam/presence': despiteExam(accountsApi),
 
   // askForLevel (level/policy.ts) decides. In these rows nobody has passed, and the cohort keeps levels closed.

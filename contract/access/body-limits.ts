@@ -52,6 +52,7 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/v1/cohorts/[id]/katas': pushLimit,
   'POST /api/runs': workLimit,
   'POST /api/inspections': sourceLimit,
+  'POST /api/exam/start': usualLimit,
   'POST /api/exam/presence': usualLimit,
   'POST /api/levels/[kata]/[level]/wins': usualLimit,
   'POST /api/levels/[kata]/[level]/positions': usualLimit,

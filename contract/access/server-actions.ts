@@ -154,8 +154,7 @@ export const serverActions = {
   'gradebook/checkArchiving': doneBy(managers),
   'gradebook/checkGradebook': doneBy(managers),
 
-  // A learner starts a sitting, and a manager a trial: readTerms (exam/terms.ts). During an exam, both only lead to it.
-  'exam/beginExam': despiteExam(doneBy(['owner', 'classmate', ...managers])),
+  // A learner starts a sitting, and a manager a trial: exam/admission.ts. During an exam, it only leads there.
   'exam/postExamStart': despiteExam(doneBy(['owner', 'classmate', ...managers])),
 
   // Other dates, and an exam's room: selectManagedCohort (cohort/managed.ts).

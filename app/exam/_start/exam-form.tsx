@@ -1,10 +1,11 @@
 'use client';
 /** The language, the room code and the one button. The browser can post it before the page's scripts have loaded. */
+import { beginExam } from './begin-exam.ts';
 import { useWayIntoExam } from '#ui/exam/use-way-into-exam.ts';
 import { useActionState, useId, useRef, useState, type Ref } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { beginExam, postExamStart } from '#server/work/exam/actions.ts';
+import { postExamStart } from '#server/work/exam/actions.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { LanguageField } from '#ui/attempt/start/language-field.tsx';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
@@ -24,11 +25,6 @@ interface ExamFormProps {
   leads: boolean;
 }
 
-const unanswered = {
-  kind: 'refused',
-  message: 'The server didn’t answer. Try again: if your exam has started, the button takes you to it.',
-} as const;
-
 export function ExamForm({ kata, offer, usual, leads }: ExamFormProps) {
   const staysId = useId();
   const code = useRef<HTMLInputElement>(null);
@@ -43,7 +39,7 @@ export function ExamForm({ kata, offer, usual, leads }: ExamFormProps) {
     setSending(true);
     setRefusal(null);
     const request = { cohort: offer.cohort.id, title: offer.title, code: code.current?.value, language };
-    const answer = await beginExam(request).catch(() => unanswered);
+    const answer = await beginExam(request);
     if (answer.kind === 'elsewhere') return location.replace('/exam');
     if (answer.kind !== 'refused') return goIntoExam(`/katas/${answer.attempt.kata}?language=${language}#begun`);
     setSending(false);

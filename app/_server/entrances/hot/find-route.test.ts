@@ -4,15 +4,26 @@ import { fromThisMachineHeader } from '#contract/site/site-process.ts';
 import { findRoute } from './find-route.ts';
 import { askRoute } from './testing/ask-route.ts';
 
-test.each(['/api/health', '/api/%68ealth', '/api/drafts/a%2Fb', '/api/drafts/leisure', '/api/drafts/leisure/a/b'])(
-  '%s is answered without Next',
-  (path) => expect(findRoute(path)).not.toBeNull(),
-);
+test.each([
+  '/api/health',
+  '/api/%68ealth',
+  '/api/drafts/a%2Fb',
+  '/api/drafts/leisure',
+  '/api/drafts/leisure/a/b',
+  '/api/auth/callback/credentials',
+])('%s is answered without Next', (path) => expect(findRoute(path)).not.toBeNull());
 
-test.each(['/', '/api/ready', '/API/health', '/api/health/', '/api%2Fhealth', '/api/drafts/', '/api/drafts/leisure/a'])(
-  '%s is left to Next',
-  (path) => expect(findRoute(path)).toBeNull(),
-);
+test.each([
+  '/',
+  '/api/ready',
+  '/API/health',
+  '/api/health/',
+  '/api%2Fhealth',
+  '/api/drafts/',
+  '/api/drafts/leisure/a',
+  '/api/auth',
+  '/api/auth/csrf/',
+])('%s is left to Next', (path) => expect(findRoute(path)).toBeNull());
 
 test.each([
   ['OPTIONS', '/api/drafts/x', 204, 'GET, HEAD, OPTIONS, PUT'],

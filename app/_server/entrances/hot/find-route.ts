@@ -20,11 +20,13 @@ export function findRoute(pathname: string): Answer | null {
 }
 
 function paramsOf(segments: string[], asked: string[]): Params | null {
-  if (segments.length !== asked.length) return null;
+  const takesRest = segments.at(-1)!.startsWith('[...');
+  if (takesRest ? asked.length < segments.length : asked.length !== segments.length) return null;
   const params: Record<string, string> = {};
   for (const [index, segment] of segments.entries()) {
     const given = asked[index]!;
-    if (segment.startsWith('[') && given !== '') params[segment.slice(1, -1)] = given;
+    if (segment.startsWith('[...') && asked.at(-1) !== '') params[segment.slice(4, -1)] = asked.slice(index).join('/');
+    else if (/^\[\w/.test(segment) && given !== '') params[segment.slice(1, -1)] = given;
     else if (segment !== given) return null;
   }
   return params as Params;

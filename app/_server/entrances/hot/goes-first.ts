@@ -30,8 +30,7 @@ function count(accountId: string, change: 1 | -1): number {
 
 /** Tells `answer` whether the request with these cookies goes first. Its page still checks the session. */
 export async function inItsTurn(cookies: string | null, answer: (goesFirst: boolean) => Promise<void>): Promise<void> {
-  const token = tokenIn(cookies);
-  const session = token === undefined ? null : await sessionIn(token);
+  const session = await sessionIn(tokenIn(cookies));
   if (session === null) return answer(false);
   const { accountId } = session;
   try {

@@ -2,6 +2,8 @@
  * The routes that the site's front process answers itself, so that they never wait for a page to render. Nothing that
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
+import { answerAuth, answerSession } from '../sign-in/requests.ts';
+import { answerExamStart } from '#server/work/exam/start-request.ts';
 import type { Front } from '#contract/site/site-process.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
@@ -23,7 +25,7 @@ import { jobEvents } from '#server/work/submission/events.ts';
 import { answerSubmit, answerSubmissionList } from '#server/work/submission/requests.ts';
 
 /** A route gets only the parameters that its address names. */
-export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug', string>;
+export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug' | 'nextauth', string>;
 
 export type HotRoute = (request: Request, params: Params, front: Front) => Promise<Response>;
 
@@ -31,6 +33,11 @@ const signed =
   (answer: (session: Session | null, params: Params, request: Request) => Promise<Response>): HotRoute =>
   (request, params) =>
     withSession(request, (session) => answer(session, params, request));
+
+const auth: HotRoute = (request, { nextauth }) => {
+  const path = nextauth.split('/');
+  return path[0] === 'session' ? withSession(request, answerSession) : answerAuth(request, path);
+};
 
 export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   // Not server actions, which run one at a time, break on deployment and cannot outlive their page.
@@ -48,6 +55,11 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'GET /api/attempts/[id]': signed((session, { id }) => attemptNow(session, id)),
   'GET /api/exam/due': signed(answerDue),
   'POST /api/exam/presence': signed((session, _params, request) => answerPresence(session, request)),
+
+  // A whole hall asks for these within a minute, and the way through Next would cost more than their own work.
+  'GET /api/auth/[...nextauth]': auth,
+  'POST /api/auth/[...nextauth]': auth,
+  'POST /api/exam/start': signed((session, _params, request) => answerExamStart(session, request)),
 
   // All streams are here, so one process counts them and holds the site's one LISTEN connection.
   'GET /api/attempts/[id]/events': signed((session, { id }, request) => attemptEvents(session, id, request)),
@@ -69,8 +81,7 @@ export async function withSession(
   request: Request,
   answer: (session: Session | null) => Promise<Response>,
 ): Promise<Response> {
-  const token = tokenIn(request.headers.get('cookie'));
-  const session = token === undefined ? null : await sessionIn(token);
+  const session = await sessionIn(tokenIn(request.headers.get('cookie')));
   if (session === null || !isDueForRenewal(session, now())) return answer(session);
   const [response, cookie] = await Promise.all([answer(session), renew(session, request)]);
   if (cookie !== null) response.headers.append('Set-Cookie', cookie);

@@ -1,5 +1,6 @@
 'use server';
 /** The account pages' forms. */
+import { cookies } from 'next/headers';
 import { z } from 'zod';
 import { emailSchema, nameSchema, newPasswordSchema, proofSchema } from '#contract/account/fields.ts';
 import { setPassword } from '#domain/account/set-password.ts';
@@ -74,7 +75,7 @@ export const signOutEverywhere = formAction({
   who: requireActor,
   async act(actor) {
     await endSessions(database(), actor.id);
-    await markSignedOut(true);
+    markSignedOut(await cookies(), true);
     return { kind: 'done', message: 'Signed out everywhere.' };
   },
 });

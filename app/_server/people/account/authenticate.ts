@@ -2,6 +2,9 @@
  * Checks an email and password. It slows guessers down, takes equally long for unknown emails, and never locks the
  * owner out.
  */
+import pLimit from 'p-limit';
+import type { Account } from '#prisma/generated/client.ts';
+import type { Taken } from '#server/requests/limit/limiter.ts';
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import { emailSchema, givenPasswordSchema } from '#contract/account/fields.ts';
@@ -15,6 +18,9 @@ import { freeTries, slowDownMs } from '#server/requests/limit/slow-down.ts';
 import type { KnownBrowser } from '#server/requests/session/known-browser.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
+
+/** Anybody can send passwords, and they must leave the front's connections and threads free for saves. */
+const inTurn = pLimit(2);
 
 export type Authentication = { kind: 'authenticated'; accountId: string; sessionVersion: number } | Refused;
 
@@ -35,9 +41,23 @@ export async function authenticate(
   const credentials = credentialsSchema.safeParse(given);
   if (!credentials.success) return refused(credentials.error.issues[0]!.message);
   const { email, password } = credentials.data;
-  const account = await database().account.findUnique({ where: { email, removedAt: null } });
-  const isKnown = account !== null && browser !== null && browser.accounts.includes(account.id);
+  const tried = await inTurn(() => countTry(email, address, browser));
+  if (tried.kind === 'refused') return tried;
+  if (tried.delayMs > 0) await wait(tried.delayMs);
+  return inTurn(() => checkPassword(tried, password, purpose));
+}
 
+interface CountedTry extends Extract<Taken, { kind: 'taken' }> {
+  account: Pick<Account, 'id' | 'operator' | 'passwordHash' | 'passwordAskedAt' | 'sessionVersion'> | undefined;
+  delayMs: number;
+  refund(): Promise<unknown>;
+}
+
+async function countTry(email: string, address: string, browser: KnownBrowser | null): Promise<CountedTry | Refused> {
+  const [account] = await database().$select<CountedTry['account'][]>`
+    select id, operator, "passwordHash", "passwordAskedAt", "sessionVersion"
+    from "Account" where email = ${email} and "removedAt" is null`;
+  const isKnown = account !== undefined && browser !== null && browser.accounts.includes(account.id);
   const [limiter, key] = isKnown
     ? [limits.signInByBrowser, `${browser.id} ${account.id}`]
     : [limits.signInByEmailAndAddress, emailKey(`${email} ${address}`)];
@@ -48,18 +68,26 @@ export async function authenticate(
         ? `Too many tries for this email. ${tryAgainIn(taken.retryInMs)}.`
         : `Too many tries for this email from your network. ${tryAgainIn(taken.retryInMs)}, or use a browser you’ve signed in with before.`,
     );
-  const giveBack = isKnown ? async () => undefined : await slowDown(email, address);
+  const slowed = isKnown ? null : await slowDown(email, address);
+  const refund = () => Promise.all([limiter.forget(key), slowed?.refund()]);
+  return { ...taken, account, delayMs: slowed?.delayMs ?? 0, refund };
+}
 
-  const isUsable = account !== null && (purpose === 'link' || mayUsePassword(account));
+async function checkPassword(
+  tried: CountedTry,
+  password: string,
+  purpose: 'sign-in' | 'link',
+): Promise<Authentication> {
+  const { account, left, resetsInMs } = tried;
+  const isUsable = account !== undefined && (purpose === 'link' || mayUsePassword(account));
   if (!(await verifyPassword(account?.passwordHash ?? null, password)) || !isUsable) {
-    const { left, resetsInMs } = taken;
     const rest =
       left === 0
         ? `No tries left. ${tryAgainIn(resetsInMs)}.`
         : `${left} ${left === 1 ? 'try' : 'tries'} left in the next ${inWords(resetsInMs)}.`;
     return refused(`Incorrect email or password. ${rest}`);
   }
-  await Promise.all([limiter.forget(key), giveBack()]);
+  await tried.refund();
   // The user asked for a new password but has remembered the old one.
   if (account.passwordAskedAt !== null)
     await database().account.update({ where: { id: account.id }, data: { passwordAskedAt: null } });
@@ -80,16 +108,18 @@ export async function forgetTries(
 }
 
 /**
- * Delays the request in proportion to earlier failures, whether at one account from many addresses or at many accounts
+ * A delay in proportion to earlier failures, whether at one account from many addresses or at many accounts
  * from one. These counts never refuse a try, because that would also lock out the account's owner and everyone else
  * behind the address.
  */
-async function slowDown(email: string, address: string): Promise<() => Promise<unknown>> {
+async function slowDown(email: string, address: string): Promise<Pick<CountedTry, 'delayMs' | 'refund'>> {
   const key = emailKey(email);
   const [ofAccount, ofAddress] = await Promise.all([
     limits.signInsOfAccount.take(key),
     limits.signInsOfAddress.take(address),
   ]);
-  await wait(Math.max(slowDownMs(ofAccount, freeTries.account), slowDownMs(ofAddress, freeTries.address)));
-  return () => Promise.all([limits.signInsOfAccount.giveBack(key), limits.signInsOfAddress.giveBack(address)]);
+  return {
+    delayMs: Math.max(slowDownMs(ofAccount, freeTries.account), slowDownMs(ofAddress, freeTries.address)),
+    refund: () => Promise.all([limits.signInsOfAccount.giveBack(key), limits.signInsOfAddress.giveBack(address)]),
+  };
 }

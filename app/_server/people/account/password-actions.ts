@@ -1,5 +1,6 @@
 'use server';
 /** The forms for a user who has lost their password. */
+import { cookies } from 'next/headers';
 import { z } from 'zod';
 import { emailSchema, newPasswordSchema } from '#contract/account/fields.ts';
 import { usePasswordLink } from '#domain/account/password-link.ts';
@@ -36,7 +37,7 @@ export const setPasswordByLink = formAction({
     // A user who forgot their password has often used up their tries.
     await Promise.all([
       limits.passwordLinksByAddress.giveBack(address),
-      forgetTries({ id: link.accountId, email: link.email }, address, await thisBrowser()),
+      forgetTries({ id: link.accountId, email: link.email }, address, await thisBrowser(await cookies())),
     ]);
     return { kind: 'done', message: 'Your new password is set.' };
   },

@@ -1,5 +1,6 @@
 'use server';
 /** The forms that create, link and unlink an account. The field `arrival` names the person whom the form showed. */
+import { cookies } from 'next/headers';
 import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
@@ -47,7 +48,7 @@ export const linkSignOn = arrivalAction({
 });
 
 async function linkByPassword(credentials: unknown, address: string, person: Person): Promise<Linking> {
-  const proof = await authenticate(credentials, address, await thisBrowser(), 'link');
+  const proof = await authenticate(credentials, address, await thisBrowser(await cookies()), 'link');
   return proof.kind === 'refused' ? proof : linkAccount(proof.accountId, person);
 }
 

@@ -1,10 +1,12 @@
 /** How every successful sign-on or launch ends. */
+import { examSessionId } from '#server/requests/session/actor.ts';
+import { cookies } from 'next/headers';
 import { usualHours } from '#contract/installation/sign-on-settings.ts';
 import { hourMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { endSession } from '#server/requests/session/end-sessions.ts';
-import { beginSession, currentSession, examSessionId } from '#server/requests/session/session.ts';
+import { beginSession, currentSession } from '#server/requests/session/session.ts';
 import { markSignedOut } from '#server/requests/session/shared-computer.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { keepSignOn } from './identities.ts';
@@ -16,7 +18,7 @@ export const newFixedEnd = (): Date => new Date(now().getTime() + (signOnSetting
 export async function enter(accountId: string, person: Person): Promise<void> {
   const earlier = await currentSession();
   await keepSignOn(accountId, person);
-  if (await examSessionId(accountId)) return;
+  if (await examSessionId(earlier, accountId)) return;
   // If they had asked the operator for a password, they are no longer locked out.
   const { sessionVersion } = await database().account.update({
     where: { id: accountId },
@@ -24,5 +26,5 @@ export async function enter(accountId: string, person: Person): Promise<void> {
   });
   await beginSession(accountId, sessionVersion, newFixedEnd());
   if (earlier !== null) await endSession(database(), earlier);
-  await markSignedOut(false);
+  markSignedOut(await cookies(), false);
 }

@@ -2,6 +2,7 @@
  * The two routes: to the provider, and back. Any site can link to them, so they only sign in or confirm a person who is
  * linked already. Creating, linking and joining each take a form.
  */
+import { cookies } from 'next/headers';
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { ownPath, signInPath } from '#contract/account/own-path.ts';
@@ -54,10 +55,10 @@ async function start({ searchParams }: URL): Promise<string> {
   if (session === null && purpose === 'prove') return signInPath(to);
   if ((await limits.signOnByAddress.take((await anybody()).address)).kind === 'exceeded')
     return refuse({ problem: 'busy', step: 'start', detail: 'One network began too many sign-ons.' }, to);
-  const fresh = purpose !== 'enter' || (await hasSignedOut());
+  const fresh = purpose !== 'enter' || hasSignedOut(await cookies());
   const asked = await askProvider(settings, fresh).catch((error: unknown) => failureOf(error, 'discovery'));
   if ('problem' in asked) return refuse(asked, to);
-  if (purpose === 'switch') await dropArrival();
+  if (purpose === 'switch') dropArrival(await cookies());
   await keepTrip({ ...asked.checks, purpose, to, askedAtMs: now().getTime(), ...(purpose === 'link' && { reset }) });
   return asked.url.href;
 }

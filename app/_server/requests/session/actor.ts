@@ -53,6 +53,15 @@ export async function actorOf(session: Session | null, during: DuringExam = 'clo
   return actor && passesExamGate(actor, during) ? actor : null;
 }
 
+/**
+ * The id of a browser's session, if the account's exam runs in it. Signing in again, from a tab that was left open, must
+ * keep that session, because a new one would wait for an instructor.
+ */
+export async function examSessionId(session: Session | null, accountId: string): Promise<string | undefined> {
+  const actor = await actorOf(session, 'open');
+  return actor?.id === accountId && actor.seat?.isHere ? actor.sessionId : undefined;
+}
+
 /** The running exam of the row `"Account"`. The index `Attempt_running_exam_key` allows at most one, and finds it. */
 export const runningExam = Prisma.sql`from "Attempt" as exam
   where exam."accountId" = "Account".id and exam.sitting is not null and exam."endedAt" is null`;

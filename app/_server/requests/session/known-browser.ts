@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { cookies } from 'next/headers';
+import type { CookieJar } from './cookie-jar.ts';
 import { daySeconds } from '#contract/time-units.ts';
 import { seal, unseal } from './sealed.ts';
 import { sessionCookie } from './session-cookie.ts';
@@ -43,12 +43,12 @@ export function sealBrowser(before: KnownBrowser | null, accountId: string): Pro
 }
 
 /** Returns null if the request has no valid known-browser cookie. */
-export const thisBrowser = async (): Promise<KnownBrowser | null> =>
-  openBrowser((await cookies()).get(browserCookieName)?.value);
+export const thisBrowser = (jar: CookieJar): Promise<KnownBrowser | null> =>
+  openBrowser(jar.get(browserCookieName)?.value);
 
 /** Adds the account to the cookie. Call it after a successful sign-in. */
-export async function rememberBrowser(accountId: string): Promise<void> {
-  (await cookies()).set(browserCookieName, await sealBrowser(await thisBrowser(), accountId), {
+export async function rememberBrowser(jar: CookieJar, accountId: string): Promise<void> {
+  jar.set(browserCookieName, await sealBrowser(await thisBrowser(jar), accountId), {
     ...sessionCookie().options,
     maxAge: browserMaxAgeSeconds,
   });

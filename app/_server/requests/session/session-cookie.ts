@@ -1,4 +1,5 @@
 /** The cookie that carries a session. next-auth sets it at sign-in, and pages and hot routes renew it. */
+import { cookieLine, cookiesIn } from './cookie-jar.ts';
 import { now } from '#domain/clock.ts';
 import { sessionMaxAgeSeconds, openToken, type Session } from './session-token.ts';
 
@@ -17,20 +18,13 @@ export function sessionSecret(): string {
   return secret;
 }
 
-/** The token in a Cookie header. Of several it takes the last, as Next does, so that pages and routes agree. */
-export function tokenIn(cookies: string | null): string | undefined {
-  const start = `${sessionCookie().name}=`;
-  return cookies
-    ?.split(/; */)
-    .findLast((cookie) => cookie.startsWith(start))
-    ?.slice(start.length);
-}
+/** The token in a Cookie header. */
+export const tokenIn = (header: string | null): string | undefined => cookiesIn(header).get(sessionCookie().name);
 
 /** A Set-Cookie header for a new token. */
 export function cookieFor(token: string): string {
   const { name, options } = sessionCookie();
-  const flags = `${options.secure ? 'Secure; ' : ''}HttpOnly; SameSite=${options.sameSite}`;
-  return `${name}=${token}; Path=${options.path}; Max-Age=${sessionMaxAgeSeconds}; ${flags}`;
+  return cookieLine(name, token, { ...options, maxAge: sessionMaxAgeSeconds });
 }
 
 /** About a kilobyte each. */
@@ -40,7 +34,8 @@ const rememberedMax = 10_000;
 const remembered = new Map<string, Session>();
 
 /** Null unless we sealed the token and it is unexpired. Only the database knows whether the session has ended. */
-export async function sessionIn(token: string): Promise<Session | null> {
+export async function sessionIn(token: string | undefined): Promise<Session | null> {
+  if (token === undefined) return null;
   const known = remembered.get(token);
   if (known !== undefined && known.endsAt > now()) return known;
   remembered.delete(token);

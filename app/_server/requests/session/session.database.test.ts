@@ -1,13 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { decode, encode } from 'next-auth/jwt';
-import { NextRequest } from 'next/server';
+import { encode } from 'next-auth/jwt';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { GET } from '#app/api/auth/[...nextauth]/route.ts';
 import { dayMs, hourMs } from '#contract/time-units.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 import { database } from '#server/database.ts';
 import { askRoute } from '#server/entrances/hot/testing/ask-route.ts';
-import { authOptions } from '#server/people/account/auth-options.ts';
+import { postAuth } from '#server/entrances/sign-in/testing/post-auth.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { endAttempt, startAttempt } from '#server/work/attempt/actions.ts';
 import { submitSolution } from '#server/work/submission/actions.ts';
@@ -71,10 +69,8 @@ const save = async (attempt: string, base: number): Promise<Response> => {
   return response;
 };
 
-/** Runs our part of a sign-out. next-auth does the rest. */
 async function signOut(): Promise<void> {
-  const token = (await decode({ token: browser.cookie!.value, secret }))!;
-  await authOptions().events!.signOut!({ token, session: undefined as never });
+  await postAuth('signout', {}, `quorum-dojo=${browser.cookie!.value}`);
   browser.cookie = null;
 }
 
@@ -168,18 +164,19 @@ describe('a session', () => {
   it('next-auth’s session route reports a live session and renews it', async () => {
     const accountId = await signedIn();
     const asked = async (): Promise<unknown> => {
-      const request = new NextRequest('http://dojo.test/api/auth/session');
-      return (await GET(request, { params: Promise.resolve({ nextauth: ['session'] }) })).json();
+      const answer = await askRoute('/api/auth/session', {
+        headers: { cookie: `quorum-dojo=${browser.cookie!.value}` },
+      });
+      return { ...(await answer.json()), isRenewed: answer.headers.has('set-cookie') };
     };
     after(10 * dayMs);
     const expires = new Date(signedInAt + 40 * dayMs).toISOString();
-    expect(await asked()).toEqual({ accountId, version: 1, expires });
+    expect(await asked()).toEqual({ accountId, version: 1, expires, isRenewed: true });
     const { cookie } = browser;
     await signOut();
     browser.cookie = cookie;
     after(12 * dayMs);
-    expect(await asked()).toEqual({});
-    expect(browser.sets).toBe(1);
+    expect(await asked()).toEqual({ isRenewed: false });
   });
 
   it.each([

@@ -40,16 +40,6 @@ export async function currentCaller(during: DuringExam = 'closed'): Promise<Call
   return atExamGate(found.actor, during);
 }
 
-/**
- * The body for next-auth's session endpoint, or `{}` without a session. We answer it because next-auth would renew any
- * cookie, even that of an ended session.
- */
-export async function tellSession(): Promise<{ expires?: Date; accountId?: string; version?: number }> {
-  if ((await currentCaller('open')) === null) return {};
-  const { endsAt, accountId, version } = (await ownSession())!;
-  return { expires: endsAt, accountId, version };
-}
-
 /** The user who requests a page that also opens for visitors, or null. Redirects to their exam if it keeps them out. */
 export async function optionalActor(during: DuringExam = 'closed'): Promise<Actor | null> {
   const actor = (await present())?.actor ?? null;
@@ -85,7 +75,7 @@ export async function beginSession(accountId: string, sessionVersion: number, en
   const session = { accountId, version: sessionVersion };
   const id = await recordSession(database(), session, (await headers()).get('user-agent'), endsBy);
   setSessionCookie(await cookies(), await sealToken({ ...session, id }, sessionSecret()));
-  await rememberBrowser(accountId);
+  await rememberBrowser(await cookies(), accountId);
 }
 
 /** The fixed end of this browser's session, which a session that replaces it must inherit. */
@@ -110,22 +100,12 @@ async function renew(session: Session): Promise<void> {
 
 /** The session in this browser's cookie. Only the database knows whether it has ended since. */
 async function ownSession(): Promise<Session | null> {
-  const token = (await cookies()).get(sessionCookie().name)?.value;
-  return token === undefined ? null : sessionIn(token);
+  return sessionIn((await cookies()).get(sessionCookie().name)?.value);
 }
 
 function setSessionCookie(jar: Awaited<ReturnType<typeof cookies>>, token: string): void {
   const { name, options } = sessionCookie();
   jar.set(name, token, { ...options, maxAge: sessionMaxAgeSeconds });
-}
-
-/**
- * This browser's session, if the account's exam runs in it. Signing in again, from a tab that was left open, must keep
- * that session, because a new one would wait for an instructor.
- */
-export async function examSessionId(accountId: string): Promise<string | undefined> {
-  const actor = await optionalActor('open');
-  return actor?.id === accountId && actor.seat?.isHere ? actor.sessionId : undefined;
 }
 
 /** The request's session, unless it has ended. It ignores exams, so it is only for signing in and for a known actor. */

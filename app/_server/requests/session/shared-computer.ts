@@ -1,5 +1,5 @@
 /** Stops the next person at a computer from continuing somebody else's sign-on. */
-import { cookies } from 'next/headers';
+import type { CookieJar } from './cookie-jar.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { sessionCookie } from './session-cookie.ts';
 import { sessionMaxAgeSeconds } from './session-token.ts';
@@ -11,16 +11,16 @@ export const signOnCookieName = (step: string): string =>
   `${sessionCookie().options.secure ? '__Host-' : ''}sign-on-${step}`;
 
 /** Forgets an unfinished first sign-on (sign-on/cookies.ts). Every sign-in and sign-out does. */
-export async function dropArrival(): Promise<void> {
+export function dropArrival(jar: CookieJar): void {
   if (signOnSettings() === null) return;
-  (await cookies()).set(signOnCookieName('arrival'), '', { ...sessionCookie().options, maxAge: 0 });
+  jar.set(signOnCookieName('arrival'), '', { ...sessionCookie().options, maxAge: 0 });
 }
 
 /** The provider's own session outlives ours, so without this mark, one click would undo a sign-out. */
-export async function markSignedOut(marked: boolean): Promise<void> {
+export function markSignedOut(jar: CookieJar, marked: boolean): void {
   if (signOnSettings() === null) return;
-  (await cookies()).set(mark, '1', { ...sessionCookie().options, maxAge: marked ? sessionMaxAgeSeconds : 0 });
-  await dropArrival();
+  jar.set(mark, '1', { ...sessionCookie().options, maxAge: marked ? sessionMaxAgeSeconds : 0 });
+  dropArrival(jar);
 }
 
-export const hasSignedOut = async (): Promise<boolean> => (await cookies()).has(mark);
+export const hasSignedOut = (jar: CookieJar): boolean => jar.get(mark) !== undefined;

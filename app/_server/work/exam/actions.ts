@@ -1,15 +1,10 @@
 'use server';
-/** The server actions that start an exam, or an instructor's trial of it. */
+/** Starts an exam, or an instructor's trial of it, from a page whose scripts have not loaded. */
 import { redirect } from 'next/navigation';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { Refused } from '#server/refusal.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { startExam, startExamByForm, type ExamRequest, type ExamStarted } from './start-exam.ts';
-
-/** A second click, or a second browser, must be led to the exam that has just begun, so any session may ask. */
-export async function beginExam(input: ExamRequest): Promise<ExamStarted> {
-  return startExam(await currentCaller('open'), input);
-}
+import { startExamByForm } from './start-exam.ts';
 
 /** The form is rendered anew, and must keep the learner's choice. */
 type PostRefused = Refused & { language: Language | undefined };

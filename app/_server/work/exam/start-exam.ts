@@ -1,4 +1,5 @@
 /** Starts a learner's sitting of an exam, or a manager's trial of it. Two concurrent starts create one attempt. */
+import type { ExamStarted } from '#contract/exam/start.ts';
 import { z } from 'zod';
 import { findAssignment } from '#content/course/course.ts';
 import { languageSchema } from '#contract/language/languages.ts';
@@ -32,11 +33,7 @@ const examStartSchema = z.object({
 export type ExamRequest = z.input<typeof examStartSchema>;
 type ExamStart = z.output<typeof examStartSchema>;
 
-/** The exam is running in another session. */
-type Elsewhere = { kind: 'elsewhere' };
-type Outcome<Told = Attempt> = { kind: 'started' | 'already-open'; attempt: Told } | Elsewhere | Refused;
-/** The kata's page brings the task, and starts the clock. */
-export type ExamStarted = Outcome<Pick<Attempt, 'id' | 'kata' | 'incident'>>;
+type Outcome = { kind: 'started' | 'already-open'; attempt: Attempt } | { kind: 'elsewhere' } | Refused;
 
 /** A sitting belongs to the actor's session, so a learner must come with one. */
 export const startExam = (actor: Caller, given: unknown): Promise<ExamStarted> =>
@@ -59,8 +56,8 @@ async function startNow(actor: Actor, input: ExamStart): Promise<ExamStarted> {
     );
   const outcome = await (input.code === '' ? open() : limitingGuesses(actor.id, open));
   if (!('attempt' in outcome)) return outcome;
-  const { id, kata, incident } = outcome.attempt;
-  return { kind: outcome.kind, attempt: { id, kata, incident } };
+  const { id, kata } = outcome.attempt;
+  return { kind: outcome.kind, attempt: { id, kata } };
 }
 
 async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor, input: ExamStart): Promise<Outcome> {
@@ -103,5 +100,8 @@ export async function startExamByForm(actor: Caller, data: FormData): Promise<St
   const language = languageSchema.safeParse(data.get('language')).data;
   const answer = await startExam(actor, { ...given, language });
   if (answer.kind === 'refused') return answer;
-  return { kind: 'open', path: answer.kind === 'elsewhere' ? '/exam' : begunPath(answer.attempt, language) };
+  return {
+    kind: 'open',
+    path: answer.kind === 'elsewhere' ? '/exam' : begunPath({ ...answer.attempt, incident: null }, language),
+  };
 }

@@ -1,4 +1,5 @@
 /** A learner's way from an empty browser to the editor. */
+import { examStartPath } from '#contract/exam/start.ts';
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import { timed } from './ledger.ts';
@@ -29,8 +30,12 @@ async function pressStart({ browser, ledger, dialect, kata, language, tour, cand
   const act = (name: string, input: unknown) => browser.act(tour.address, dialect.actionIds.get(name)!, input);
   // The benchmark's exam has no title of its own, and so takes its kata's.
   const exam = dialect.hasExamPage ? { title: findKata(kata)!.title } : { kata };
+  const beginExam = (body: object) =>
+    dialect.actionIds.has('beginExam')
+      ? act('beginExam', body)
+      : browser.json({ method: 'POST', path: examStartPath, body });
   const answer = candidate
-    ? await act('beginExam', { cohort: candidate.cohort, ...exam, code: candidate.roomCode, language })
+    ? await beginExam({ cohort: candidate.cohort, ...exam, code: candidate.roomCode, language })
     : await act('startAttempt', { kata, mode: 'timed', language });
   const started = startedSchema.parse(answer);
   if ('message' in started) throw new Error(started.message);

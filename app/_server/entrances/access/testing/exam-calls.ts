@@ -31,7 +31,6 @@ export const endSitting = (id: string) =>
 const someSitting = async ({ cohort }: Scene) => sittingNow((await someActor()).id, cohort);
 
 export const examCalls = {
-  'exam/beginExam': async (scene) => exam.beginExam({ cohort: (await someExam(scene)).cohort, title }),
   async 'exam/postExamStart'(scene) {
     const data = new FormData();
     data.set('cohort', (await someExam(scene)).cohort);
