@@ -33,6 +33,9 @@ export type Costs = Record<Exclude<RequestKind, 'exam-start'>, Cost> & { 'exam-s
 const mostLearners = 6;
 /** Each makes only one first visit, and the kernel counts in steps of 10 ms. */
 const mostNewcomers = 30;
+/** Over all rounds they make a hall of 300, at the pace at which that arrives within a minute. */
+const mostCandidates = 100;
+const candidateEveryMs = 200;
 /** The first round only warms up. */
 const rounds = 3;
 /** For echoes and clean-ups that follow the last answer. */
@@ -57,6 +60,16 @@ const batches: Record<HabitStep, (learner: Learner, workbench: Workbench) => Req
     return programs.map((work) => () => workbench.submit(edit(work), false));
   },
 };
+
+/** Each leaves again, so that no later report or heartbeat counts. */
+const wayIntoExam = (learner: Learner, index: number): Requests => [
+  async () => {
+    await sleep(index * candidateEveryMs);
+    await openWorkbench(learner);
+    await sleep(settleMs);
+    leave([learner]);
+  },
+];
 
 /** The sites take turns at each batch, so that a busy minute on the machine affects them all. */
 export async function measureCosts(sites: readonly TouredSite[], options: Options): Promise<Costs[]> {
@@ -83,7 +96,7 @@ async function openCosting(site: TouredSite, options: Options) {
   const measured: { kind: RequestKind; count: number; cpuMs: CpuTime; bytes: number }[] = [];
 
   async function batch(kind: RequestKind, counts: boolean): Promise<void> {
-    if (kind === 'first-visit') return letArrive(kind, counts, await newcomers(mostNewcomers));
+    if (kind === 'first-visit') return visitFirst(counts);
     if (kind === 'exam-start') return startExam(counts);
     await measure(
       kind,
@@ -93,22 +106,19 @@ async function openCosting(site: TouredSite, options: Options) {
     );
   }
 
-  async function letArrive(kind: RequestKind, counts: boolean, { everybody }: Class): Promise<void> {
-    await measure(
-      kind,
-      counts,
-      everybody,
-      everybody.map((learner) => [() => openWorkbench(learner)]),
-    );
+  async function visitFirst(counts: boolean): Promise<void> {
+    const { everybody } = await newcomers(mostNewcomers);
+    const lanes = everybody.map((learner) => [() => openWorkbench(learner)]);
+    await measure('first-visit', counts, everybody, lanes);
     leave(everybody);
   }
 
   async function startExam(counts: boolean): Promise<void> {
     if (!site.examTour) return;
-    const hall = await newcomers(mostNewcomers, 'exam');
+    const hall = await newcomers(mostCandidates, 'exam');
     await setExam(site.database, hall, { kata: options.examKata, language: options.language, seconds: 3600 });
     await withoutErrors(site, hall.everybody, openSignIn);
-    await letArrive('exam-start', counts, hall);
+    await measure('exam-start', counts, hall.everybody, hall.everybody.map(wayIntoExam));
     await endExam(site.database, hall);
   }
 
