@@ -23,9 +23,18 @@ export const printableLine = (text: string, unitsMax = 2_000): string =>
  */
 const depthMax = 100;
 
-/** Applies `wellFormed` to every string and key of a JSON value, and limits its depth. */
+/** Applies `wellFormed` to every string and key of a JSON value, and limits its depth. A sound value is not copied. */
 export function wellFormedJson<T>(value: T, unitsMax = 4_000): T {
-  return walk(value, 0) as T;
+  return isSound(value, 0) ? value : (walk(value, 0) as T);
+
+  function isSound(one: unknown, depth: number): boolean {
+    if (typeof one === 'string') return one.length <= unitsMax && one.toWellFormed() === one && !one.includes('\u0000');
+    if (typeof one !== 'object' || one === null) return true;
+    if (depth === depthMax) return false;
+    if (Array.isArray(one)) return one.every((inner) => isSound(inner, depth + 1));
+    for (const key in one) if (!isSound(key, depth) || !isSound(one[key as keyof object], depth + 1)) return false;
+    return true;
+  }
 
   function walk(one: unknown, depth: number): unknown {
     if (typeof one === 'string') return wellFormed(one, unitsMax);

@@ -20,11 +20,10 @@ const isParameter = (segment: string): boolean => segment.startsWith('[');
 
 /** Those with fewer parameters first: /katas/outage-postmortem before /katas/[slug]. */
 const known = [...new Set(Object.keys(addresses).map((address) => address.split(' ').at(-1)!))]
-  .map((name) => ({ name, segments: name.split('/') }))
+  .map((name) => ({ name, segments: name.split('/'), takesRest: name.includes('[...') }))
   .sort((one, other) => one.segments.filter(isParameter).length - other.segments.filter(isParameter).length);
 
-function fits(segments: string[], asked: string[]): boolean {
-  const takesRest = segments.at(-1)!.startsWith('[...');
+function fits({ segments, takesRest }: (typeof known)[number], asked: string[]): boolean {
   if (takesRest ? asked.length < segments.length : asked.length !== segments.length) return false;
   return segments.every((segment, index) => isParameter(segment) || segment === asked[index]);
 }
@@ -46,7 +45,7 @@ export function routeOf(url: string): Route {
   if (url.startsWith('/_next/')) return file;
   const pathname = url.split('?')[0]!;
   const asked = pathname.split('/');
-  const route = known.find(({ segments }) => fits(segments, asked));
+  const route = known.find((one) => fits(one, asked));
   if (route === undefined)
     return /\.[a-z0-9]+$/.test(pathname) ? file : { name: 'unknown', path: 'unknown', kind: 'ordinary' };
   const shown = route.segments.map((segment, index) =>

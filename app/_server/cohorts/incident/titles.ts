@@ -10,6 +10,7 @@ import { listReviewedTitles } from './select-personal.ts';
 
 /** For `incidentName` and `writingName`. `cohortId` leaves out other cohorts' own. Read once per page. */
 export const selectIncidentTitles = cache(async (actor: Actor, cohortId?: string): Promise<IncidentTitles> => {
+  if (actor.siteHasOwnIncidents === false) return {};
   const rows = await database().ownIncident.findMany({
     where: { OR: [{ cohortId, ...knownTo(actor) }, { accountId: actor.id }] },
     select: { id: true, accountId: true, title: true, withdrawnAt: true },

@@ -16,6 +16,8 @@ export type Actor = {
   addedLanguages?: readonly string[];
   /** False if no cohort has a kata of its own, which spares each page a query too. */
   siteHasOwnKatas?: boolean;
+  /** Likewise for incidents outside the catalogue. */
+  siteHasOwnIncidents?: boolean;
   /** The session that made the request. A token has none. */
   sessionId?: string;
   /** Their running exam. Only code that asks for such an actor gets one (`DuringExam`). */
@@ -46,7 +48,8 @@ export async function actorOf(session: Session | null, during: DuringExam = 'clo
   if (session === null) return null;
   const [actor] = await database().$select<Actor[]>`
     select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages",
-      exists (select from "OwnKata") as "siteHasOwnKatas", ${session.id}::text as "sessionId", (
+      exists (select from "OwnKata") as "siteHasOwnKatas", exists (select from "OwnIncident") as "siteHasOwnIncidents",
+      ${session.id}::text as "sessionId", (
         select json_build_object('attempt', exam.id, 'kata', exam.kata,
           'isHere', exam."sessionId" = ${session.id}::uuid) ${runningExam}) as seat
     from "Account" where ${ownsSession(session)}`;

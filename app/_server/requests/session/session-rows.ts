@@ -1,4 +1,5 @@
 /** Stores one row per browser session, so that users can see where they are signed in and end sessions. */
+import type { Database } from '#prisma/client.ts';
 import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
 import { now } from '#domain/clock.ts';
@@ -15,16 +16,16 @@ export function browserName(userAgent: string | null | undefined): string {
 
 /** Begins a session and returns its id, which its cookies carry. `endsBy` is its fixed end (`sessionLasts`). */
 export async function recordSession(
-  database: PrismaClient,
+  database: Database,
   { accountId, version }: Pick<Session, 'accountId' | 'version'>,
   userAgent: string | null | undefined,
   endsBy: Date | null = null,
 ): Promise<string> {
   const id = randomUUID();
   const startedAt = now();
-  await database.session.create({
-    data: { id, accountId, version, browser: browserName(userAgent), startedAt, seenAt: startedAt, endsBy },
-  });
+  await database.$send(Prisma.sql`
+    insert into "Session" (id, "accountId", version, browser, "startedAt", "seenAt", "endsBy")
+    values (${id}, ${accountId}, ${version}, ${browserName(userAgent)}, ${startedAt}, ${startedAt}, ${endsBy})`);
   return id;
 }
 

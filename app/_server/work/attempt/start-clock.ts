@@ -17,7 +17,7 @@ export async function startClock(attempt: AttemptDetail): Promise<AttemptDetail>
   if (!attempt.awaitsTask) return attempt;
   const { id } = attempt;
   const at = now();
-  const [times] = await database().$queryRaw<Times[]>`
+  const [times] = await database().$select<Times[]>`
     with waiting as (
       select "startedAt" as pressed, "leewayMs" * interval '1 ms' as leeway, case
         when "leewayMs" is null or "endedAt" is not null or ${at}::timestamptz not between "startedAt" and "deadlineAt"

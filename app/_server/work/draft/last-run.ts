@@ -40,6 +40,6 @@ export async function answerLastRun(session: Session | null, id: string, request
   if (run === undefined) return plain(400, `Send a language, and a source of at most ${sourceLimitBytes / 1024} KiB.`);
   // A run on the server locks the attempt before it writes the same row, so the other order would deadlock.
   const locked = Prisma.sql`select id from "Attempt" where id = ${id}::uuid and ("end" is null or "end" = 'expired') for update`;
-  await waitingFor(attemptLock(actor.id, id), () => database().$executeRaw(keepingRun(locked, { ...run, createdAt })));
+  await waitingFor(attemptLock(actor.id, id), () => database().$send(keepingRun(locked, { ...run, createdAt })));
   return json(200, {});
 }

@@ -17,12 +17,15 @@ const settingsSchema = () =>
 export type StoredSettings = z.infer<ReturnType<typeof settingsSchema>>;
 export type EditorSettings = StoredSettings & { wordWrap: boolean };
 
+let schema: ReturnType<typeof settingsSchema> | undefined;
+
 /** Validates the stored settings. A bad value falls back to its default without affecting the others. */
 export function readSettings(stored: string | null): StoredSettings {
+  schema ??= settingsSchema();
   try {
-    return settingsSchema().parse(JSON.parse(stored ?? '{}'));
+    return schema.parse(JSON.parse(stored ?? '{}'));
   } catch {
-    return settingsSchema().parse({});
+    return schema.parse({});
   }
 }
 
