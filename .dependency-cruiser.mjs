@@ -170,7 +170,7 @@ export default {
     packages('^app/_server/requests/session/', 'bowser'),
     packages('^app/_server/people/sign-on/', 'openid-client'),
     packages('^app/_server/(work/(attempt|draft)|entrances/hot)/', 'dataloader'),
-    packages('^app/_server/(people/account|work/exam)/', 'p-limit'),
+    packages('^app/_server/(people/account|cohorts/cohort)/', 'p-limit'),
     packages('^app/_server/summaries/installation/', '@prometheus-io/client'),
     packages('^app/_server/cohorts/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
     packages('^app/_server/cohorts/kata/packing/', 'yauzl', 'fflate'),

@@ -1,4 +1,5 @@
 /** A transaction that locks a cohort before any of its rows. The opposite order would deadlock with archiving. */
+import pLimit from 'p-limit';
 import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
@@ -34,9 +35,13 @@ export const tryHoldingCohort = <Answer>(
     return givingWay(transaction, () => change(transaction, cohort?.isOpen ?? false));
   }, patient);
 
+/** A hall starts its exam at one word, and must leave half of the front's connections free for saves. */
+const inTurn = pLimit(5);
+
 /** The same, but it tries again, so `change` may run several times. */
 export const holdCohort: typeof tryHoldingCohort = (cohortId, lock, change) => {
-  const hold = () => whenFree(() => tryHoldingCohort(cohortId, lock, change));
+  const once = () => tryHoldingCohort(cohortId, lock, change);
+  const hold = () => whenFree(lock === 'course' ? () => inTurn(once) : once);
   // Only instructors take these two, and they need their place in PostgreSQL's line to get past a busy class.
   if (lock === 'whole' || lock === 'grades') return hold();
   return waitingFor({ row: Prisma.sql`select from "Cohort" where id = ${cohortId}::uuid`, lock: locks[lock] }, hold);

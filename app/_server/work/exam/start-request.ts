@@ -1,6 +1,4 @@
 /** The route behind the Start button. */
-import { setTimeout as sleep } from 'node:timers/promises';
-import pLimit from 'p-limit';
 import { refused } from '#server/refusal.ts';
 import { json, turnAwayAsJson } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
@@ -8,24 +6,10 @@ import { callerOf, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { startExam } from './start-exam.ts';
 
-/** A hall presses the button at one word, and must leave most of the front's connections free for saves. */
-const inTurn = pLimit(3);
-/** A start that takes longer is waiting for a lock, and lets the next one begin. */
-const turnMs = 500;
-
 /** Answers POST /api/exam/start with an `ExamStarted`. */
 export async function answerExamStart(session: Session | null, request: Request): Promise<Response> {
   if (!isSameOrigin(request)) return json(403, refused('An exam can only be started from this site.'));
   const given: unknown = await request.json().catch(() => undefined);
-  const { answer } = await inTurn(async () => {
-    const answer = start(session, given);
-    await Promise.race([answer, sleep(turnMs, null, { ref: false })]);
-    return { answer };
-  });
-  return answer;
-}
-
-async function start(session: Session | null, given: unknown): Promise<Response> {
   // A second click, or a second browser, must be led to the exam that has just begun, so any session may ask.
   const caller = await callerOf(session, 'open');
   return isActor(caller) ? json(200, await startExam(caller, given)) : turnAwayAsJson(caller);
