@@ -26,7 +26,7 @@ export async function passOn(pages: Pages, { request, body, response }: Exchange
   const address = `${request.method} ${routeOf(request.url!).name}`;
   const deadline = performance.now() + timeoutMs;
   let triesLeft = request.method === 'GET' || request.method === 'HEAD' ? 2 : 1;
-  while (!response.destroyed) {
+  while (!response.destroyed || body.kind === 'read') {
     const target = choose(pages.running(), address);
     const outcome = target === undefined ? 'unsent' : await sendTo(target, { request, body, response });
     if (outcome === 'answered' || response.destroyed) return;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createPageLine, holdMsMax, lookEveryMs, placesMax } from './page-line.ts';
+import { createPageLine, firstInARowMax, holdMsMax, lookEveryMs, placesMax } from './page-line.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -22,6 +22,14 @@ test('an exam’s requests pass the others, and each kind keeps its order', () =
   expect(begun).toEqual(['editor']);
   for (const finish of holders) finish();
   expect(begun).toEqual(['editor', 'room', 'home', 'standing']);
+});
+
+test('an exam’s requests cannot keep the others waiting for ever', () => {
+  const { holders, begun, join } = fullLine();
+  for (let count = 0; count < 20; count += 1) join('editor', true);
+  join('sign-in');
+  for (const finish of holders) finish();
+  expect(begun.indexOf('sign-in')).toBe(firstInARowMax);
 });
 
 test('a page process skips a request whose browser has left', () => {

@@ -9,6 +9,8 @@ export const placesMax = 4;
 export const lookEveryMs = 25;
 /** An export must not hold up the pages behind it. */
 export const holdMsMax = 1000;
+/** After this many have gone first, one of the others does, so that latecomers still get to their exam. */
+export const firstInARowMax = 3;
 /** Below this share of its time at work, the process is only waiting: for a lock, an upload or a slow reader. */
 const busyShareMin = 0.2;
 
@@ -27,15 +29,19 @@ export function createPageLine(watch = watchEventLoop): JoinLine {
   /** With the moment at which each began. */
   const places = new Map<() => void, number>();
   let looking: NodeJS.Timeout | undefined;
+  let firstInARow = 0;
 
   function admit(): void {
-    for (const line of [first, others])
-      for (const begin of line) {
-        if (places.size >= placesMax) return lookSoon();
-        line.delete(begin);
-        places.set(begin, performance.now());
-        begin();
-      }
+    while (first.size + others.size > 0) {
+      if (places.size >= placesMax) return lookSoon();
+      const isOthersTurn = others.size > 0 && (first.size === 0 || firstInARow >= firstInARowMax);
+      firstInARow = isOthersTurn ? 0 : firstInARow + 1;
+      const line = isOthersTurn ? others : first;
+      const begin = line.values().next().value!;
+      line.delete(begin);
+      places.set(begin, performance.now());
+      begin();
+    }
   }
 
   /** A request that loses its place goes on, but no longer keeps another waiting. */
