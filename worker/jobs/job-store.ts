@@ -200,8 +200,9 @@ export async function takeTurn(whose: Whose, { database, workerId, languages }: 
 async function withNextReleased(database: PrismaClient, row: StartedRow): Promise<TakenJob> {
   const { id, retryCount, account } = row;
   // A hall's first turns fill "JudgingShare" while the queue drains.
-  if (row.ownLane !== null) await analyseOutgrown(database);
-  const released = row.ownLane !== null && (await database.$executeRaw(releasingNext(row.ownLane))) > 0;
+  // The job's heartbeat begins only after this, so upkeep may neither delay nor fail it. Later rounds make up for both.
+  if (row.ownLane !== null) void analyseOutgrown(database).catch(() => {});
+  const released = row.ownLane !== null && (await database.$executeRaw(releasingNext(row.ownLane)).catch(() => 0)) > 0;
   return {
     id,
     retryCount,
