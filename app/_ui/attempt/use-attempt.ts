@@ -39,7 +39,7 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
   const showEnd = () => (given?.exam ? void draft.flush().then(refresh) : refresh());
 
   const [heard, setHeard] = useState<AttemptNews | null>(null);
-  useEventStream(given && `/api/attempts/${given.id}/events`, (state) => {
+  const isLive = useEventStream(given && `/api/attempts/${given.id}/events`, (state) => {
     const told = attemptNewsSchema.safeParse(state).data;
     if (!told) return;
     setHeard(told);
@@ -104,7 +104,7 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
     notices,
     /** Instructors' comments that the learner has not seen, newest first. */
     unread: heard?.unread ?? [],
-    dueMark: heard?.dueMark,
+    dueMark: isLive ? heard?.dueMark : undefined,
     start,
     /** The mode being started, until the page that shows it has arrived. */
     starting: starting ?? (refreshing ? begun.current : null),
