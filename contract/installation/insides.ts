@@ -17,6 +17,7 @@ export const checkedVersions = {
   'monaco-editor': '0.58.0',
   'monaco-vim': '0.4.4',
   next: '16.5.3',
+  'next-auth': '4.24.15',
   'node-zookeeper-client': '1.1.3',
   pyodide: '314.0.8',
 };

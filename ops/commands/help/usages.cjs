@@ -186,7 +186,10 @@ const forContributors = {
     options: { '--against COMMIT': 'also measures that commit, on the same rows', ...json },
   },
   'bench:steps': { does: 'measures counterexamples, games and runs in the browser', options: json },
-  'bench:turns': { does: 'measures the wait for a verdict while another learner floods the judge', options: json },
+  'bench:turns': {
+    does: 'measures a verdict’s wait behind a flood, and taking a job from a long queue',
+    options: json,
+  },
   'bench:own-katas': { does: 'measures what cohorts’ own katas cost, beside ours', options: json },
   'bench:load': {
     does: 'measures a class at work, on a temporary installation',
