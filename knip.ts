@@ -70,6 +70,7 @@ export default {
     'setpriv',
     'useradd',
     'adduser',
+    'actionlint',
     'apt-get',
     'mkfifo',
     'openssl',

@@ -31,6 +31,7 @@ updates:
           - isolated-vm
           - monaco-*
           - next
+          - next-auth
           - node-zookeeper-client
           - pg-boss
           - prisma
