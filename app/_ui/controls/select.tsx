@@ -7,12 +7,17 @@ import { smallIcon } from '../signs/icon.ts';
 interface SelectProps extends ComponentProps<'select'> {
   /** The classes of the box around it, which otherwise fills its column. */
   box?: string;
+  /** Without it there is no handler, so that the server can render a plain form. */
   onChoose?: (value: string) => void;
 }
 
 export const Select = ({ box = 'w-full', onChoose, ...select }: SelectProps) => (
   <span className={`select ${box}`}>
-    <select className="w-full min-w-0 truncate" onChange={({ target }) => onChoose?.(target.value)} {...select} />
+    <select
+      className="w-full min-w-0 truncate"
+      onChange={onChoose && (({ target }) => onChoose(target.value))}
+      {...select}
+    />
     <ChevronDown {...smallIcon} />
   </span>
 );
