@@ -3,6 +3,7 @@ import { PrismaPg } from '@prisma/adapter-pg';
 import type pg from 'pg';
 import { poolMs, poolOptions, poolSize } from './connection.ts';
 import { Prisma, PrismaClient } from './generated/client.ts';
+import { preferPlanned } from './prefer-planned.ts';
 import type { Program } from './time-limits.ts';
 
 type Statement = { text: string; values?: unknown[] };
@@ -20,20 +21,29 @@ export type Database = PrismaClient & {
 /** A long list of values gives a statement a text that may never come again. */
 const preparedValuesMax = 60;
 
+const names = new Map<string, string>();
+const namesMax = 2000;
+
 /**
  * PostgreSQL parses a named statement once per connection, and keeps it. An empty name keeps nothing. Idle connections
  * stay open for their statements' sake, and old ones are replaced so that these cannot pile up.
  */
-const nameOf = (text: string, values: readonly unknown[]): string =>
-  values.length > preparedValuesMax ? '' : hash('sha1', text, 'base64url');
+function nameOf(text: string, values: readonly unknown[]): string {
+  if (values.length > preparedValuesMax) return '';
+  if (names.size > namesMax) names.clear();
+  if (!names.has(text)) names.set(text, hash('sha1', text, 'base64url'));
+  return names.get(text)!;
+}
 const lasting = { idleTimeoutMillis: 120_000, maxLifetimeSeconds: 1800 };
 
 /**
  * Left to choose, PostgreSQL plans most saves anew, which takes longer than running them. A kept plan knows no values,
  * so leave a condition out instead of writing `$1 is null or …`. It also checks `= any($1)` element by element: unless
  * an index serves a long list, write `in (select unnest($1))`.
+ *
+ * A kept plan also outlives the size of its tables. The default cost is a spinning disk's, and would have it scan them.
  */
-const planningOnce = 'set plan_cache_mode = force_generic_plan';
+const planningOnce = 'set plan_cache_mode = force_generic_plan; set random_page_cost = 1.1';
 
 /** Prisma makes a new pool each time that it connects. */
 class Adapter extends PrismaPg {
@@ -42,6 +52,7 @@ class Adapter extends PrismaPg {
   override async connect(): ReturnType<PrismaPg['connect']> {
     const connected = await super.connect();
     this.pool = connected.underlyingDriver();
+    preferPlanned(this.pool);
     return connected;
   }
 }

@@ -85,7 +85,7 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
   async function send(batch: readonly PieceOfNews[]): Promise<void> {
     begin();
     await connected;
-    await client?.query(tellingPages, [batch.map((piece) => JSON.stringify(piece))]);
+    await client?.query({ name: 'news', text: tellingPages, values: [batch.map((piece) => JSON.stringify(piece))] });
   }
 
   return {
