@@ -10,7 +10,7 @@ import { placesMax } from '../pages/page-line.ts';
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { resolve } from 'node:path';
-import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
+import { Registry } from '@prometheus-io/client';
 import { OperatorError } from '#contract/command/failure.ts';
 import { buildHeader } from '#contract/site/build.ts';
 import { fromThisMachineHeader, goesFirstHeader, type Front } from '#contract/site/site-process.ts';
@@ -18,6 +18,7 @@ import { root } from '#ops/build/root.ts';
 import { findRoute } from '#server/entrances/hot/find-route.ts';
 import type { PageProcesses } from '../pages/page-processes.ts';
 import { checkEveryMs, watchPages } from '../pages/watch-pages.ts';
+import { withProcessMetrics } from '../process-metrics.ts';
 import { readSettings, type Settings } from '../settings.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
 import { watchRequests } from '../watch-requests.ts';
@@ -47,7 +48,6 @@ export async function startFront(pages: PageProcesses): Promise<void> {
   const settings = readSettings();
   const { host, port } = settings;
   const registry = new Registry();
-  collectDefaultMetrics({ register: registry });
   const watch = watchRequests(openSiteLog(), registry);
   const answer = answerer(settings, pages, registry);
 
@@ -70,7 +70,10 @@ export async function startFront(pages: PageProcesses): Promise<void> {
 }
 
 function answerer(settings: Settings, pages: PageProcesses, registry: Registry) {
-  const front: Front = { servesPages: () => pages.running().length > 0, processMetrics: siteMetrics(registry, pages) };
+  const front: Front = {
+    servesPages: () => pages.running().length > 0,
+    processMetrics: siteMetrics(withProcessMetrics(registry), pages),
+  };
   const secure = securityHeaders(settings, isDevelopment);
   const folder = resolve(root, process.env.NEXT_DIST_DIR ?? '.next');
   // In development the files change, and Next compiles them on demand.

@@ -4,6 +4,7 @@ import { json } from 'node:stream/consumers';
 import { type MetricObjectWithValues, type MetricValue, Registry } from '@prometheus-io/client';
 import type { PageProcess, PageProcesses } from '../pages/page-processes.ts';
 import { metricsMethod } from '../pages/page-socket.ts';
+import type { MetricsReader } from '../process-metrics.ts';
 
 type Metrics = MetricObjectWithValues<MetricValue<string>>[];
 
@@ -12,7 +13,7 @@ const timeoutMs = 1000;
 
 /** Adds up memory and CPU time, and combines the event loops' delays as the library does for a cluster. */
 export function siteMetrics(
-  own: Registry,
+  own: MetricsReader,
   pages: Pick<PageProcesses, 'running'>,
   ask = askProcess,
 ): () => Promise<string> {

@@ -4,10 +4,11 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { goesFirstHeader } from '#contract/site/site-process.ts';
+import { withProcessMetrics } from '../process-metrics.ts';
 import { createPageLine } from './page-line.ts';
 import { createServer } from 'node:http';
 import next from 'next';
-import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
+import { Registry } from '@prometheus-io/client';
 import { runCommand } from '#contract/command/failure.ts';
 import { root } from '#ops/build/root.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
@@ -17,8 +18,7 @@ import { headerBytesMax, listenForFront, metricsMethod } from './page-socket.ts'
 
 async function main(): Promise<void> {
   openSiteLog();
-  const registry = new Registry();
-  collectDefaultMetrics({ register: registry });
+  const registry = withProcessMetrics(new Registry());
   // The front limits slow clients, and alone closes idle connections, so that it never uses one that is closing.
   const noTimeouts = { headersTimeout: 0, requestTimeout: 0, keepAliveTimeout: 0 };
   const server = createServer({ ...noTimeouts, maxHeaderSize: headerBytesMax, highWaterMark: heldBytesMax });
