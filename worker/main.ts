@@ -105,6 +105,8 @@ const boss = new PgBoss({
   monitorIntervalSeconds: 1,
   // No job of ours depends on another.
   flowIntervalSeconds: hourSeconds,
+  // We keep our own list of workers, and pg-boss's would wake this process fifty times a second.
+  registerInstance: false,
 });
 boss.on('error', (error) => log(`worker: queue: ${error.message}`));
 

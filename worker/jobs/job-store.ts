@@ -12,7 +12,8 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { sweepSpareDrafts } from '#domain/attempt/spare-drafts.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { tell } from '#domain/queue.ts';
-import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import type { Database } from '#prisma/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { frontJobs, isBeforeEdge, ownLane, releasingNext, sortingJobs } from '#prisma/queue/lanes.ts';
 import { unfinishedJobs } from '#prisma/queue/reads.ts';
 import { analyseOutgrown } from '#prisma/queue/statistics.ts';
@@ -101,7 +102,7 @@ function inputOf(id: string, { kind, kata, language, source, fromMemory, order }
 }
 
 export interface Taking {
-  database: PrismaClient;
+  database: Database;
   workerId: string;
   /** The optional languages that this worker has now. Default: none. */
   languages?(): readonly Language[];
@@ -188,7 +189,7 @@ const firstDepth = 16;
 export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<TakenJob | null> {
   const lacked = lackedWith(languages?.() ?? []);
   for (let depth = firstDepth; ; depth *= 2) {
-    const [row] = await database.$queryRaw<[Row]>(takingTurn(whose, workerId, lacked, depth));
+    const [row] = await database.$select<[Row]>`${takingTurn(whose, workerId, lacked, depth)}`;
     if (row.id !== null) return withNextReleased(database, row);
     if (row.sawAll) return null;
     await analyseOutgrown(database);
@@ -197,7 +198,7 @@ export async function takeTurn(whose: Whose, { database, workerId, languages }: 
 }
 
 /** A statement of its own, because the one that took the job cannot see what another worker parked meanwhile. */
-async function withNextReleased(database: PrismaClient, row: StartedRow): Promise<TakenJob> {
+async function withNextReleased(database: Database, row: StartedRow): Promise<TakenJob> {
   const { id, retryCount, account } = row;
   // A hall's first turns fill "JudgingShare" while the queue drains.
   // The job's heartbeat begins only after this, so upkeep may neither delay nor fail it. Later rounds make up for both.
@@ -246,7 +247,7 @@ const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
   select ${telling({ kind: finished.kind, id: finished.id })}, ${finished.kind === 'run' ? withoutFlush : Prisma.sql`null`}
   from done`;
 
-export function createJobStore(database: PrismaClient, ownId: string): JobStore {
+export function createJobStore(database: Database, ownId: string): JobStore {
   return {
     async take({ kind, id }) {
       const [row] = await database.$queryRaw<TakenRow[]>(takingRow(kind, Prisma.sql`${id}::uuid`, ownId));
@@ -255,7 +256,7 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
 
     async progress({ kind, id }, schedules, of) {
       if (kind === 'run') return;
-      await database.$executeRaw`
+      await database.$select`
         update "Submission" set "schedulesExplored" = ${schedules}::int, "schedulesPlanned" = ${of}::int
         where id = ${id}::uuid and state = 'running' and "workerId" = ${ownId}::uuid
         returning ${telling({ kind, id, progress: { schedules, of } })}, ${withoutFlush}`;
@@ -267,7 +268,7 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
       const count =
         failed && failed.version !== undefined
           ? await unlessMended(database, statement, { id: finished.id, kata: failed.kata, version: failed.version })
-          : await database.$executeRaw(statement);
+          : (await database.$send(statement)).rows.length;
       return count > 0;
     },
 
@@ -289,7 +290,7 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
       }),
 
     async handBackAbandoned() {
-      const rows = await database.$queryRaw<(Job & { workerId: string })[]>`
+      const rows = await database.$select<(Job & { workerId: string })[]>`
         select kind, id, "workerId" from (
           select 'submission' as kind, id, "workerId" from "Submission" where state = 'running'
           union all select 'run', id, "workerId" from "Run" where state = 'running'

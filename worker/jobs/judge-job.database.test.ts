@@ -4,8 +4,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { createPrisma } from '#prisma/client.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { createPrisma, type Database } from '#prisma/client.ts';
 import { lapseHeartbeat } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
@@ -14,7 +13,7 @@ import { createJobStore, takeTurn, type JobStore } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
 import { bury, retryLapsed, sendLost } from './lost-jobs.ts';
 
-let database: PrismaClient;
+let database: Database;
 let boss: PgBoss;
 let accountId: string;
 let attemptId: string;

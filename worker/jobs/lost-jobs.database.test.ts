@@ -4,15 +4,14 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { passedWith } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { createPrisma } from '#prisma/client.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { createPrisma, type Database } from '#prisma/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { createJobStore, takeTurn } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
 import { sendLost } from './lost-jobs.ts';
 
-let database: PrismaClient;
+let database: Database;
 let boss: PgBoss;
 let accountId: string;
 let attemptId: string;

@@ -3,13 +3,12 @@ import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach } from 'vitest';
 import { jobQueue, type Job } from '#contract/job/queue.ts';
-import { createPrisma } from '#prisma/client.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { createPrisma, type Database } from '#prisma/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { takeTurn, type Whose } from '../jobs/job-store.ts';
 
-export let database: PrismaClient;
+export let database: Database;
 export let boss: PgBoss;
 
 /** Gives the file a database, and each of its tests an empty queue. */

@@ -2,15 +2,15 @@
 import { PgBoss } from 'pg-boss';
 import { jobQueue } from '#contract/job/queue.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { Database } from '#prisma/client.ts';
 
 export interface Queue {
-  database: PrismaClient;
+  database: Database;
   boss: PgBoss;
 }
 
 export async function withQueue<T>(
-  { database, databaseUrl }: { database: PrismaClient; databaseUrl: string },
+  { database, databaseUrl }: { database: Database; databaseUrl: string },
   action: (queue: Queue) => Promise<T>,
 ): Promise<T> {
   const onlySends = { max: 1, migrate: false, schedule: false, supervise: false };

@@ -6,7 +6,6 @@ import { encode } from 'next-auth/jwt';
 import { daySeconds } from '#contract/time-units.ts';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { choosePort } from '#prisma/free-port.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import { readSettings } from '../settings.ts';
 import { withPrisma } from '../with-prisma.ts';
 import { type InstallationOptions, startInstallation } from './installation.ts';
@@ -21,7 +20,7 @@ const maxAge = 30 * daySeconds;
 export interface MeasuredSite {
   url: string;
   databaseUrl: string;
-  database: PrismaClient;
+  database: Database;
   /** The value of the session cookie that signs this account in. */
   sessionOf(accountId: string): Promise<string>;
 }

@@ -12,7 +12,8 @@ import { encodeFiles } from '#domain/kata/stored-files.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import type { Judge } from '#grader/judge.ts';
 import { judge as real } from '#grader/sandbox/testing/shared-judge.ts';
-import type { Attempt, PrismaClient } from '#prisma/generated/client.ts';
+import type { Database } from '#prisma/client.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
@@ -73,7 +74,7 @@ export async function sent(attempt: Attempt, source = right, over: { kind?: Job[
 }
 
 /** A new worker judges the job. Resolves to the stored verdict or report. */
-export async function judged(job: Job, judge = briefly(), client: PrismaClient = database()): Promise<unknown> {
+export async function judged(job: Job, judge = briefly(), client: Database = database()): Promise<unknown> {
   const workerId = randomUUID();
   const store = createJobStore(client, workerId);
   await judgeJob((await store.take(job))!, { judge, database: client, store, workerId, log() {} });
