@@ -16,7 +16,7 @@ import { writeNote } from '../data-directory.ts';
 import { connectionsOf, declareConnections } from '../database/connection-limit.ts';
 import { type OpenDatabase, openDatabase } from '../database/database.ts';
 import { pageProcessCount } from '../pages/page-process-count.ts';
-import { siteFlags } from '../pages/v8-flags.ts';
+import { hugePages, serverFlags } from '../process-tuning.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
 import { supervise, type Supervised } from '../supervise.ts';
 import { superviseGradeWorker } from './grade-worker.ts';
@@ -102,11 +102,11 @@ export async function startInstallation({
       (running[part] = supervise({
         name,
         arguments: program,
-        env: environment,
+        env: { ...environment, ...hugePages },
         log: note,
         onStart: (pid) => onProcess?.(part, pid),
       }));
-    if (parts.includes('worker')) begin('worker', 'The worker', ['worker/main.ts'], workerEnv);
+    if (parts.includes('worker')) begin('worker', 'The worker', [...serverFlags, 'worker/main.ts'], workerEnv);
     if (parts.includes('web') && settings.smtpUrl !== undefined)
       running.mail = supervise({
         name: 'The mail worker',
@@ -115,7 +115,7 @@ export async function startInstallation({
         log: note,
       });
     if (parts.includes('web')) running.grades = superviseGradeWorker(database.url, { env: workerEnv, log: note });
-    const front = [...siteFlags, 'ops/server/front/main.ts', String(mode === 'development' ? 1 : pageProcesses)];
+    const front = [...serverFlags, 'ops/server/front/main.ts', String(mode === 'development' ? 1 : pageProcesses)];
     if (parts.includes('web')) await begin('web', 'The site', front, env).ready;
     // For commands that print links to the site (operator.ts). With an external database there may be no data
     // directory.

@@ -1,9 +1,9 @@
 /** Keeps the page processes running, and chooses one for each request. */
 import { Agent } from 'node:http';
 import { siteStartVariable } from '#contract/site/site-process.ts';
+import { serverFlags } from '../process-tuning.ts';
 import { supervise } from '../supervise.ts';
 import { type Listening, removeSocket } from './page-socket.ts';
-import { siteFlags } from './v8-flags.ts';
 
 /** A page process that listens. After a restart there is a new one. */
 export interface PageProcess extends Listening {
@@ -34,7 +34,7 @@ export function startPageProcesses(
     return supervise({
       name: 'A page process',
       // In development, Next hands its flags to workers through NODE_OPTIONS, which refuses these.
-      arguments: process.env.NODE_ENV === 'production' ? [...siteFlags, module] : [module],
+      arguments: process.env.NODE_ENV === 'production' ? [...serverFlags, module] : [module],
       env: { ...process.env, [siteStartVariable]: String(performance.timeOrigin) },
       log,
       onStart: (started) => (pid = started),

@@ -1,5 +1,5 @@
-/** Node's flags for the front and the page processes. */
-export const siteFlags: readonly string[] = [
+/** How Node runs the front, the page processes and the worker. */
+export const serverFlags: readonly string[] = [
   // V8 starts with a small nursery, and shrinks it when idle. A rush of half-rendered pages would be copied many times.
   '--min-semi-space-size=32',
   // Below this many megabytes, a rush does not set off a collection of the whole heap.
@@ -9,4 +9,9 @@ export const siteFlags: readonly string[] = [
   // Ten times the default. Pages run a lot of code a little, and optimising it fully took a tenth of the CPU time just
   // when a class arrived. Maglev still compiles it early.
   '--invocation-count-for-turbofan=30000',
+  // A request runs through a lot of Node's code once. Huge pages save a twentieth of its time, with those below.
+  '--use-largepages=silent',
 ];
+
+/** Only glibc reads this. An operator's own value wins. */
+export const hugePages = { GLIBC_TUNABLES: process.env.GLIBC_TUNABLES ?? 'glibc.malloc.hugetlb=1' };
