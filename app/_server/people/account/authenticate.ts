@@ -2,19 +2,17 @@
  * Checks an email and password. It slows guessers down, takes equally long for unknown emails, and never locks the
  * owner out.
  */
-import pLimit from 'p-limit';
-import type { Account } from '#prisma/generated/client.ts';
-import type { Taken } from '#server/requests/limit/limiter.ts';
 import { setTimeout as wait } from 'node:timers/promises';
+import pLimit from 'p-limit';
 import { z } from 'zod';
 import { emailSchema, givenPasswordSchema } from '#contract/account/fields.ts';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { verifyPassword } from '#domain/account/password.ts';
+import type { Account } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { inWords, tryAgainIn } from '#server/requests/limit/in-words.ts';
-import { emailKey, limits } from '#server/requests/limit/limits.ts';
-import { freeTries, slowDownMs } from '#server/requests/limit/slow-down.ts';
+import { type CountedTry, countKnownTry, countStrangersTry } from '#server/requests/limit/sign-in-tries.ts';
 import type { KnownBrowser } from '#server/requests/session/known-browser.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
@@ -47,37 +45,26 @@ export async function authenticate(
   return inTurn(() => checkPassword(tried, password, purpose));
 }
 
-interface CountedTry extends Extract<Taken, { kind: 'taken' }> {
+interface Try extends CountedTry {
   account: Pick<Account, 'id' | 'operator' | 'passwordHash' | 'passwordAskedAt' | 'sessionVersion'> | undefined;
-  delayMs: number;
-  refund(): Promise<unknown>;
 }
 
-async function countTry(email: string, address: string, browser: KnownBrowser | null): Promise<CountedTry | Refused> {
-  const [account] = await database().$select<CountedTry['account'][]>`
+async function countTry(email: string, address: string, browser: KnownBrowser | null): Promise<Try | Refused> {
+  const [account] = await database().$select<Try['account'][]>`
     select id, operator, "passwordHash", "passwordAskedAt", "sessionVersion"
     from "Account" where email = ${email} and "removedAt" is null`;
   const isKnown = account !== undefined && browser !== null && browser.accounts.includes(account.id);
-  const [limiter, key] = isKnown
-    ? [limits.signInByBrowser, `${browser.id} ${account.id}`]
-    : [limits.signInByEmailAndAddress, emailKey(`${email} ${address}`)];
-  const taken = await limiter.take(key);
+  const taken = await (isKnown ? countKnownTry(browser.id, account.id) : countStrangersTry(email, address));
   if (taken.kind === 'exceeded')
     return refused(
       isKnown
         ? `Too many tries for this email. ${tryAgainIn(taken.retryInMs)}.`
         : `Too many tries for this email from your network. ${tryAgainIn(taken.retryInMs)}, or use a browser you’ve signed in with before.`,
     );
-  const slowed = isKnown ? null : await slowDown(email, address);
-  const refund = () => Promise.all([limiter.forget(key), slowed?.refund()]);
-  return { ...taken, account, delayMs: slowed?.delayMs ?? 0, refund };
+  return { ...taken, account };
 }
 
-async function checkPassword(
-  tried: CountedTry,
-  password: string,
-  purpose: 'sign-in' | 'link',
-): Promise<Authentication> {
+async function checkPassword(tried: Try, password: string, purpose: 'sign-in' | 'link'): Promise<Authentication> {
   const { account, left, resetsInMs } = tried;
   const isUsable = account !== undefined && (purpose === 'link' || mayUsePassword(account));
   if (!(await verifyPassword(account?.passwordHash ?? null, password)) || !isUsable) {
@@ -92,34 +79,4 @@ async function checkPassword(
   if (account.passwordAskedAt !== null)
     await database().account.update({ where: { id: account.id }, data: { passwordAskedAt: null } });
   return { kind: 'authenticated', accountId: account.id, sessionVersion: account.sessionVersion };
-}
-
-/** Clears the failed tries of a user who has just set a new password, so that they can sign in at once. */
-export async function forgetTries(
-  { id, email }: { id: string; email: string },
-  address: string,
-  browser: KnownBrowser | null,
-): Promise<void> {
-  await Promise.all([
-    limits.signInByEmailAndAddress.forget(emailKey(`${email} ${address}`)),
-    limits.signInsOfAccount.forget(emailKey(email)),
-    browser && limits.signInByBrowser.forget(`${browser.id} ${id}`),
-  ]);
-}
-
-/**
- * A delay in proportion to earlier failures, whether at one account from many addresses or at many accounts
- * from one. These counts never refuse a try, because that would also lock out the account's owner and everyone else
- * behind the address.
- */
-async function slowDown(email: string, address: string): Promise<Pick<CountedTry, 'delayMs' | 'refund'>> {
-  const key = emailKey(email);
-  const [ofAccount, ofAddress] = await Promise.all([
-    limits.signInsOfAccount.take(key),
-    limits.signInsOfAddress.take(address),
-  ]);
-  return {
-    delayMs: Math.max(slowDownMs(ofAccount, freeTries.account), slowDownMs(ofAddress, freeTries.address)),
-    refund: () => Promise.all([limits.signInsOfAccount.giveBack(key), limits.signInsOfAddress.giveBack(address)]),
-  };
 }

@@ -6,10 +6,10 @@ import { emailSchema, newPasswordSchema } from '#contract/account/fields.ts';
 import { usePasswordLink } from '#domain/account/password-link.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
+import { forgetTries } from '#server/requests/limit/sign-in-tries.ts';
 import { formAction } from '#server/requests/request/form-action.ts';
 import { thisBrowser } from '#server/requests/session/known-browser.ts';
 import { anybody } from '#server/requests/session/session.ts';
-import { forgetTries } from './authenticate.ts';
 import { requestWords, shutLinkWords, requestPassword } from './password-links.ts';
 
 /** The answer does not reveal whether an account has that email. */

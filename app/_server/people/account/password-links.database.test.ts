@@ -4,10 +4,11 @@ import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#domain/a
 import { setPassword } from '#domain/account/set-password.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
+import { forgetTries } from '#server/requests/limit/sign-in-tries.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { authenticate, forgetTries } from './authenticate.ts';
+import { authenticate } from './authenticate.ts';
 import { requestPassword } from './password-links.ts';
 import { listPeople } from './people.ts';
 

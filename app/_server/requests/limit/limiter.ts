@@ -81,19 +81,31 @@ function limiterOf(open: () => RateLimiterAbstract): Limiter {
 
 export type Limit = readonly [name: string, tries: number, seconds: number];
 
+/** The key of a count's row in "RateLimit". */
+export const rowKey = ([name]: Limit, key: string): string => `${name}:${key}`;
+
 /**
- * Counts a try as part of another statement, in `createLimiter`'s row, if the relation `given` has a row. Returns a row
- * if it counted. Beyond the limit it counts and returns nothing, and the limiter can say how long to wait.
+ * Counts a try as part of another statement, in `createLimiter`'s row, if the relation `given` has a row. Returns that
+ * row if it counted. Beyond the limit it counts and returns nothing, and `waitMsFor` can say how long to wait.
  */
-export function countingTry([name, tries, seconds]: Limit, key: string, given: Prisma.Sql): Prisma.Sql {
+export function countingTry(limit: Limit, key: string, given: Prisma.Sql): Prisma.Sql {
+  const [, tries, seconds] = limit;
   const at = Date.now();
   const isOver = Prisma.sql`counter.expire <= ${at}::bigint`;
   return Prisma.sql`
     insert into "RateLimit" as counter (key, points, expire)
-    select ${`${name}:${key}`}::text, 1, ${at + seconds * 1000}::bigint from ${given}
+    select ${rowKey(limit, key)}::text, 1, ${at + seconds * 1000}::bigint from ${given}
     on conflict (key) do update set
       points = case when ${isOver} then 1 else counter.points + 1 end,
       expire = case when ${isOver} then excluded.expire else counter.expire end
     where ${isOver} or counter.points < ${tries}::int
-    returning true`;
+    returning points, expire`;
+}
+
+/** An expression for how long a key must wait. It is null while tries are left. */
+export function waitMsFor(limit: Limit, key: string): Prisma.Sql {
+  const [, tries] = limit;
+  const leftMs = Prisma.sql`expire - ${Date.now()}::bigint`;
+  return Prisma.sql`(
+    select (${leftMs})::float8 from "RateLimit" where key = ${rowKey(limit, key)} and points >= ${tries}::int and ${leftMs} > 0)`;
 }

@@ -8,15 +8,22 @@ import { countedTries } from './slow-down.ts';
 /** Named, because the statement that queues a run also counts it (`countingTry`). */
 export const runsLimit: Limit = ['run', 60, minuteSeconds];
 
+/** Wrong room codes, per account: a hall shares one address. The wait is short, because the exam's window runs on. */
+export const roomCodesLimit: Limit = ['room-code', 5, minuteSeconds];
+
+/** Failed passwords, which sign-in-tries.ts counts. */
+export const signInLimits = {
+  /** For an email from one address. The right password resets the count. */
+  byEmailAndAddress: ['sign-in', 5, 10 * minuteSeconds],
+  /** For an account from a browser that has signed in to it before. */
+  byBrowser: ['sign-in-browser', 10, 10 * minuteSeconds],
+  /** For an email, from any address. This limit and the next only slow tries down (slow-down.ts). */
+  ofAccount: ['sign-in-email', countedTries, 10 * minuteSeconds],
+  /** From an address, for any account. */
+  ofAddress: ['sign-in-address', countedTries, 10 * minuteSeconds],
+} as const satisfies Record<string, Limit>;
+
 export const limits = {
-  /** Failed tries for an email from one address. The right password resets the count. */
-  signInByEmailAndAddress: createLimiter('sign-in', 5, 10 * minuteSeconds),
-  /** Failed tries for an account from a browser that has signed in to it before. */
-  signInByBrowser: createLimiter('sign-in-browser', 10, 10 * minuteSeconds),
-  /** Failed tries for an email, from any address. This limit and the next only slow tries down (slow-down.ts). */
-  signInsOfAccount: createLimiter('sign-in-email', countedTries, 10 * minuteSeconds),
-  /** Failed tries from an address, for any account. */
-  signInsOfAddress: createLimiter('sign-in-address', countedTries, 10 * minuteSeconds),
   /** Wrong current passwords from a signed-in user. */
   ownPassword: createLimiter('own-password', 10, 10 * minuteSeconds),
   signUpByAddress: createLimiter('sign-up-address', 300, hourSeconds),
@@ -47,8 +54,6 @@ export const limits = {
   /** Reports from an exam's open pages. */
   presence: createLocalLimiter('presence', 240, minuteSeconds),
   attempts: createLimiter('attempt', 30, minuteSeconds),
-  /** Wrong room codes, per account: a hall shares one address. The wait is short, because the exam's window runs on. */
-  roomCodes: createLimiter('room-code', 5, minuteSeconds),
   grants: createLimiter('grant', 300, minuteSeconds),
   /** Adjustments saved or undone, each for any number of learners. */
   adjustments: createLimiter('adjustment', 60, minuteSeconds),

@@ -27,7 +27,6 @@ const reasons = {
   positions: 'You’re moving too quickly.',
   quotations: requests,
   records: requests,
-  roomCodes: 'Too many wrong room codes.',
   rosters: 'Too many lists.',
   runs: 'Too many runs.',
   setUpByAddress: tries,

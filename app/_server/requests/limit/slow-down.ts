@@ -1,5 +1,4 @@
 /** How long a sign-in waits, given the number of earlier failures. */
-import type { Taken } from './limiter.ts';
 
 /** The sign-in counters' ceiling, far beyond the point where the delay stops growing. */
 export const countedTries = 2000;
@@ -11,7 +10,5 @@ const stepMs = 100;
 const longestMs = 5000;
 
 /** Adds 100 ms for each try beyond the `free` ones, up to 5 s. */
-export function slowDownMs(taken: Taken, free: number): number {
-  const tries = taken.kind === 'exceeded' ? countedTries : countedTries - taken.left;
-  return Math.min(longestMs, Math.max(0, tries - free) * stepMs);
-}
+export const slowDownMs = (tries: number, free: number): number =>
+  Math.min(longestMs, Math.max(0, tries - free) * stepMs);

@@ -1,41 +1,38 @@
 /** Checks the code that an instructor reads out in the room. Nothing here returns it. */
 import { asHeard } from '#domain/cohort/heard-code.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
-import { limits } from '#server/requests/limit/limits.ts';
-import { overLimit } from '#server/requests/limit/over-limit.ts';
-
-type Reading = Pick<Prisma.TransactionClient, 'assignment'>;
-
-const wrongCode = refused('That room code isn’t right. Check it with your instructor.');
+import { tryAgainIn } from '#server/requests/limit/in-words.ts';
+import { countingTry, waitMsFor } from '#server/requests/limit/limiter.ts';
+import { roomCodesLimit } from '#server/requests/limit/limits.ts';
 
 /** Empty if the exam has none. */
-async function readCode(reading: Reading, cohortId: string, id: string): Promise<string> {
-  const row = await reading.assignment.findFirst({ where: { cohortId, id }, select: { roomCode: true } });
-  return asHeard(row?.roomCode ?? '');
-}
+const codeOf = (cohortId: string, id: string): Prisma.Sql =>
+  Prisma.sql`coalesce((select "roomCode" from "Assignment" where "cohortId" = ${cohortId}::uuid and id = ${id}), '')`;
 
 /** Checks no policy. */
-export const asksForRoomCode = async (cohortId: string, assignment: string): Promise<boolean> =>
-  (await readCode(database(), cohortId, assignment)) !== '';
-
-/** Null if `code` is the exam's, or the exam has none. Call it within `limitingGuesses`. */
-export async function roomCodeRefusal(
-  reading: Reading,
-  { cohort, assignment, code }: { cohort: string; assignment: string; code: string },
-): Promise<Refused | null> {
-  const wanted = await readCode(reading, cohort, assignment);
-  if (wanted === '' || wanted === asHeard(code)) return null;
-  return asHeard(code) === '' ? refused('Enter the room code. Your instructor gives it out in the room.') : wrongCode;
+export async function asksForRoomCode(cohortId: string, assignment: string): Promise<boolean> {
+  const [{ code }] = await database().$select<[{ code: string }]>`select ${codeOf(cohortId, assignment)} as code`;
+  return asHeard(code) !== '';
 }
 
-/** Counts the try first, so that guesses in parallel gain nothing, and refunds it unless the code was wrong. */
-export async function limitingGuesses<Answer>(
-  accountId: string,
-  guess: () => Promise<Answer | Refused>,
-): Promise<Answer | Refused> {
-  const answer = (await overLimit('roomCodes', accountId)) ?? (await guess());
-  if (answer !== wrongCode) await limits.roomCodes.giveBack(accountId);
-  return answer;
+type Guess = Record<'accountId' | 'cohort' | 'assignment' | 'code', string>;
+
+/**
+ * Null if `code` is the exam's, or the exam has none. It counts a wrong one, so the transaction must commit. Call it under
+ * `takeExamTurn`, so that guesses in parallel gain nothing.
+ */
+export async function roomCodeRefusal(
+  transaction: Prisma.TransactionClient,
+  { accountId, cohort, assignment, code }: Guess,
+): Promise<Refused | null> {
+  const [{ wanted, waitMs }] = await transaction.$queryRaw<[{ wanted: string; waitMs: number | null }]>`
+    select ${codeOf(cohort, assignment)} as wanted, ${waitMsFor(roomCodesLimit, accountId)} as "waitMs"`;
+  if (asHeard(wanted) === '') return null;
+  if (asHeard(code) === '') return refused('Enter the room code. Your instructor gives it out in the room.');
+  if (waitMs !== null) return refused(`Too many wrong room codes. ${tryAgainIn(waitMs)}.`);
+  if (asHeard(code) === asHeard(wanted)) return null;
+  await transaction.$executeRaw(countingTry(roomCodesLimit, accountId, Prisma.sql`(select) as once`));
+  return refused('That room code isn’t right. Check it with your instructor.');
 }

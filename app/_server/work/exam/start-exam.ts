@@ -19,7 +19,7 @@ import { mayUseLanguage } from '../attempt/policy.ts';
 import { begunPath, mayStartIn, type StartPosted } from '../attempt/start.ts';
 import { startLanguages } from './offer.ts';
 import { isSameTrial, openExam } from './open-exam.ts';
-import { limitingGuesses, roomCodeRefusal } from './room-code.ts';
+import { roomCodeRefusal } from './room-code.ts';
 import { readAdmission } from './admission.ts';
 
 const examStartSchema = z.object({
@@ -50,11 +50,9 @@ export const startExam = (actor: Caller, given: unknown): Promise<ExamStarted> =
   );
 
 async function startNow(actor: Actor, input: ExamStart): Promise<ExamStarted> {
-  const open = (): Promise<Outcome> =>
-    holdCohort(input.cohort, 'course', async (transaction, isOpen) =>
-      isOpen ? startOrResume(transaction, actor, input) : refused(missing.cohort),
-    );
-  const outcome = await (input.code === '' ? open() : limitingGuesses(actor.id, open));
+  const outcome = await holdCohort<Outcome>(input.cohort, 'course', async (transaction, isOpen) =>
+    isOpen ? startOrResume(transaction, actor, input) : refused(missing.cohort),
+  );
   if (!('attempt' in outcome)) return outcome;
   const { id, kata } = outcome.attempt;
   return { kind: outcome.kind, attempt: { id, kata } };
@@ -74,7 +72,7 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
   const languages = startLanguages(assignment, assignment.examNamed || (admission.sitting ?? 1) > 1);
   const decision = input.language && mayUseLanguage(languages, input.language);
   if (decision?.kind === 'denied') return refused(decision.message);
-  const refusal = await roomCodeRefusal(transaction, { ...input, assignment: assignment.id });
+  const refusal = await roomCodeRefusal(transaction, { ...input, accountId: actor.id, assignment: assignment.id });
   if (refusal !== null) return refusal;
 
   const newest = await lockNewest(transaction, actor.id, assignment.kata);

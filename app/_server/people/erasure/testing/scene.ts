@@ -5,7 +5,8 @@ import type { AttemptedKata } from '#domain/kata/own-rows.ts';
 import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
 import { somePlatform } from '#domain/platform/testing/some-platform.ts';
 import { database } from '#server/database.ts';
-import { emailKey, limits } from '#server/requests/limit/limits.ts';
+import { createLimiter } from '#server/requests/limit/limiter.ts';
+import { emailKey, limits, signInLimits } from '#server/requests/limit/limits.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { explain, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { after, kata, saved, started, startedAt as at, submitted } from '#server/testing/attempt.ts';
@@ -146,6 +147,6 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
     data: { ...code, accountId, id: randomUUID(), fromMemory: false, busyUntil: at },
   });
   await database().standaloneDraft.create({ data: unsent(person, `explanation/${kata}`, marker) });
-  await limits.signInsOfAccount.take(emailKey(email));
+  await createLimiter(...signInLimits.ofAccount).take(emailKey(email));
   await recordOf(person);
 }
