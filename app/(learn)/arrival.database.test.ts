@@ -59,7 +59,7 @@ it('the three pages of a lesson’s way to the editor take 23 statements', async
   });
 });
 
-it('the three pages of an exam’s way to the editor take 18 statements', async () => {
+it('the three pages of an exam’s way to the editor take 17 statements', async () => {
   vi.useFakeTimers({ now: examMinute(1), toFake: ['Date'] });
   onTestFinished(() => void vi.useRealTimers());
   const { learner, cohortId } = await newcomer();
@@ -70,6 +70,6 @@ it('the three pages of an exam’s way to the editor take 18 statements', async 
   expect({ home, start, editor: await countStatements(learner, WorkbenchPage, examKata) }).toEqual({
     home: 5,
     start: 4,
-    editor: 9,
+    editor: 8,
   });
 });

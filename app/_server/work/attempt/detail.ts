@@ -1,4 +1,5 @@
 /** An attempt as pages receive it: a summary for lists and timelines, and the detail for its own page. */
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem } from '#content/standing/work.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
@@ -11,9 +12,11 @@ import { attemptState, type AttemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
+import { courseOfRow } from '#domain/grade/read-course.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import type { Attempt, Draft } from '#prisma/generated/client.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import { selectWork, untouchedWork } from './work.ts';
 
@@ -76,7 +79,7 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   const texts = kata && (await readMaterial(database(), kata)).texts;
   const mode = modeOf(row.mode);
   const { id, number, limitSeconds, examCohortId: cohort, sitting, hintsOff } = row;
-  const languages = kata ? await readLanguages(database(), row, kata) : [];
+  const languages = kata ? await selectLanguages(row, kata) : [];
   const { grants, hintsOpened, hasSubmissions, ...draft } = await readParts(id);
   // Only practice continues from earlier attempts.
   const isUntouched = draft.revision === null && !hasSubmissions && (mode !== 'practice' || number === 1);
@@ -99,6 +102,13 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
     hintsOpened,
     serverNow,
   };
+}
+
+/** An examinee's page has already read their courses. */
+async function selectLanguages(row: Attempt, kata: Kata): Promise<readonly Language[]> {
+  const memberships = row.examCohortId === null ? [] : await listOwnMemberships(row.accountId);
+  const own = memberships.find(({ id }) => id === row.examCohortId);
+  return readLanguages(database(), row, kata, own && courseOfRow(own));
 }
 
 type StoredDraft = Pick<Draft, keyof DraftDetail>;

@@ -110,7 +110,9 @@ async function takeTurn(transaction: Prisma.TransactionClient, accountId: string
  */
 export async function takeExamTurn(transaction: Prisma.TransactionClient, accountId: string): Promise<Attempt | null> {
   await takeTurn(transaction, accountId, 'any exam');
-  return transaction.attempt.findFirst({ where: { accountId, sitting: { not: null }, endedAt: null } });
+  const [found] = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" where "accountId" = ${accountId}::uuid and sitting is not null and "endedAt" is null`;
+  return found === undefined ? null : transaction.attempt.findFirst({ where: { id: found.id, endedAt: null } });
 }
 
 /**
