@@ -177,7 +177,8 @@ export function createDraftStore(owner: CopyOwner, rendered: SavedWork, ports: D
   // Other editors: following their saves, and settling conflicts with them.
 
   async function ask(timeoutMs: number): Promise<Newest> {
-    const newest = await ports.askNewest(address, state.work.language, timeoutMs);
+    const query = state.sync.known.revision === 0 ? '?brief' : '';
+    const newest = await ports.askNewest(address + query, state.work.language, timeoutMs);
     if ('attempt' in newest && newest.attempt)
       update({ told: { news: newest.attempt, beforeTyping: state.stage !== 'open' } });
     return newest;

@@ -5,7 +5,7 @@ import { answerFailure, answerHot } from './answer-hot.ts';
 import { answerTo, serve } from './testing/serve.ts';
 import { turnAway } from './turn-away.ts';
 
-const withRoute = (route: (request: Request) => Promise<Response>) =>
+const withRoute = (route: Parameters<typeof answerHot>[0]) =>
   serve(async (request, response) => {
     const body = (await turnAway(request, response))!;
     await answerHot(route, { request, body, response }).catch((error) => answerFailure(error, response));

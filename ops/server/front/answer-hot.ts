@@ -1,13 +1,15 @@
-/** Runs a hot route, which takes a Request and returns a Response, on Node's own objects. */
+/** Runs a hot route on Node's own objects. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { promisify } from 'node:util';
 import { gzip, gzipSync } from 'node:zlib';
+import { knownBodies } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import type { Body } from './admit-body.ts';
 import { chooseEncoding, compressedBytesMin } from './choose-encoding.ts';
 import type { Exchange } from './turn-away.ts';
 
 export async function answerHot(
-  route: (request: Request) => Promise<Response>,
+  route: (request: HotRequest) => Promise<Response>,
   { request, body, response }: Exchange,
 ): Promise<void> {
   const answer = await route(requestOf(request, body, response));
@@ -22,12 +24,28 @@ export function answerFailure(error: unknown, response: ServerResponse): void {
   else response.writeHead(500, { 'Content-Length': 0 }).end();
 }
 
-function requestOf({ method, url, headers }: IncomingMessage, body: Body, response: ServerResponse): Request {
-  const init: RequestInit = { method, headers: headers as Record<string, string> };
-  if (method === 'GET' || method === 'HEAD') init.signal = leaving(response);
-  // A change is carried out even if its sender has left, so it needs no signal.
-  else if (body.kind === 'read') init.body = body.bytes as Uint8Array<ArrayBuffer>;
-  return new Request(`http://site${url}`, init);
+/** Like a Request's own, it drops a byte order mark. */
+const decoder = new TextDecoder();
+
+function requestOf(
+  { method = 'GET', url, headers }: IncomingMessage,
+  body: Body,
+  response: ServerResponse,
+): HotRequest {
+  const isChange = method !== 'GET' && method !== 'HEAD';
+  const text = async (): Promise<string> => (isChange && body.kind === 'read' ? decoder.decode(body.bytes) : '');
+  let signal: AbortSignal | undefined;
+  return {
+    method,
+    url: `http://site${url}`,
+    headers: new Headers(headers as Record<string, string>),
+    get signal() {
+      // A change is carried out even if its sender has left.
+      return (signal ??= isChange ? new AbortController().signal : leaving(response));
+    },
+    text,
+    json: async () => JSON.parse(await text()) as unknown,
+  };
 }
 
 /** Aborted if the client leaves before the answer is complete. */
@@ -42,7 +60,8 @@ function leaving(response: ServerResponse): AbortSignal {
 const quickBytesMax = 16 * 1024;
 
 async function sendWhole(answer: Response, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  let bytes: Uint8Array = new Uint8Array(await answer.arrayBuffer());
+  const known = knownBodies.get(answer);
+  let bytes: Uint8Array = known === undefined ? await answer.bytes() : Buffer.from(known);
   const isLarge = bytes.length >= compressedBytesMin;
   const isCompressed = isLarge && chooseEncoding(request.headers['accept-encoding'], ['gzip']) === 'gzip';
   if (isCompressed) bytes = bytes.length <= quickBytesMax ? gzipSync(bytes) : await promisify(gzip)(bytes);

@@ -1,8 +1,9 @@
 /** Finds the hot route at an address, by the rules that Next applies to a route file. */
 import type { Front } from '#contract/site/site-process.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { type HotRoute, hotRoutes, type Params } from './routes.ts';
 
-export type Answer = (request: Request, front: Front) => Promise<Response>;
+export type Answer = (request: HotRequest, front: Front) => Promise<Response>;
 
 const addresses = [...Map.groupBy(Object.entries(hotRoutes), ([key]) => key.split(' ')[1]!)].map(([name, rows]) => ({
   segments: name.split('/'),

@@ -2,6 +2,7 @@
  * The routes that the site's front process answers itself, so that they never wait for a page to render. Nothing that
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { answerAuth, answerSession } from '../sign-in/requests.ts';
 import { answerExamStart } from '#server/work/exam/start-request.ts';
 import type { Front } from '#contract/site/site-process.ts';
@@ -27,10 +28,10 @@ import { answerSubmit, answerSubmissionList } from '#server/work/submission/requ
 /** A route gets only the parameters that its address names. */
 export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug' | 'nextauth', string>;
 
-export type HotRoute = (request: Request, params: Params, front: Front) => Promise<Response>;
+export type HotRoute = (request: HotRequest, params: Params, front: Front) => Promise<Response>;
 
 const signed =
-  (answer: (session: Session | null, params: Params, request: Request) => Promise<Response>): HotRoute =>
+  (answer: (session: Session | null, params: Params, request: HotRequest) => Promise<Response>): HotRoute =>
   (request, params) =>
     withSession(request, (session) => answer(session, params, request));
 
@@ -78,7 +79,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
 
 /** Gives a route its session. Only the database knows whether that has ended since, so `answer` must ask it. */
 export async function withSession(
-  request: Request,
+  request: HotRequest,
   answer: (session: Session | null) => Promise<Response>,
 ): Promise<Response> {
   const session = await sessionIn(tokenIn(request.headers.get('cookie')));
@@ -89,7 +90,7 @@ export async function withSession(
 }
 
 /** The new cookie, or null if the session has ended. A failure must not spoil the answer: the next request retries. */
-async function renew(session: Session, { headers }: Request): Promise<string | null> {
+async function renew(session: Session, { headers }: HotRequest): Promise<string | null> {
   try {
     if ((await actorOf(session, 'open')) === null) return null;
     await keepSeen(database(), session, headers.get('user-agent'));

@@ -2,6 +2,7 @@
 import { examAheadHeader } from '#contract/exam/due.ts';
 import { now } from '#domain/clock.ts';
 import { json } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import { cookiesIn, jarOf } from '#server/requests/session/cookie-jar.ts';
 import { isDueForRenewal, sessionMaxAgeSeconds, type Session } from '#server/requests/session/session-token.ts';
@@ -9,7 +10,7 @@ import { hasExamAhead } from '#server/work/exam/way-to-exam.ts';
 import { authOptions } from './auth-options.ts';
 import { runNextAuth } from './run-next-auth.ts';
 
-export function answerAuth(request: Request, path: string[]): Promise<Response> {
+export function answerAuth(request: HotRequest, path: string[]): Promise<Response> {
   const headers = new Headers();
   const jar = jarOf(cookiesIn(request.headers.get('cookie')), headers);
   const options = authOptions(jar, async (accountId) => {

@@ -1,6 +1,7 @@
 /** Runs next-auth without Next, through its handler for API routes. */
 import { createRequire } from 'node:module';
 import type { NextAuthOptions } from 'next-auth';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { cookiesIn } from '#server/requests/session/cookie-jar.ts';
 
 const require = createRequire(import.meta.url);
@@ -9,7 +10,7 @@ type Handler = (request: object, response: object, options: NextAuthOptions) => 
 
 /** `path` has the segments after /api/auth. The answer gets `headers`, to which `options` may add meanwhile. */
 export async function runNextAuth(
-  request: Request,
+  request: HotRequest,
   path: string[],
   headers: Headers,
   options: NextAuthOptions,
@@ -42,7 +43,7 @@ export async function runNextAuth(
   return typeof body === 'object' ? Response.json(body, { status, headers }) : new Response(body, { status, headers });
 }
 
-async function fieldsOf(request: Request): Promise<unknown> {
+async function fieldsOf(request: HotRequest): Promise<unknown> {
   const type = request.headers.get('content-type') ?? '';
   if (type.includes('application/json')) return request.json().catch(() => undefined);
   if (type.includes('application/x-www-form-urlencoded'))

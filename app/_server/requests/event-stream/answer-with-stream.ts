@@ -1,6 +1,7 @@
 /** What all event stream routes share: the site's news, and a status that follows from the first read. */
 import { z } from 'zod';
 import { answerNothing } from '../request/answers.ts';
+import type { HotRequest } from '../request/hot-request.ts';
 import type { Session } from '../session/session-token.ts';
 import { eventStream, type Watched } from './event-stream.ts';
 import { siteNews } from './news.ts';
@@ -14,7 +15,7 @@ export type Streamed<State> = Omit<Watched<State>, 'account' | 'subscribe' | 'si
 /** One read both checks the request and gives the first state. It follows the subscription, so no news is missed. */
 export async function answerWithStream<State>(
   session: Session,
-  request: Request,
+  request: HotRequest,
   streamed: Streamed<State>,
 ): Promise<Response> {
   const first = Promise.withResolvers<State | null>();
@@ -40,5 +41,5 @@ export async function answerWithStream<State>(
 }
 
 /** The id of the last event that a reconnecting browser has seen; 0 if it sends none. */
-const lastEventId = (request: Request): number =>
+const lastEventId = (request: HotRequest): number =>
   z.coerce.number().int().nonnegative().catch(0).parse(request.headers.get('last-event-id'));

@@ -3,8 +3,16 @@ import { signedOut, signInFirst, type Refused } from '#server/refusal.ts';
 import { callerOf, closedByExam, examIsElsewhere, isActor } from '../session/caller.ts';
 import type { Session } from '../session/session-token.ts';
 
-export const json = (status: number, body: object, headers?: Record<string, string>): Response =>
-  Response.json(body, { status, headers: { 'Cache-Control': 'no-store', ...headers } });
+/** The bodies that `json` wrote, which spares the front reading them back from their streams. */
+export const knownBodies = new WeakMap<Response, string>();
+
+export function json(status: number, body: object, more?: Record<string, string>): Response {
+  const text = JSON.stringify(body);
+  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store', ...more };
+  const answer = new Response(text, { status, headers });
+  knownBodies.set(answer, text);
+  return answer;
+}
 
 /** Pages do not show the text, but it helps people who call the route by hand. */
 export const plain = (status: number, text: string): Response =>

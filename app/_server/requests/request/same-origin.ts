@@ -7,7 +7,7 @@
  * Uses Sec-Fetch-Site, which pages cannot forge. Browsers omit it on plain HTTP except for localhost, and then this
  * compares Origin with the requested host. A request with neither header did not come from our pages.
  */
-export function isSameOrigin({ headers }: Request): boolean {
+export function isSameOrigin({ headers }: Pick<Request, 'headers'>): boolean {
   const site = headers.get('sec-fetch-site');
   if (site !== null) return site === 'same-origin';
   const origin = headers.get('origin');

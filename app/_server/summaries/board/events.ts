@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { membersIn, selectOptionalPulse } from './pulse.ts';
@@ -19,7 +20,7 @@ const soonMs = (pulse: string | null): number => Math.min(Math.max(500, membersI
  * Answers GET /api/cohorts/:id/events with the cohort's pulse. 401 if signed out, and 404 unless the actor manages the
  * cohort.
  */
-export async function cohortEvents(session: Session | null, given: string, request: Request): Promise<Response> {
+export async function cohortEvents(session: Session | null, given: string, request: HotRequest): Promise<Response> {
   const id = z.uuid().safeParse(given).data;
   if (session === null || id === undefined) return answerNothing(session);
   return answerWithStream<string>(session, request, {

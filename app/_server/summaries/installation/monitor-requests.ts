@@ -1,6 +1,7 @@
 /** The health check and the metrics. The front answers both, so that they get through when pages do not. */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { metricsToken } from '#server/settings.ts';
 import { readFigures } from './figures.ts';
 import { selectHealth } from './health.ts';
@@ -15,7 +16,7 @@ export async function answerHealth(front: Pick<Front, 'servesPages'>): Promise<R
 }
 
 /** For Prometheus. It answers 200 without a database too, when the site's own figures matter most. */
-export async function answerMetrics(request: Request, front: Front): Promise<Response> {
+export async function answerMetrics(request: HotRequest, front: Front): Promise<Response> {
   const access = metricsAccess(request.headers, metricsToken());
   if (access === 'wrong-token')
     return new Response('Send METRICS_TOKEN as a bearer token.\n', {

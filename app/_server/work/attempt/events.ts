@@ -3,6 +3,7 @@
  * stream adds what the learner's instructors announce, their unread comments, and the exams that are due. An editor
  * therefore needs no second connection.
  */
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { readDueMark } from '../visibility/due-exams.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
@@ -28,7 +29,10 @@ export async function selectAttemptNews(actor: Actor, id: string): Promise<Attem
 }
 
 /** Also null if the session has ended. For a learner's own open attempt, it takes one statement. */
-async function selectSessionNews(session: Session, id: string): Promise<{ row: NewsRow; news: AttemptNews } | null> {
+export async function selectSessionNews(
+  session: Session,
+  id: string,
+): Promise<{ row: NewsRow; news: AttemptNews } | null> {
   const row = await selectNewsRow(id, session);
   if (row === null) return null;
   if (isOwnAndOpen(session.accountId, row)) return { row, news: await newsOf(id, row) };
@@ -71,7 +75,7 @@ async function newsOf(id: string, row: NewsRow): Promise<AttemptNews> {
 const known = (id: string): string | null => (isUuid(id) ? id.toLowerCase() : null);
 
 /** Answers GET /api/attempts/:id/events. 401 if signed out; 404 if the actor may see no such attempt. */
-export async function attemptEvents(session: Session | null, given: string, request: Request): Promise<Response> {
+export async function attemptEvents(session: Session | null, given: string, request: HotRequest): Promise<Response> {
   const id = known(given);
   if (session === null || id === null) return answerNothing(session);
   let kata = '';

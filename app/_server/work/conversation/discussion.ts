@@ -4,6 +4,7 @@ import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
 import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { examWordsOf } from './policy.ts';
@@ -56,7 +57,7 @@ export const oldestFirst = [{ createdAt: 'asc' as const }, { id: 'asc' as const 
 /**
  * Answers GET /api/submissions/:id/conversations/events. 401 if signed out; 404 if the actor sees no such submission.
  */
-export async function discussionEvents(session: Session | null, id: string, request: Request): Promise<Response> {
+export async function discussionEvents(session: Session | null, id: string, request: HotRequest): Promise<Response> {
   if (session === null) return answerNothing(session);
   let last: { version: string; discussion: Discussion } | undefined;
   return answerWithStream<Discussion>(session, request, {

@@ -11,6 +11,7 @@ import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
@@ -24,7 +25,7 @@ const runSchema = z.object({
 });
 
 /** Answers PUT /api/drafts/:attempt/run. An attempt without a running clock keeps nothing. */
-export async function answerLastRun(session: Session | null, id: string, request: Request): Promise<Response> {
+export async function answerLastRun(session: Session | null, id: string, request: HotRequest): Promise<Response> {
   const createdAt = now();
   if (!isSameOrigin(request)) return plain(403, 'Code can only be sent from this site.');
   const actor = await callerOf(session, 'seated');

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { draftSchema } from '#contract/attempt/draft.ts';
 import { newestDraftSchema } from '#contract/attempt/newest-draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -42,9 +43,9 @@ it('another learner’s draft gives a 404, and so does a merged or missing revis
   expect((await ask(null, attempt, '1')).status).toBe(401);
 });
 
-const askNewest = async (actor: Actor, attempt: string) => {
+const askNewest = async (actor: Actor, attempt: string, query = '') => {
   const url = `http://test/api/drafts/${attempt}`;
-  const answer = await answerDraftText(sessionFor(actor), attempt, new Request(url));
+  const answer = await answerDraftText(sessionFor(actor), attempt, new Request(url + query));
   return answer.status === 200 ? newestDraftSchema.parse(await answer.json()) : answer.status;
 };
 
@@ -64,6 +65,16 @@ it('an opening editor gets the newest work in every language, and the attempt’
   await database().attempt.update({ where: { id: attempt }, data: { end: 'handed_in', endedAt: new Date() } });
   expect(await askNewest(actor, attempt)).toMatchObject({ attempt: { state: { kind: 'ended', end: 'handed-in' } } });
   expect(await askNewest(await someActor(), attempt)).toBe(404);
+});
+
+it('an editor that expects no draft costs one statement, and still gets one that exists', async () => {
+  const ada = await someActor();
+  const { id } = await someAttempt(database(), ada.id, {});
+  expect(await statementsOf(() => askNewest(ada, id, '?brief'))).toHaveLength(1);
+  expect(await askNewest(ada, id, '?brief')).toMatchObject({ draft: null, attempt: { state: { kind: 'open' } } });
+  const { actor, attempt } = await written();
+  expect(await askNewest(actor, attempt, '?brief')).toEqual(await askNewest(actor, attempt));
+  expect(await askNewest(actor, id, '?brief')).toBe(404);
 });
 
 it('an attempt has no draft before its first save', async () => {

@@ -6,13 +6,14 @@ import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { missing } from '#server/refusal.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { isUuid } from '#server/uuid.ts';
 import type { DraftDetail } from '../attempt/detail.ts';
-import { selectAttemptNews } from '../attempt/events.ts';
+import { selectAttemptNews, selectSessionNews } from '../attempt/events.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
 import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { holdSave, releaseSaves } from './held-saves.ts';
@@ -55,7 +56,7 @@ const refuse = (status: number, message: string, headers?: Record<string, string
 export async function answerDraftSave(
   session: Session | null,
   address: DraftAddress,
-  request: Request,
+  request: HotRequest,
 ): Promise<Response> {
   if (!isSameOrigin(request)) return refuse(403, 'Work can only be saved from this site.');
   if (!request.headers.get('content-type')?.startsWith('application/json'))
@@ -152,13 +153,20 @@ const revisionSchema = z.coerce.number().int().positive();
 
 /**
  * Answers with an attempt's newest draft, or with `?revision=N`. 401 if signed out; 404 if the actor may not see it
- * now, or it was merged into a later revision.
+ * now, or it was merged into a later revision. With `?brief`, an attempt without a draft has empty `work`.
  */
-export async function answerDraftText(session: Session | null, attempt: string, request: Request): Promise<Response> {
+export async function answerDraftText(
+  session: Session | null,
+  attempt: string,
+  request: HotRequest,
+): Promise<Response> {
+  const query = new URL(request.url).searchParams;
+  const untouched = session && query.has('brief') && (await selectUntouched(session, attempt));
+  if (untouched) return json(200, untouched);
   const actor = await callerOf(session, 'seated');
   if (!isActor(actor)) return turnAway(actor);
   if (actor.seat && actor.seat.attempt !== attempt.toLowerCase()) return turnAway(closedByExam);
-  const revision = new URL(request.url).searchParams.get('revision');
+  const revision = query.get('revision');
   const answer =
     revision === null ? await selectNewest(actor, attempt) : await selectRevision(actor, attempt, revision);
   if (answer === null) return plain(404, 'Not found.');
@@ -171,6 +179,13 @@ async function selectRevision(actor: Actor, attempt: string, given: string): Pro
   const revision = revisionSchema.safeParse(given);
   const draft = revision.success ? await selectOptionalDraft(actor, attempt, revision.data) : null;
   return draft && withTimeInMs(draft);
+}
+
+/** One statement, because a whole class opens its first editor at once. Null if there is a draft, or nothing to see. */
+async function selectUntouched(session: Session, id: string): Promise<NewestDraft | null> {
+  const found = isUuid(id) ? await selectSessionNews(session, id.toLowerCase()) : null;
+  if (found === null || found.news.draft !== null) return null;
+  return { draft: null, work: { language: null, sources: {}, prose: null }, attempt: found.news };
 }
 
 async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | null> {

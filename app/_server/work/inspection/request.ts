@@ -11,6 +11,7 @@ import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { gateStatus, json } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
@@ -41,7 +42,7 @@ const refusal = (message: string): Outcome => ({ reply: refused(message) });
 /** Answers POST /api/inspections. Never rejects: every answer is an `InspectionReply`. */
 export async function answerInspection(
   session: Session | null,
-  request: Request,
+  request: HotRequest,
   timeouts = usualTimeouts,
 ): Promise<Response> {
   if (!isSameOrigin(request)) return respond(refusal('Code can only be sent from this site.'), 403);
@@ -56,7 +57,7 @@ export async function answerInspection(
   }
 }
 
-async function outcomeOf(session: Session, request: Request, timeouts: Timeouts): Promise<Outcome> {
+async function outcomeOf(session: Session, request: HotRequest, timeouts: Timeouts): Promise<Outcome> {
   const taken = await limits.inspections.take(session.accountId);
   if (taken.kind === 'exceeded') return notYet(taken.retryInMs);
   const asked = askedSchema.safeParse(await request.json().catch(() => undefined)).data;

@@ -7,6 +7,7 @@ import type { StoredNotice } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { ownsSession } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
@@ -18,7 +19,7 @@ const waitersMax = 5;
 type Row = { kind: Exclude<Presence['kind'], 'waiting'> } | ({ kind: 'waiting'; deadlineAt: Date } & StoredNotice);
 
 /** Answers POST /api/exam/presence with a `Presence`, which has status 401 if the session has ended. Never rejects. */
-export async function answerPresence(session: Session | null, request: Request): Promise<Response> {
+export async function answerPresence(session: Session | null, request: HotRequest): Promise<Response> {
   if (!isSameOrigin(request)) return plain(403, 'Only this site’s pages can report to an exam.');
   if (session === null) return json(401, { kind: 'signed-out' } satisfies Presence);
   if (await limits.presence.isUsedUp(session.accountId)) return plain(429, 'Too many reports. Try again in a minute.');

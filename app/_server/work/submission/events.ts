@@ -7,6 +7,7 @@ import type { WorkOwner } from '#server/cohorts/cohort/sharing.ts';
 import { database } from '#server/database.ts';
 import { answerWithStream, type Streamed } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf, sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { isUuid } from '#server/uuid.ts';
@@ -33,7 +34,7 @@ export async function jobEvents(
   session: Session | null,
   kind: Job['kind'],
   id: string,
-  request: Request,
+  request: HotRequest,
 ): Promise<Response> {
   if (session === null || !isUuid(id)) return answerNothing(session);
   return answerWithStream(session, request, watching(session, { kind, id: id.toLowerCase() }));

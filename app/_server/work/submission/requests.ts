@@ -5,6 +5,7 @@ import { now } from '#domain/clock.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
 import { gateStatus, json, plain, turnAway } from '#server/requests/request/answers.ts';
+import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
@@ -21,7 +22,7 @@ function statusOf(answer: SubmitAnswer): number {
  * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `SubmitAnswer`, and our own failures
  * are 503.
  */
-export async function answerSubmit(session: Session | null, kind: Job['kind'], request: Request): Promise<Response> {
+export async function answerSubmit(session: Session | null, kind: Job['kind'], request: HotRequest): Promise<Response> {
   // Read before the first await: the deadline applies to the moment the request arrived.
   const arrivedAt = now();
   if (!isSameOrigin(request)) return json(403, refused('Code can only be sent from this site.'));
