@@ -46,6 +46,15 @@ test('each language keeps its own draft across a reload, and is judged as that l
     await fromMenu('Undo start over');
     await expect(workbench.text).toHaveText('// in TypeScript');
   });
+
+  await test.step('a dialog closes when a narrow window hides its pane', async () => {
+    await workbench.submit();
+    await workbench.editor.getByRole('button', { name: 'Editor menu' }).click();
+    await workbench.editor.getByRole('button', { name: 'Start over', exact: true }).click();
+    await expect(page.locator(':modal')).toBeVisible();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(page.locator(':modal')).toHaveCount(0);
+  });
 });
 
 // draft-offline.spec.ts also finds a draft again.

@@ -27,6 +27,13 @@ export function Modal({ label, onClose, className = '', children }: ModalProps) 
       if (before instanceof HTMLElement) before.focus();
     };
   }, []);
+  // A narrower window may hide the pane that holds the dialog, which would then block the page unseen.
+  useEffect(() => {
+    const dialog = ref.current!;
+    const observer = new ResizeObserver(() => dialog.getClientRects().length === 0 && onClose());
+    observer.observe(dialog);
+    return () => observer.disconnect();
+  }, [onClose]);
   const name = typeof label === 'string' ? { 'aria-label': label } : { 'aria-labelledby': label.id };
   return (
     <dialog
