@@ -38,7 +38,8 @@ export async function StartPage({ actor, offers }: { actor: Actor; offers: reado
         {kind !== 'trial' && (
           <p className="mt-4 text-13 text-ink-2">
             {offers.length > 1 && 'You can sit one exam at a time. '}
-            The katas that an exam closes return with your work once you have sat it, or it has closed.
+            The katas that an exam closes return with your work once you have sat it, or it has closed. The exam’s kata
+            may stay closed until everyone has finished.
           </p>
         )}
       </main>

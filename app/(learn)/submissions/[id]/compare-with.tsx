@@ -28,7 +28,7 @@ export function CompareWith({ id, others }: { id: string; others: readonly Other
   return (
     <span className="compare-form">
       <label className="compare-pick">
-        <span className="sr-only">Compare with</span>
+        <span className="shrink-0">Compare with</span>
         <Select box="min-w-0" value={chosen} onChoose={setChosen}>
           {others.map((other) => (
             <option key={other.id} value={other.id}>

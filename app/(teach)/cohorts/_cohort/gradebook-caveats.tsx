@@ -30,7 +30,7 @@ function Named({ caveats, sendsGrades }: Extract<Checked, { kind: 'found' }>) {
   return (
     <>
       <AffectedNote people={caveats.offRoster}>
-        They aren’t on the roster, so {effect}. Add or match them under Invite people:
+        They aren’t on the roster, so {effect}. Under Invite people, add any who are missing, then match them:
       </AffectedNote>
       <AffectedNote people={caveats.formulaLike}>
         Their address, ID or username looks like a formula, so the platforms’ files leave them out. Correct it, or enter

@@ -14,7 +14,7 @@ function notes(edits: Partial<Terms>, saved: Partial<Entry> = {}, use?: Use): st
   const entry = { id: kata.slug, kata: kata.slug, number: 1, isSet: true, terms: exam, earlier: null, ...saved };
   const uses = new Map(use && [[entry.id, use]]);
   const course = { zone: 'Europe/London', nowMs: Date.parse('2027-03-01T09:00Z'), uses, unstaged: new Map() };
-  return notesOn({ ...entry.terms, ...edits }, { course, kata, entry });
+  return notesOn({ ...entry.terms, ...edits }, { course: { ...course, entries: [entry] }, kata, entry });
 }
 
 it.each<[Partial<Terms>, string[]]>([
@@ -38,6 +38,12 @@ it('the form warns that learners know the kata of homework that becomes an exam'
     expect.stringContaining('may have seen'),
     expect.stringContaining('can read its solutions'),
   ]);
+});
+
+it('the form warns that an exam closes homework on the same own kata', () => {
+  const entries = [{ id: kata.slug, kata: kata.slug, number: 1, isSet: true, terms: homework, earlier: null }];
+  const course = { zone: 'UTC', nowMs: 0, uses: new Map(), unstaged: new Map(), entries };
+  expect(notesOn(exam, { course, kata: { ...kata, isOwn: true } })).toEqual([expect.stringContaining('also homework')]);
 });
 
 const unused = { writing: 0, started: 0, ranOut: 0, reopenable: 0, otherWindows: 0, lastStart: null };

@@ -12,7 +12,7 @@ import type { Entry, ManagedCourse } from '#server/cohorts/assignment/select-cou
 import type { ListedKata } from './listed-kata.ts';
 
 export interface Editing {
-  course: Pick<ManagedCourse, 'zone' | 'nowMs' | 'uses' | 'unstaged'>;
+  course: Pick<ManagedCourse, 'zone' | 'nowMs' | 'uses' | 'unstaged' | 'entries'>;
   kata: ListedKata;
   /** As it is saved. Undefined for a new one. */
   entry?: Entry;
@@ -72,9 +72,13 @@ function oddHourNote(wall: string | null, name: DateName, zone: string): Note {
     : `The clocks skip ${timeOf(wall)} that day, so ${timeOf(odd.shown)} is used instead.`;
 }
 
-function secrecyNotes({ title, examNamed }: Terms, { kata, entry }: Editing): Note[] {
+function secrecyNotes({ title, examNamed }: Terms, { course, kata, entry }: Editing): Note[] {
   if (examNamed) return [];
+  const others = course.entries.filter((other) => other.isSet && other.kata === kata.slug && other.id !== entry?.id);
   return [
+    kata.isOwn &&
+      others.some(({ terms }) => !terms.supervised) &&
+      'This kata is also homework, so learners may know it. That homework closes until the exam is over for everyone.',
     namesKata(title, kata) && 'Learners see the title, and this one gives the kata away.',
     entry &&
       (!entry.terms.supervised || entry.terms.examNamed) &&

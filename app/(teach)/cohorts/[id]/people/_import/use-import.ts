@@ -40,7 +40,8 @@ function importedWords({ added, updated, unlisted, mailed = 0 }: Extract<Importe
   ].filter(Boolean);
   if (parts.length === 0) return 'No changes. Everyone was already on the list.';
   if (mailed > 0) return `${parts.join(', ')}. Emailing ${people(mailed)}.`;
-  return `${parts.join(', ')}.${added > 0 ? ' Copy their links and send them out.' : ''}`;
+  const advice = added > 1 ? ' Copy their links and send them out.' : ' Copy their link and send it.';
+  return `${parts.join(', ')}.${added > 0 ? advice : ''}`;
 }
 
 export type Phase =

@@ -63,9 +63,9 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
             </a>
             <CopyButton
               text={() => linkLines(window.location.origin, waiting)}
-              label={`Copy all ${waiting.length} links`}
+              label={waiting.length > 1 ? `Copy all ${waiting.length} links` : 'Copy the link'}
             >
-              Copy all {waiting.length}
+              {waiting.length > 1 ? `Copy all ${waiting.length}` : 'Copy the link'}
             </CopyButton>
             <MailTheRest cohort={cohort} people={waiting} onDone={(message) => setOutcome({ message })} />
           </>
