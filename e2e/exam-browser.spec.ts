@@ -1,5 +1,6 @@
 /** What a browser holds from before an exam: its clipboard, its copies of drafts and its other tabs. @slow */
 import type { Page } from '@playwright/test';
+import { askDueEveryMs, duePath } from '#contract/exam/due.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -94,3 +95,21 @@ test('an examinee gets from their password to the editor in two pages and no new
   await expect(exam.text).toContainText('// Begun');
   expect(rendered).toEqual(['fetch /exam', `fetch /katas/${kata}`]);
 });
+
+for (const hasStream of [true, false])
+  test(`an editor ${hasStream ? 'with' : 'without'} its stream gives way to an exam that opens @full`, async ({
+    workbench,
+    database,
+    account,
+    other,
+  }) => {
+    const { page } = workbench;
+    const cohortId = await makeCohort(database, other, account);
+    await workbench.typeLine('// Practice');
+    await workbench.expectSaved('saved');
+    await page.route(hasStream ? `**${duePath}` : '**/api/attempts/*/events', (route) => route.abort());
+    await page.reload();
+    await workbench.untilReady();
+    await database.assignment.create({ data: { cohortId, ...midterm } });
+    await expect(page.getByRole('button', { name: 'Start the exam' })).toBeVisible({ timeout: 3 * askDueEveryMs });
+  });
