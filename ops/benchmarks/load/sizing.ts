@@ -65,7 +65,8 @@ export function sizeFor(costs: Costs, learners: number, habits: HabitsName, lang
   const busy = (ms: number): number => (learners * ms) / 1000;
   const needed = (ms: number): number => Math.max(1, Math.ceil(busy(ms) / mostBusy));
   const all = Math.max(...peaks.map((peak) => outsideSandbox(peak) + peak.sandbox));
-  // A machine has one front and one worker, and each of them can use only one core.
+  // A machine has one front and one worker, and each of them can use only one core. The front's hashes run beside
+  // it, but count here too, which errs towards more machines for a huge exam.
   const machines = Math.max(
     needed(demand.front),
     needed(demand.worker),
