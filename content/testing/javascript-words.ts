@@ -15,8 +15,8 @@ import { ofKata, wordsOf } from '../find-words.ts';
 const javaScript =
   /\b(?:[a-z]+[A-Z]\w*|[A-Z]+_[A-Z]+|null|arrays?|a promise|Math|threw|resolve[sd] to|returned to|handler reject\w+)\b/;
 
-/** Stored attributes keep their spelling in every language: DynamoDB's time to live, and one that solutions chose. */
-const attributes = /\b(?:expiresAt|claimedAt)\b/g;
+/** Stored attributes keep their spelling in every language: DynamoDB's time to live, and those that programs chose. */
+const attributes = /\b(?:expiresAt|claimedAt|takenAt)\b/g;
 
 const textsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : value && typeof value === 'object' ? Object.values(value).flatMap(textsIn) : [];
