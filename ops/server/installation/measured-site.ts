@@ -4,6 +4,7 @@
  */
 import { encode } from 'next-auth/jwt';
 import { daySeconds } from '#contract/time-units.ts';
+import type { Database } from '#prisma/client.ts';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { readSettings } from '../settings.ts';
