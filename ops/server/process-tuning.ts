@@ -13,5 +13,8 @@ export const serverFlags: readonly string[] = [
   '--use-largepages=silent',
 ];
 
+/** A worker holds few jobs at once, so a larger nursery would only take memory from its sandboxes. */
+export const workerFlags: readonly string[] = [...serverFlags, '--min-semi-space-size=8', '--max-semi-space-size=8'];
+
 /** Only glibc reads this. An operator's own value wins. */
 export const hugePages = { GLIBC_TUNABLES: process.env.GLIBC_TUNABLES ?? 'glibc.malloc.hugetlb=1' };

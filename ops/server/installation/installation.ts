@@ -16,7 +16,7 @@ import { writeNote } from '../data-directory.ts';
 import { connectionsOf, declareConnections } from '../database/connection-limit.ts';
 import { type OpenDatabase, openDatabase } from '../database/database.ts';
 import { pageProcessCount } from '../pages/page-process-count.ts';
-import { hugePages, serverFlags } from '../process-tuning.ts';
+import { hugePages, serverFlags, workerFlags } from '../process-tuning.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
 import { supervise, type Supervised } from '../supervise.ts';
 import { superviseGradeWorker } from './grade-worker.ts';
@@ -106,7 +106,7 @@ export async function startInstallation({
         log: note,
         onStart: (pid) => onProcess?.(part, pid),
       }));
-    if (parts.includes('worker')) begin('worker', 'The worker', [...serverFlags, 'worker/main.ts'], workerEnv);
+    if (parts.includes('worker')) begin('worker', 'The worker', [...workerFlags, 'worker/main.ts'], workerEnv);
     if (parts.includes('web') && settings.smtpUrl !== undefined)
       running.mail = supervise({
         name: 'The mail worker',
