@@ -3,12 +3,9 @@ import pg from 'pg';
 import { tellingPages } from '#contract/job/queue.ts';
 import { configuring } from '../configured-client.ts';
 
-/** Whether a connection opens just now is chance, as are news about earlier saves and the rate limiter's sweep. */
+/** Whether a connection opens just now is chance, as is news about earlier saves. */
 const comesByChance = (text: string): boolean =>
-  text.startsWith(configuring) ||
-  text.startsWith('listen ') ||
-  text === tellingPages ||
-  text.startsWith('DELETE FROM "RateLimit" WHERE expire');
+  text.startsWith(configuring) || text.startsWith('listen ') || text === tellingPages;
 
 /** The text of every statement that this process sends while `work` runs, BEGIN and COMMIT included. */
 export async function statementsOf(work: () => Promise<unknown>): Promise<string[]> {

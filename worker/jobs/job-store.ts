@@ -51,7 +51,7 @@ export interface JobStore {
    * wait, workers wake, and `sendLost` replaces a job that is missing.
    */
   handBackAbandoned(): Promise<void>;
-  /** Deletes runs and worker rows that are an hour old, and spare drafts that no attempt needs. */
+  /** Deletes runs, worker rows and expired counts that are an hour old, and spare drafts that no attempt needs. */
   sweep(): Promise<void>;
 }
 
@@ -304,6 +304,10 @@ export function createJobStore(database: Database, ownId: string): JobStore {
       const hourAgo = new Date(Date.now() - hourMs);
       await database.run.deleteMany({ where: { createdAt: { lt: hourAgo } } });
       await database.worker.deleteMany({ where: { seenAt: { lt: hourAgo } } });
+      // A sign-in locks several counts, so waiting for one could deadlock.
+      await database.$executeRaw`
+        delete from "RateLimit" where key in (
+          select key from "RateLimit" where expire < ${hourAgo.getTime()}::bigint for update skip locked)`;
       await sweepSpareDrafts(database);
     },
   };

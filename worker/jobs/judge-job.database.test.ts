@@ -247,7 +247,7 @@ describe('a dead worker’s job', () => {
   });
 });
 
-it('runs and workers are swept away after an hour, submissions never', async () => {
+it('runs, workers and expired counts are swept away after an hour, submissions never', async () => {
   const { store } = someWorker();
   const longAgo = new Date(Date.now() - 3_700_000);
   const source = new Uint8Array();
@@ -256,7 +256,9 @@ it('runs and workers are swept away after an hour, submissions never', async () 
   const kept = await database.run.create({ data: common });
   await database.submission.create({ data: { ...common, attemptId, createdAt: longAgo } });
   await database.worker.create({ data: { id: randomUUID(), seenAt: longAgo } });
+  await database.$executeRaw`insert into "RateLimit" values ('old', 1, ${longAgo.getTime()}), ('new', 1, ${Date.now()})`;
   await store.sweep();
+  expect(await database.$queryRaw`select key from "RateLimit"`).toEqual([{ key: 'new' }]);
   expect(await database.run.findMany({ select: { id: true } })).toEqual([{ id: kept.id }]);
   expect(await database.submission.count()).toBe(1);
   expect(await database.worker.count()).toBe(0);

@@ -40,6 +40,8 @@ export const createLimiter = (name: string, tries: number, seconds: number): Lim
         storeType: 'pool',
         tableName: 'RateLimit',
         tableCreated: true,
+        // A worker sweeps the table, also for the statements that count by themselves.
+        clearExpiredByTimeout: false,
         keyPrefix: name,
         points: tries,
         duration: seconds,
