@@ -33,7 +33,9 @@ updates:
           - next
           - next-auth
           - node-zookeeper-client
+          - pg
           - pg-boss
+          - pg-pool
           - prisma
           - pyodide
           # The sandbox's security fixes must not wait for another library.

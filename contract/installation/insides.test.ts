@@ -22,7 +22,7 @@ test.each(Object.keys(checkedVersions) as CheckedProject[])('%s has the version 
 });
 
 // Node.js refuses an unknown flag on its command line, but carries on if a running process sets one.
-test('V8 has the flags that the sandbox and the page processes set', () => {
+test('V8 has the flags that the sandbox and the server set', () => {
   const listed = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' });
   const unknownIn = (source: string): string[] =>
     (source.match(/--[a-z][a-z-]+/g) ?? []).filter(
@@ -33,7 +33,7 @@ test('V8 has the flags that the sandbox and the page processes set', () => {
     'grader/sandbox/child/child.ts',
     'grader/sandbox/child/v8-flags.ts',
     'grader/sandbox/processes/sandbox-process.ts',
-    'ops/server/pages/v8-flags.ts',
+    'ops/server/process-tuning.ts',
   ]) {
     const unknown = unknownIn(read(file));
     expect(unknown, mismatch('V8', `the flags in ${file}`, `no ${unknown.join(' or ')}`)).toEqual([]);

@@ -19,6 +19,7 @@ export const checkedVersions = {
   next: '16.5.3',
   'next-auth': '4.24.15',
   'node-zookeeper-client': '1.1.3',
+  'pg-pool': '3.14.0',
   pyodide: '314.0.8',
 };
 export type CheckedProject = keyof typeof checkedVersions;
