@@ -62,21 +62,25 @@ const batches: Record<HabitStep, (learner: Learner, workbench: Workbench) => Req
 };
 
 /** Each leaves again, so that no later report or heartbeat counts. */
-const wayIntoExam = (learner: Learner, index: number): Requests => [
+const wayIntoExam = (learner: Learner, afterMs: number): Requests => [
   async () => {
-    await sleep(index * candidateEveryMs);
+    await sleep(afterMs);
     await openWorkbench(learner);
     await sleep(settleMs);
     leave([learner]);
   },
 ];
 
-/** The sites take turns at each batch, so that a busy minute on the machine affects them all. */
+/**
+ * The sites take turns at each batch, so that a busy minute on the machine affects them all. A hall's batch is too long for
+ * that, so their candidates arrive together, and share the pace.
+ */
 export async function measureCosts(sites: readonly TouredSite[], options: Options): Promise<Costs[]> {
-  const all = await Promise.all(sites.map((site) => openCosting(site, options)));
+  const all = await Promise.all(sites.map((site) => openCosting(site, options, sites.length)));
   for (let round = 0; round < rounds; round += 1)
     for (const kind of requestKinds)
-      for (const costing of round % 2 === 0 ? all : all.toReversed()) await costing.batch(kind, round > 0);
+      if (kind === 'exam-start') await Promise.all(all.map((costing) => costing.batch(kind, round > 0)));
+      else for (const costing of round % 2 === 0 ? all : all.toReversed()) await costing.batch(kind, round > 0);
   return all.map((costing) => costing.finish());
 }
 
@@ -87,7 +91,7 @@ export async function warmUp(site: TouredSite, options: Options): Promise<void> 
   costing.finish();
 }
 
-async function openCosting(site: TouredSite, options: Options) {
+async function openCosting(site: TouredSite, options: Options, siteCount = 1) {
   const ledger = createLedger();
   const newcomers = (most: number, setting: 'lesson' | 'exam' = 'lesson'): Promise<Class> =>
     gather(site, Math.min(options.learners, most), setting, options, ledger);
@@ -118,7 +122,8 @@ async function openCosting(site: TouredSite, options: Options) {
     const hall = await newcomers(mostCandidates, 'exam');
     await setExam(site.database, hall, { kata: options.examKata, language: options.language, seconds: 3600 });
     await withoutErrors(site, hall.everybody, openSignIn);
-    await measure('exam-start', counts, hall.everybody, hall.everybody.map(wayIntoExam));
+    const lanes = hall.everybody.map((learner, index) => wayIntoExam(learner, index * siteCount * candidateEveryMs));
+    await measure('exam-start', counts, hall.everybody, lanes);
     await endExam(site.database, hall);
   }
 

@@ -24,5 +24,5 @@ it('the load benchmark compares lessons by the second, without its own CPU time'
     outsideSandbox: { ownMs: 40, otherMs: 80, ratio: 0.5 },
     installation: { ownMs: 90, otherMs: 100, ratio: 0.9 },
   });
-  expect(() => compareLessons(own, { ...other, seconds: 0 })).toThrow('fewer --learners');
+  expect(compareLessons(own, { ...other, seconds: 0 })).toBeNull();
 });

@@ -1,5 +1,4 @@
 /** Tells a class's arrival from its lesson. A rush of first pages would otherwise pass for the lesson's slowest. */
-import { OperatorError } from '#contract/command/failure.ts';
 import { type CpuTime, cpuTimeOf, outsideSandbox } from './cpu-time.ts';
 import { canMeter, type Meter } from './meter.ts';
 import { type Ledger, type WaitKind, waitKinds } from './people/ledger.ts';
@@ -49,10 +48,9 @@ export async function meterPhases(meter: Pick<Meter, 'during'>, ledger: Ledger, 
   return { arrival: { ...arrival, waits: early }, lesson: { ...lesson, waits: late } };
 }
 
-/** In CPU milliseconds per second, because two arrivals never end at the same moment. */
-export function compareLessons(own: Span, other: Span): Record<'outsideSandbox' | 'installation', Compared> {
-  if (Math.min(own.seconds, other.seconds) < 1)
-    throw new OperatorError('the class took the whole lesson to arrive; give fewer --learners or more --seconds.');
+/** In CPU milliseconds per second, because two arrivals never end at the same moment. Null if one left no time. */
+export function compareLessons(own: Span, other: Span): Record<'outsideSandbox' | 'installation', Compared> | null {
+  if (Math.min(own.seconds, other.seconds) < 1) return null;
   const by = (ms: (time: CpuTime) => number) => compareBy(own, other, ({ cpuMs, seconds }) => ms(cpuMs!) / seconds);
   return { outsideSandbox: by(outsideSandbox), installation: by((time) => outsideSandbox(time) + time.sandbox) };
 }

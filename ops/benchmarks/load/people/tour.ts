@@ -65,15 +65,16 @@ export const bareRefresh = (path: string): Visit =>
 export function bareTour(kata: string, language: Language): Tour {
   const address = addressIn(kata, language);
   const data = bareRefresh(address);
-  const then = [{ path: `/api/attempts/${anyAttempt}` }, { path: `/api/drafts/${anyAttempt}` }];
+  const clock = { path: `/api/attempts/${anyAttempt}` };
+  const draft = `/api/drafts/${anyAttempt}`;
   return {
     address,
     arrive: bare({ path: '/' }),
     others: otherPages.map(bareRefresh),
     enter: data,
-    begin: { page: data.page, then },
+    begin: { page: data.page, then: [clock, { path: `${draft}?brief` }] },
     refresh: data,
-    reload: { page: { path: address }, then },
+    reload: { page: { path: address }, then: [clock, { path: draft }] },
     asksDue: true,
   };
 }

@@ -57,11 +57,13 @@ export function lessonSections(figures: LessonFigures): string[][] {
 export const besideSections = ({ commit, ratios, ...figures }: NonNullable<LoadFigures['beside']>): string[][] => [
   [`An equal class used ${commit} at the same time, so all waits are longer than on one site.`],
   ...lessonSections(figures),
-  [
-    row('CPU ms per second, once seated', 'here', commit, 'ratio'),
-    ratioRow('outside the sandbox', ratios.outsideSandbox),
-    ratioRow('the whole installation', ratios.installation),
-  ],
+  ratios === null
+    ? ['A class took the whole lesson to arrive. To compare them, give fewer --learners.']
+    : [
+        row('CPU ms per second, once seated', 'here', commit, 'ratio'),
+        ratioRow('outside the sandbox', ratios.outsideSandbox),
+        ratioRow('the whole installation', ratios.installation),
+      ],
 ];
 
 function targetLines({ arrival, lesson, exam }: LessonFigures): string[] {
