@@ -66,7 +66,7 @@ async function removeRows(database: PrismaClient, id: string): Promise<void> {
   await database.account.deleteMany({ where: { id } });
 }
 
-/** The cookie that signing in gives, now or at an earlier time (app/_server/people/account/auth-options.ts). */
+/** The cookie that signing in gives, now or at an earlier time (app/_server/entrances/sign-in/auth-options.ts). */
 export async function sessionCookie(
   site: Pick<InstallationUnderTest, 'authSecret'>,
   account: TestAccount,

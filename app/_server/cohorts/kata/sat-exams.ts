@@ -50,7 +50,7 @@ export const stillOn = (exams: SatExams, nowMs: number): SatExam[] =>
       isBeingWritten || nowMs < momentOf(closes, storedZone(zone), 'due') + extraMinutes * minuteMs,
   );
 
-/** Planning this statement costs more than running it, so ask only for someone who has work on an own kata. */
+/** It costs a page another statement, so ask only for someone who has work on an own kata. */
 export async function listStillOn(accountId: string): Promise<SatExam[]> {
   const [{ sat }] = await database().$select<[{ sat: SatExams }]>`select ${satExams(accountId)} as sat`;
   return stillOn(sat, now().getTime());
