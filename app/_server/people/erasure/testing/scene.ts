@@ -6,7 +6,7 @@ import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
 import { somePlatform } from '#domain/platform/testing/some-platform.ts';
 import { database } from '#server/database.ts';
 import { createLimiter } from '#server/requests/limit/limiter.ts';
-import { emailKey, limits, signInLimits } from '#server/requests/limit/limits.ts';
+import { emailKey, signInLimits } from '#server/requests/limit/limits.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { explain, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { after, kata, saved, started, startedAt as at, submitted } from '#server/testing/attempt.ts';
