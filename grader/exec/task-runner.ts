@@ -4,9 +4,9 @@ import { Worker } from 'node:worker_threads';
 import { cells } from './link.ts';
 import { type ProcessExit, type Running, startProcess } from './process.ts';
 import type { Timeouts } from './protocol.ts';
-import type { Answer, Reply, Tasks } from './tasks.ts';
+import type { TaskAnswer, Reply, Tasks } from './tasks.ts';
 
-export type TaskResult<Result> = Answer<Result> & { exit: ProcessExit };
+export type TaskResult<Result> = TaskAnswer<Result> & { exit: ProcessExit };
 
 export type RunTask = <Name extends keyof Tasks>(
   name: Name,
@@ -34,7 +34,7 @@ export async function withTaskRunner<T>(options: TaskRunnerOptions, use: (runTas
   const thread = new Worker(new URL('./thread/main.ts', import.meta.url));
   // Throws if the thread fails, even between two tasks.
   const replies = on(thread, 'message');
-  const answer = async (): Promise<Answer<unknown>> => {
+  const answer = async (): Promise<TaskAnswer<unknown>> => {
     for (;;) {
       const [reply] = (await replies.next()).value as [Reply];
       if (reply.kind !== 'progress') return reply;

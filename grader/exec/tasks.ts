@@ -6,13 +6,13 @@ import type { Link } from './link.ts';
 import type { Trouble } from './protocol.ts';
 
 /** A life in the transcript. */
-export interface Place {
+export interface LifeIndex {
   execution: number;
   life: number;
 }
 
 /** A replayed life did not repeat the transcript's line at index `at`. */
-export interface Difference extends Place {
+export interface Difference extends LifeIndex {
   at: number;
   event: string;
   recorded: string;
@@ -24,7 +24,7 @@ export interface Difference extends Place {
 export interface Tasks {
   judge(task: { script: JudgeScript; seed: number; job: Job }): Outcome;
   /** Replays that life, or else every life, each by itself. */
-  replay(task: { only?: Place }): Difference | undefined;
+  replay(task: { only?: LifeIndex }): Difference | undefined;
   /** Repeats that execution, or else the last, and the one before it. Its only finding is the trouble `extra`. */
   findExtra(task: { execution?: number }): undefined;
 }
@@ -33,6 +33,6 @@ export type Request = {
   [Name in keyof Tasks]: { name: Name; task: Parameters<Tasks[Name]>[0]; kata: string; link: Link };
 }[keyof Tasks];
 
-export type Answer<Result> = { kind: 'result'; result: Result } | { kind: 'trouble'; trouble: Trouble };
+export type TaskAnswer<Result> = { kind: 'result'; result: Result } | { kind: 'trouble'; trouble: Trouble };
 
-export type Reply = Answer<unknown> | { kind: 'progress'; schedules: number; of: number };
+export type Reply = TaskAnswer<unknown> | { kind: 'progress'; schedules: number; of: number };

@@ -16,12 +16,12 @@ export interface JobRequest {
   replay?: ReplayChoice;
 }
 
-export type Answer = SubmitAnswer | { kind: 'unreachable' };
+export type JobAnswer = SubmitAnswer | { kind: 'unreachable' };
 
 const headers = { 'Content-Type': 'application/json' };
 
 /** Never rejects, and never sends twice: a job whose answer was lost may have been accepted. */
-export async function sendJob(address: string, request: JobRequest): Promise<Answer> {
+export async function sendJob(address: string, request: JobRequest): Promise<JobAnswer> {
   try {
     const response = await fetch(address, { method: 'POST', headers, body: JSON.stringify(request) });
     // The server or a proxy may have refused it, each in its own words.

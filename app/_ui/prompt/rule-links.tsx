@@ -2,7 +2,7 @@
 /** Links from a broken rule to its sentence in the prompt and to its hint. The kata's page follows them in place. */
 import { createContext, use, type ReactNode } from 'react';
 import type { RuleGuide } from '#content/kata-files/markers.ts';
-import { anchorOf, type Place } from './place.ts';
+import { anchorOf, type PromptPlace } from './place.ts';
 
 const Guide = createContext<RuleGuide | null>(null);
 
@@ -16,7 +16,7 @@ export function RuleLinks({ rule, className = '' }: { rule: string; className?: 
   const guide = use(Guide);
   const guided = guide?.rules.find((one) => one.rule === rule);
   if (!guide || !guided) return null;
-  const addressOf = (place: Place) => `/katas/${guide.kata}#${anchorOf(place)}`;
+  const addressOf = (place: PromptPlace) => `/katas/${guide.kata}#${anchorOf(place)}`;
   const { hint } = guided;
   return (
     <p className={`flex flex-wrap gap-x-4 text-13 *:py-0.5 max-wide:*:py-2 print:hidden ${className}`}>

@@ -1,19 +1,19 @@
 'use client';
 /** Follows links to a rule's sentence or to a hint on a kata's page, whether clicked there or given as its address. */
 import { useEffect, useRef, type RefObject } from 'react';
-import { anchorOf, placeOf, type Place } from './place.ts';
+import { anchorOf, placeOf, type PromptPlace } from './place.ts';
 
 /** `prepare` must render the place's tab and pane before it returns. A click adds no entry to the history. */
 export function usePlaces(
   hints: RefObject<{ open(hint: number): void } | null>,
-  prepare?: (place: Place) => void,
+  prepare?: (place: PromptPlace) => void,
 ): void {
   const latest = useRef(prepare);
   useEffect(() => {
     latest.current = prepare;
   });
   useEffect(() => {
-    const go = (place: Place) => {
+    const go = (place: PromptPlace) => {
       latest.current?.(place);
       if (place.kind === 'hint') hints.current?.open(place.hint);
       const anchor = document.getElementById(anchorOf(place));

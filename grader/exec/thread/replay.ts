@@ -1,6 +1,6 @@
 /** Plays the transcript to a new process of the program's, without the suite. */
 import { Troubled } from '../protocol.ts';
-import type { Difference, Place } from '../tasks.ts';
+import type { Difference, LifeIndex } from '../tasks.ts';
 import type { Line, Transcript } from './transcript.ts';
 import { endOf } from './transport.ts';
 import { frameIn, type Wire } from './wire.ts';
@@ -12,7 +12,7 @@ import { frameIn, type Wire } from './wire.ts';
 const batchUnitsMax = 1_300;
 
 /** Replays lives one by one, the latest first, so that none has the neighbours that it had before. */
-export function replay(wire: Wire, { executions }: Transcript, only: Place | undefined): Difference | undefined {
+export function replay(wire: Wire, { executions }: Transcript, only: LifeIndex | undefined): Difference | undefined {
   for (const [execution, all] of [...executions].reverse()) {
     if (only && only.execution !== execution) continue;
     for (const [life, lines] of [...Map.groupBy(all, (line) => line.life)].reverse()) {
@@ -25,7 +25,7 @@ export function replay(wire: Wire, { executions }: Transcript, only: Place | und
   return undefined;
 }
 
-function replayLife(wire: Wire, lines: readonly Line[]): Omit<Difference, keyof Place> | undefined {
+function replayLife(wire: Wire, lines: readonly Line[]): Omit<Difference, keyof LifeIndex> | undefined {
   let sent = 0;
   let event = '';
   for (const [at, { kind, text }] of lines.entries()) {

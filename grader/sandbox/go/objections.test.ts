@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { defaultLimits } from '../limits.ts';
 import { objectionsTo } from './objections.ts';
-import type { Answer } from './run-builder.ts';
+import type { BuilderAnswer } from './run-builder.ts';
 
-type Stop = NonNullable<Answer['stopped']>;
+type Stop = NonNullable<BuilderAnswer['stopped']>;
 
 const objections = (step: Stop['step'], output: string, source = 'package solution\n\n\n') =>
   objectionsTo(

@@ -5,7 +5,7 @@ import type { Rejection } from '../engine.ts';
 import type { Limits } from '../limits.ts';
 import { characterAdvice, pasteMistake, wrongLanguage } from '../paste-mistakes.ts';
 import { type Export, exportOnLine } from './binding.ts';
-import { type Answer, fileMib, type Finding } from './run-builder.ts';
+import { type BuilderAnswer, fileMib, type Finding } from './run-builder.ts';
 import { instead } from './toolchain/importable.ts';
 
 export type Objection = Omit<Rejection, 'kind'>;
@@ -21,7 +21,7 @@ export interface Submitted {
 const messageUnitsMax = 500;
 
 /** Empty if the source was built. Throws if a step failed for a reason that is not the source's. */
-export function objectionsTo(answer: Answer, submitted: Submitted): Objection[] {
+export function objectionsTo(answer: BuilderAnswer, submitted: Submitted): Objection[] {
   const lines = submitted.source.split('\n');
   return unpolished(answer, submitted)
     .slice(0, problemsMax)
@@ -40,7 +40,7 @@ function positionIn(lines: readonly string[], given: number, bytes: number): { l
   return { line, column: Buffer.from(lines[line - 1]!).toString('utf8', 0, Math.max(bytes - 1, 0)).length + 1 };
 }
 
-function unpolished({ offences, unparsed, declared, stopped }: Answer, submitted: Submitted): Objection[] {
+function unpolished({ offences, unparsed, declared, stopped }: BuilderAnswer, submitted: Submitted): Objection[] {
   if (offences.length > 0) return offences.map((offence) => forbidden(offence, submitted.contract));
   if (!stopped) return unparsed ? [{ ...unparsed, reason: 'syntax', message: unparsed.text }] : [];
   const { step, exhausted, output } = stopped;

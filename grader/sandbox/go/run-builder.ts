@@ -47,10 +47,10 @@ const answerSchema = z.object({
   cpuMs: z.number(),
 });
 /** `module` is empty unless it was linked. */
-export type Answer = z.infer<typeof answerSchema> & { module: Buffer };
+export type BuilderAnswer = z.infer<typeof answerSchema> & { module: Buffer };
 
 /** Rejects for every failure of ours. */
-export async function runBuilder(order: Order, limits: Limits): Promise<Answer> {
+export async function runBuilder(order: Order, limits: Limits): Promise<BuilderAnswer> {
   const { step } = await chooseStep();
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'dojo-go-')));
   let confined: Confined | undefined;
@@ -87,7 +87,11 @@ const lendToChild = (folder: string): Promise<void> =>
 /** The module, and a line of JSON that holds gofmt's text. */
 const answerBytesMax = 3 * fileBytes;
 
-async function askBuilder(confined: Confined, order: string, { cpuMs, memoryMib, idleMs }: Limits): Promise<Answer> {
+async function askBuilder(
+  confined: Confined,
+  order: string,
+  { cpuMs, memoryMib, idleMs }: Limits,
+): Promise<BuilderAnswer> {
   const { stdin, stdout, stderr } = confined.child;
   const lastWords = keepLastWords(stderr);
   const parts: Buffer[] = [];

@@ -3,7 +3,7 @@ import type { ComponentProps, ReactNode } from 'react';
 import type { FigureStep } from './steps.ts';
 
 /** Percent from the left, and virtual milliseconds. */
-export type Place = readonly [across: number, at: number];
+export type FigurePoint = readonly [across: number, at: number];
 
 export const lanes = [9, 27, 45, 66, 83] as const;
 export const partition = 55.5;
@@ -14,17 +14,17 @@ export const lastMs = 189;
 export const ifRoomy = '@max-[44rem]:hidden';
 export const ifTight = '@min-[44rem]:hidden';
 
-export const placeOf = ({ node, at }: FigureStep): Place => [lanes[node]!, at];
+export const placeOf = ({ node, at }: FigureStep): FigurePoint => [lanes[node]!, at];
 const down = (at: number): string => `${((100 * (at - firstMs)) / (lastMs - firstMs)).toFixed(2)}%`;
 
-type LineProps = { from: Place; to: Place } & Omit<ComponentProps<'line'>, 'from' | 'to'>;
+type LineProps = { from: FigurePoint; to: FigurePoint } & Omit<ComponentProps<'line'>, 'from' | 'to'>;
 
 export const Line = ({ from, to, ...rest }: LineProps) => (
   <line x1={`${from[0]}%`} y1={down(from[1])} x2={`${to[0]}%`} y2={down(to[1])} {...rest} />
 );
 
 /** Its children measure in pixels from this place. */
-export const At = ({ place, children }: { place: Place; children: ReactNode }) => (
+export const At = ({ place, children }: { place: FigurePoint; children: ReactNode }) => (
   <svg x={`${place[0]}%`} y={down(place[1])} overflow="visible">
     {children}
   </svg>
@@ -34,7 +34,7 @@ export const At = ({ place, children }: { place: Place; children: ReactNode }) =
 export function Message({ sender, step, now }: { sender: FigureStep; step: FigureStep; now: number }) {
   const from = placeOf(sender);
   const to = placeOf(step);
-  const along = (part: number): Place => [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part];
+  const along = (part: number): FigurePoint => [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part];
   // A message that has only just left still shows.
   const flown = Math.min(1, Math.max(1.5, now - sender.at) / (step.at - sender.at));
   const className = step.message?.isVote ? 'message message-grant' : 'message';
@@ -72,7 +72,7 @@ export const ArrowHeads = () =>
 
 /** One line for all the messages that a step loses to the partition. */
 export function Lost({ step }: { step: FigureStep }) {
-  const end: Place = [partition, step.at + 2.5];
+  const end: FigurePoint = [partition, step.at + 2.5];
   return (
     <>
       <Line from={placeOf(step)} to={end} className="message message-faded" />

@@ -5,7 +5,7 @@ import { useLayoutEffect, useState } from 'react';
 import type { SpottingNow } from '#server/work/spotting/queries.ts';
 import type { Choice } from './choices.tsx';
 import { Done } from './done.tsx';
-import { dropPlace, placeAt, readPlace, type Place } from './place.ts';
+import { dropPlace, placeAt, readPlace, type DrillPlace } from './place.ts';
 import { Question } from './question.tsx';
 
 interface DrillProps {
@@ -18,7 +18,7 @@ interface DrillProps {
 export function Drill({ account, spotting, concepts }: DrillProps) {
   const router = useRouter();
   const { answered } = spotting;
-  const [kept, setKept] = useState<Place | null>(null);
+  const [kept, setKept] = useState<DrillPlace | null>(null);
   // Runs before the first paint, so a returning learner never glimpses another story.
   useLayoutEffect(() => setKept(readPlace(sessionStorage, account, answered)), [account, answered]);
   const place = kept ?? (spotting.kind === 'question' ? placeAt(spotting) : null);

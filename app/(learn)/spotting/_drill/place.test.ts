@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SpottingResult } from '#server/work/spotting/answer.ts';
-import { dropPlace, hasPlace, keepPlace, placeAt, readPlace, type Place } from './place.ts';
+import { dropPlace, hasPlace, keepPlace, placeAt, readPlace, type DrillPlace } from './place.ts';
 
 function storage(refuses = false) {
   const kept = new Map<string, string>();
@@ -15,7 +15,7 @@ function storage(refuses = false) {
   };
 }
 
-const open: Place = {
+const open: DrillPlace = {
   ...placeAt({
     kind: 'question',
     question: { id: 'room-b', text: 'Two rooms…', picks: 1 },

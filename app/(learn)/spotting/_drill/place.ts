@@ -34,7 +34,7 @@ const placeSchema = z.object({
     })
     .nullable(),
 });
-export type Place = z.infer<typeof placeSchema>;
+export type DrillPlace = z.infer<typeof placeSchema>;
 
 type PlaceStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
@@ -42,7 +42,7 @@ type PlaceStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 const keyOf = (account: string): string => `quorum-dojo/spotting/${account}`;
 
 /** The place for a story that was just asked. */
-export const placeAt = (spotting: Extract<SpottingNow, { kind: 'question' }>): Place => ({
+export const placeAt = (spotting: Extract<SpottingNow, { kind: 'question' }>): DrillPlace => ({
   spotting,
   picked: [],
   result: null,
@@ -52,7 +52,7 @@ export const placeAt = (spotting: Extract<SpottingNow, { kind: 'question' }>): P
  * Returns the place to resume from. Null if there is none, or if the learner has since answered elsewhere. `answered`
  * is the page's count of answers, which may or may not include the one whose result is stored.
  */
-export function readPlace(storage: PlaceStorage, account: string, answered: number): Place | null {
+export function readPlace(storage: PlaceStorage, account: string, answered: number): DrillPlace | null {
   const place = tryTo(() => placeSchema.safeParse(JSON.parse(storage.getItem(keyOf(account)) ?? 'null')).data) ?? null;
   if (place === null) return null;
   const since = answered - place.spotting.answered;
@@ -62,7 +62,7 @@ export function readPlace(storage: PlaceStorage, account: string, answered: numb
 export const hasPlace = (storage: PlaceStorage, account: string): boolean =>
   (tryTo(() => storage.getItem(keyOf(account))) ?? null) !== null;
 
-export function keepPlace(storage: PlaceStorage, account: string, place: Place): void {
+export function keepPlace(storage: PlaceStorage, account: string, place: DrillPlace): void {
   tryTo(() => storage.setItem(keyOf(account), JSON.stringify(place)));
 }
 

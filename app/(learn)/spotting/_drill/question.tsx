@@ -11,14 +11,14 @@ import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { Choices, Meanings, type Choice } from './choices.tsx';
 import { conceptAt } from './concept-keys.ts';
-import { dropPlace, keepPlace, type Place } from './place.ts';
+import { dropPlace, keepPlace, type DrillPlace } from './place.ts';
 import { Result } from './result.tsx';
 
 interface QuestionProps {
   /** The learner's id. */
   account: string;
   /** The place to start from. */
-  begin: Place;
+  begin: DrillPlace;
   /** Moves on to the next story. */
   onNext: () => void;
   concepts: readonly Choice[];

@@ -5,14 +5,14 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Editing } from './edit-course.ts';
 import type { Entry } from './select-course.ts';
 
-export type Place = Pick<Entry, 'id' | 'kata' | 'number'>;
+export type CoursePlace = Pick<Entry, 'id' | 'kata' | 'number'>;
 
 /** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. */
 const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
   !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: publicKatas.find(kata)?.title });
 
 /** It follows the kata's last, or replaces a blank last one. Its id has no sittings, points, dates or platform's column. */
-export async function findFreePlace({ transaction, cohort, stored }: Editing, kata: string): Promise<Place> {
+export async function findFreePlace({ transaction, cohort, stored }: Editing, kata: string): Promise<CoursePlace> {
   const used = await transaction.$queryRaw<{ id: string }[]>`
     select assignment as id from "Attempt" where "examCohortId" = ${cohort}::uuid and sitting is not null
     union select kata from "Adjustment" where "cohortId" = ${cohort}::uuid

@@ -15,7 +15,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { countWriting } from '../cohort/running-exams.ts';
 import { done, editCourse, editSchema, noAssignment, overtaken, unchanged, whileWriting } from './edit-course.ts';
 import type { Edited, Editing, Saved } from './edit-course.ts';
-import { findFreePlace, type Place } from './free-place.ts';
+import { findFreePlace, type CoursePlace } from './free-place.ts';
 import { titlesBeside, type Entry } from './select-course.ts';
 
 const slugSchema = z.string().max(100);
@@ -120,7 +120,12 @@ async function dropWindows(
 }
 
 /** The row gets a title, and with it today's rules. `before` is null for a new assignment. */
-async function store(editing: Editing, { id, kata, number }: Place, before: Terms | null, after: Terms): Promise<void> {
+async function store(
+  editing: Editing,
+  { id, kata, number }: CoursePlace,
+  before: Terms | null,
+  after: Terms,
+): Promise<void> {
   const { transaction, cohort: cohortId, log } = editing;
   const columns = {
     ...columnsOf(after),

@@ -3,7 +3,7 @@ import type { Front } from '#contract/site/site-process.ts';
 import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { type HotRoute, hotRoutes, type Params } from './routes.ts';
 
-export type Answer = (request: HotRequest, front: Front) => Promise<Response>;
+export type FoundRoute = (request: HotRequest, front: Front) => Promise<Response>;
 
 const addresses = [...Map.groupBy(Object.entries(hotRoutes), ([key]) => key.split(' ')[1]!)].map(([name, rows]) => ({
   segments: name.split('/'),
@@ -11,7 +11,7 @@ const addresses = [...Map.groupBy(Object.entries(hotRoutes), ([key]) => key.spli
 }));
 
 /** Null if no hot route has this path. Throws if the path cannot be percent-decoded. */
-export function findRoute(pathname: string): Answer | null {
+export function findRoute(pathname: string): FoundRoute | null {
   const asked = pathname.split('/').map(decodeURIComponent);
   for (const { segments, methods } of addresses) {
     const params = paramsOf(segments, asked);

@@ -27,7 +27,7 @@ export async function askProvider(settings: SignOnSettings, fresh: boolean): Pro
   return { url, checks };
 }
 
-export interface Answer {
+export interface ProviderAnswer {
   person: Person;
   authTimeSeconds: number | undefined;
   /** For the log: the names of the claims that came, and why userinfo gave none. */
@@ -35,7 +35,7 @@ export interface Answer {
 }
 
 /** Exchanges the code in `search`. The provider's tokens go no further than this function. */
-export async function readAnswer(settings: SignOnSettings, search: string, checks: Checks): Promise<Answer> {
+export async function readAnswer(settings: SignOnSettings, search: string, checks: Checks): Promise<ProviderAnswer> {
   const { provider, tokens } = await withSecret(settings, async (provider) => ({
     provider,
     tokens: await oidc.authorizationCodeGrant(provider, new URL(redirectUri() + search), {

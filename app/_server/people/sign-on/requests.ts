@@ -14,7 +14,7 @@ import { seeOther } from '#server/requests/request/answers.ts';
 import { currentSession, anybody } from '#server/requests/session/session.ts';
 import { dropArrival, hasSignedOut } from '#server/requests/session/shared-computer.ts';
 import { signOnSettings } from '#server/settings.ts';
-import { type Answer, askProvider, readAnswer } from './code-flow.ts';
+import { type ProviderAnswer, askProvider, readAnswer } from './code-flow.ts';
 import { keepArrival, keepTrip, takeTrip, type Trip } from './cookies.ts';
 import { enter } from './enter.ts';
 import { keepSignOn, selectOptionalOwner } from './identities.ts';
@@ -79,7 +79,7 @@ async function finish({ search, searchParams }: URL): Promise<string> {
   return trip.purpose === 'prove' ? prove(trip, answer) : arrive(trip, answer);
 }
 
-async function arrive({ purpose, to, reset }: Trip, { person, claims }: Answer): Promise<string> {
+async function arrive({ purpose, to, reset }: Trip, { person, claims }: ProviderAnswer): Promise<string> {
   const owner = await selectOptionalOwner(person);
   if (owner?.removedAt)
     return refuse({ problem: 'removed', step: 'account', detail: 'The linked account was removed.', claims }, to);
@@ -103,7 +103,7 @@ async function arrive({ purpose, to, reset }: Trip, { person, claims }: Answer):
   return to;
 }
 
-async function prove({ to, askedAtMs }: Trip, { person, authTimeSeconds, claims }: Answer): Promise<string> {
+async function prove({ to, askedAtMs }: Trip, { person, authTimeSeconds, claims }: ProviderAnswer): Promise<string> {
   const session = await currentSession();
   if (session === null) return signInPath(to);
   if ((await selectOptionalOwner(person))?.id !== session.accountId)

@@ -23,7 +23,7 @@ export interface Done {
   hasPractised: boolean;
 }
 
-export type Place = Writing | Done | { kind: 'not-started' | 'absent' };
+export type RoomPlace = Writing | Done | { kind: 'not-started' | 'absent' };
 
 /** About the learner's latest sitting. */
 export interface SittingFacts {
@@ -34,7 +34,7 @@ export interface SittingFacts {
 }
 
 /** An attempt is done once its time is up, even if no worker has ended it yet. */
-export function placeOf({ state }: Pick<OwnExam, 'state'>, facts: SittingFacts, nowMs: number): Place {
+export function placeOf({ state }: Pick<OwnExam, 'state'>, facts: SittingFacts, nowMs: number): RoomPlace {
   if (!('sitting' in state)) return { kind: state.kind === 'missed' ? 'absent' : 'not-started' };
   const { attempt, deadlineMs } = state.sitting;
   const { heardMs, isFinished, hasPractised } = facts;

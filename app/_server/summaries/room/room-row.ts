@@ -5,7 +5,7 @@ import type { Grade } from '#content/course/grade.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { tryIn } from '#content/trouble/stored-try.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
-import { placeOf, type Place } from './place.ts';
+import { placeOf, type RoomPlace } from './place.ts';
 import type { ExamLearner } from './read-learners.ts';
 
 export type RoomWindow = Pick<OwnExam, 'opensMs' | 'closesMs'>;
@@ -16,7 +16,7 @@ export interface RoomRow {
   /** Only if another learner has the same name. */
   email: string | null;
   section: string | null;
-  place: Place;
+  place: RoomPlace;
   /** How many they have started. */
   sittings: number;
   hasLeft: boolean;

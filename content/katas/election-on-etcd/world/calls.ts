@@ -36,7 +36,7 @@ interface Refusal {
 type AnswerTo<Name extends Exclude<keyof Etcd, 'watch'>> = Awaited<ReturnType<Etcd[Name]>>;
 
 /** What the contract's promise resolves with. `leaseRevoke`, `watch` and `compact` get the store's revision. */
-export type Answer = AnswerTo<'leaseGrant' | 'get' | 'put' | 'delete' | 'txn'> | Refusal;
+export type EtcdAnswer = AnswerTo<'leaseGrant' | 'get' | 'put' | 'delete' | 'txn'> | Refusal;
 
 export interface Lease extends Hold {
   /** When the server will notice that it has run out, unless it is renewed first. */
@@ -78,7 +78,7 @@ export interface Store {
 export interface EtcdTypes extends ElectionTypes {
   state: Store;
   call: Call;
-  answer: Answer;
+  answer: EtcdAnswer;
   notice: WatchResponse;
 }
 

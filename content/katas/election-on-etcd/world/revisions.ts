@@ -1,11 +1,11 @@
 /** etcd's history: each change makes a revision, watches follow the revisions, and a compaction drops old ones. */
 import type { ServiceStep } from '#grader/sim/service/service.ts';
 import type { WatchEvent, WatchResponse } from '../api.d.ts';
-import type { Answer, Change, Entry, Range, Store } from './calls.ts';
+import type { EtcdAnswer, Change, Entry, Range, Store } from './calls.ts';
 import { covers } from './keys.ts';
 
 export type Changed = ServiceStep<Store, WatchResponse>;
-export type Answered = Changed & { answer: Answer };
+export type Answered = Changed & { answer: EtcdAnswer };
 
 /** Makes one revision of the events, if there are any, and tells the watches. */
 export function commit(store: Store, entries: readonly Entry[], events: readonly WatchEvent[]): Changed {

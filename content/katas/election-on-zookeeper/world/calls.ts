@@ -46,7 +46,7 @@ export type Value = string | Stat | null | { data: string; stat: Stat } | string
 export type Outcome = { value: Value } | { error: ErrorCode };
 
 /** `zxid` is the server's latest transaction. */
-export type Answer = Outcome & { zxid: number };
+export type ZooKeeperAnswer = Outcome & { zxid: number };
 
 export interface Session {
   id: string;
@@ -94,6 +94,6 @@ export interface Server {
 export interface ZooKeeperTypes extends ElectionTypes {
   state: Server;
   call: Call;
-  answer: Answer;
+  answer: ZooKeeperAnswer;
   notice: WatchedEvent;
 }

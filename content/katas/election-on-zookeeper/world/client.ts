@@ -3,7 +3,7 @@ import type { Request } from '#grader/sim/service/history.ts';
 import type { Settling, Timer } from '#grader/sim/service/process.ts';
 import type { State, WatchedEvent } from '../api.d.ts';
 import type { Asked } from './arguments.ts';
-import type { Answer, ErrorCode, Granted, Routine, Value } from './calls.ts';
+import type { ZooKeeperAnswer, ErrorCode, Granted, Routine, Value } from './calls.ts';
 import { Connection, type Host } from './connection.ts';
 import { Watchers } from './watchers.ts';
 
@@ -86,7 +86,7 @@ export class Client {
   }
 
   /** The answer's zxid does not count as seen: the watches have yet to catch up with it. */
-  #shakeHands(answer: Answer): void {
+  #shakeHands(answer: ZooKeeperAnswer): void {
     // No failure from before may follow CONNECTED, or a program that then waits for CONNECTED would wait for ever.
     this.#rejectRefused(Infinity);
     if ('error' in answer) {

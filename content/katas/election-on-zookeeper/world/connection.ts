@@ -4,7 +4,7 @@ import type { Line } from '#grader/sim/service/network.ts';
 import type { Process, Timer } from '#grader/sim/service/process.ts';
 import type { World } from '#grader/sim/service/world.ts';
 import type { WatchedEvent } from '../api.d.ts';
-import type { Answer, Call, ZooKeeperTypes } from './calls.ts';
+import type { ZooKeeperAnswer, Call, ZooKeeperTypes } from './calls.ts';
 
 /** Where a client library runs. */
 export interface Host {
@@ -52,10 +52,10 @@ export class Connection {
   }
 
   /** A call without a request is the library's own. */
-  send(call: Call, request: Request | undefined, handle: (answer: Answer) => void): void {
+  send(call: Call, request: Request | undefined, handle: (answer: ZooKeeperAnswer) => void): void {
     const sentAt = this.#process.now;
     this.#idleAt = sentAt + this.#idleMs;
-    const answered = (answer: Answer): void => {
+    const answered = (answer: ZooKeeperAnswer): void => {
       this.#silentAt = sentAt + this.#silenceMs;
       handle(answer);
     };

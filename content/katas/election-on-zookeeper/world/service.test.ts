@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Stat, WatchedEvent } from '../api.d.ts';
-import type { Answer, Call, Granted } from './calls.ts';
+import type { ZooKeeperAnswer, Call, Granted } from './calls.ts';
 import { emptyServer, service } from './service.ts';
 import type { Change } from './watches.ts';
 
@@ -69,7 +69,7 @@ class Replay {
     this.#ids.set(answer.sessionId, peer.session);
   }
 
-  #compare({ call, answer }: Step, ours: Answer): void {
+  #compare({ call, answer }: Step, ours: ZooKeeperAnswer): void {
     const got = 'error' in ours ? ours.error : ours.value;
     if (answer.error) expect(got).toBe(call === 'exists' ? null : answer.error);
     else if (answer.children) expect((got as string[]).toSorted()).toEqual(answer.children.toSorted());
@@ -96,7 +96,7 @@ class Replay {
     }
   }
 
-  #apply({ line }: Peer, call: Call): Answer {
+  #apply({ line }: Peer, call: Call): ZooKeeperAnswer {
     const step = service.apply(this.#state, call, { now: this.#now, client: line, line, draw: 0 });
     this.#take(step);
     return step.answer;

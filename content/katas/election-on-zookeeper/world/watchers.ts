@@ -1,7 +1,7 @@
 /** The functions that wait for a session's watches. They outlive a line, which the server's watches do not. */
 import type { WatchedEvent, Watcher } from '../api.d.ts';
 import type { Asked } from './arguments.ts';
-import type { Answer, WatchLists } from './calls.ts';
+import type { ZooKeeperAnswer, WatchLists } from './calls.ts';
 
 type List = keyof WatchLists;
 
@@ -16,7 +16,7 @@ export class Watchers {
   #waiting: { list: List; path: string; watcher: Watcher }[] = [];
 
   /** A watcher waits only once its call has succeeded. */
-  add({ operation, watcher }: Asked, answer: Answer): void {
+  add({ operation, watcher }: Asked, answer: ZooKeeperAnswer): void {
     if (!watcher || !('path' in operation) || 'error' in answer) return;
     const list = operation.name === 'getChildren' ? 'children' : answer.value === null ? 'missing' : 'data';
     this.#waiting.push({ list, path: operation.path, watcher });

@@ -6,7 +6,7 @@ import { fieldLimits } from '#contract/judge/field-limits.ts';
 import type { OwnField } from '#contract/judge/judge-session.ts';
 import type { OwnValue } from '#contract/verdict/variables.ts';
 import { clipped, type Collection, collectionOf, compareValues, keyOf, withOverflow } from '../../hosted-values.ts';
-import { Heap, type Place } from './heap.ts';
+import { Heap, type HeapPlace } from './heap.ts';
 import { isNoise, Members } from './members.ts';
 import { scalarAt } from './scalars.ts';
 
@@ -19,7 +19,7 @@ const hopsMax = 8;
 /** Of the maps in one field. Beyond that, the keys that are shown need not be the least. */
 const sortedKeysMax = 500;
 
-const isReference = ({ type }: Place): boolean => type.kind === 'pointer' || type.kind === 'interface';
+const isReference = ({ type }: HeapPlace): boolean => type.kind === 'pointer' || type.kind === 'interface';
 const bracketed = ({ kind }: Collection, parts: string[]): string =>
   kind === 'list' ? `[${parts.join(' ')}]` : `{${parts.join(' ')}}`;
 
@@ -63,7 +63,7 @@ export class FieldReader {
     return withOverflow(fields, members.length > entriesMax);
   }
 
-  #made(object: number): Place | undefined {
+  #made(object: number): HeapPlace | undefined {
     const heap = this.#heap;
     const variable = heap.word(this.#madeAt) === 0 ? undefined : heap.targetOf(heap.held(this.#madeAt, false));
     if (variable?.type.kind !== 'slice') return this.#followed(variable);
@@ -73,14 +73,14 @@ export class FieldReader {
   }
 
   /** Undefined for nil. It is still a reference if the chain is too long. */
-  #followed(from: Place | undefined): Place | undefined {
+  #followed(from: HeapPlace | undefined): HeapPlace | undefined {
     let place = from;
     for (let hops = 0; place && isReference(place) && hops < hopsMax; hops++) place = this.#heap.targetOf(place);
     return place;
   }
 
   /** `path` has the node, and the collections that hold this value. */
-  #value(from: Place, path: readonly Place[], budget: Budget): OwnValue {
+  #value(from: HeapPlace, path: readonly HeapPlace[], budget: Budget): OwnValue {
     const place = this.#followed(from);
     if (!place) return 'nil';
     const { type, at } = place;
@@ -99,7 +99,7 @@ export class FieldReader {
     return kind === 'map' ? this.#map(place, within, budget) : this.#list(place, within, budget);
   }
 
-  #struct(place: Place, path: readonly Place[], budget: Budget): OwnValue {
+  #struct(place: HeapPlace, path: readonly HeapPlace[], budget: Budget): OwnValue {
     const members = this.#members.of(place, path[0]!);
     const entries = members
       .slice(0, take(budget, members.length))
@@ -107,7 +107,7 @@ export class FieldReader {
     return collectionOf('object', place.type.name.replace(/^\w+\./, ''), entries, members.length - entries.length);
   }
 
-  #list(place: Place, path: readonly Place[], budget: Budget): OwnValue {
+  #list(place: HeapPlace, path: readonly HeapPlace[], budget: Budget): OwnValue {
     const { first, length } = this.#heap.itemsOf(place);
     const type = this.#heap.elementOf(place.type);
     const entries = Array.from({ length: take(budget, length) }, (_, index): OwnField => [
@@ -118,7 +118,7 @@ export class FieldReader {
   }
 
   /** A map whose values are `struct{}` is a set. */
-  #map(place: Place, path: readonly Place[], budget: Budget): OwnValue {
+  #map(place: HeapPlace, path: readonly HeapPlace[], budget: Budget): OwnValue {
     const found = this.#heap.entriesOf(place, Math.max(budget.keys, Math.min(budget.entries, entriesMax)));
     budget.keys -= found.entries.length;
     const sorted = found.entries

@@ -38,7 +38,7 @@ export interface GoType {
 }
 
 /** A value, by its address. */
-export interface Place {
+export interface HeapPlace {
   type: GoType;
   at: number;
 }
@@ -81,7 +81,7 @@ export class Heap {
   }
 
   /** Where an array's or a slice's items begin, and how many there are. */
-  itemsOf({ type, at }: Place): { first: number; length: number } {
+  itemsOf({ type, at }: HeapPlace): { first: number; length: number } {
     if (type.kind === 'array') return { first: at, length: this.word(type.address + typeAt.arrayLength) };
     return { first: this.word(at), length: this.word(at + 8) };
   }
@@ -97,27 +97,30 @@ export class Heap {
   }
 
   /** What a pointer or an interface leads to. Undefined if it is nil. */
-  targetOf({ type, at }: Place): Place | undefined {
+  targetOf({ type, at }: HeapPlace): HeapPlace | undefined {
     if (this.word(at) === 0) return undefined;
     if (type.kind === 'pointer') return { type: this.elementOf(type), at: this.word(at) };
     return this.held(at, this.word(type.address + typeAt.methodCount) > 0);
   }
 
   /** The value in an interface that is not nil. One with methods has a table in place of the type. */
-  held(at: number, hasMethods: boolean): Place {
+  held(at: number, hasMethods: boolean): HeapPlace {
     const type = this.#typeIn(hasMethods ? this.word(at) + 8 : at);
     return { type, at: type.isDirect ? at + 8 : this.word(at + 8) };
   }
 
   /** Some entries of a map that is not nil, in the order of their hashes, and how many it has in all. */
-  entriesOf({ type, at }: Place, countMax: number): { entries: [Place, Place][]; length: number; isSet: boolean } {
+  entriesOf(
+    { type, at }: HeapPlace,
+    countMax: number,
+  ): { entries: [HeapPlace, HeapPlace][]; length: number; isSet: boolean } {
     const key = this.#typeIn(type.address + mapTypeAt.key);
     const element = this.#typeIn(type.address + mapTypeAt.element);
     const slotBytes = this.word(type.address + mapTypeAt.slotBytes);
     const elementOffset = this.word(type.address + mapTypeAt.elementOffset);
     const flags = this.view.getUint8(type.address + mapTypeAt.flags);
     const map = this.word(at);
-    const entries: [Place, Place][] = [];
+    const entries: [HeapPlace, HeapPlace][] = [];
     for (const group of this.#groupsOf(map, this.word(type.address + mapTypeAt.groupBytes)))
       for (let index = 0; index < slotsPerGroup && entries.length < countMax; index++) {
         if (this.view.getUint8(group + index) & emptyFlag) continue;

@@ -1,5 +1,5 @@
 /** Chooses the fields of a struct that a learner wants to see. */
-import type { GoType, Heap, Member, Place } from './heap.ts';
+import type { GoType, Heap, Member, HeapPlace } from './heap.ts';
 
 /** Locks, contexts, generators, loggers and timers. A driver's environment is in one of the last two packages. */
 const noise = /^(?:time\.(?:Timer|Ticker|Location)$|sync\.(?!Map$)|(?:context|rand|log|driver|main)\.)/;
@@ -17,8 +17,8 @@ export class Members {
   }
 
   /** Leaves out noise, and any field that leads back to the `node`. */
-  of({ type, at }: Place, node: Place): [name: string, place: Place][] {
-    const shown: [string, Place][] = [];
+  of({ type, at }: HeapPlace, node: HeapPlace): [name: string, place: HeapPlace][] {
+    const shown: [string, HeapPlace][] = [];
     for (const member of this.#declaredIn(type)) {
       const place = { type: member.type, at: at + member.offset };
       const held = place.type.kind === 'interface' ? this.#heap.targetOf(place) : place;
@@ -49,7 +49,7 @@ export class Members {
     return isNoise(type.kind === 'pointer' ? this.#heap.elementOf(type) : type);
   }
 
-  #pointsTo({ type, at }: Place, node: Place): boolean {
+  #pointsTo({ type, at }: HeapPlace, node: HeapPlace): boolean {
     return type.kind === 'pointer' && this.#heap.elementOf(type) === node.type && this.#heap.word(at) === node.at;
   }
 }

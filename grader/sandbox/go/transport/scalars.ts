@@ -1,13 +1,13 @@
 /** Writes the values of Go's that have no parts worth showing. */
 import { fieldLimits } from '#contract/judge/field-limits.ts';
 import { clipped } from '../../hosted-values.ts';
-import type { Heap, Place } from './heap.ts';
+import type { Heap, HeapPlace } from './heap.ts';
 
 /** A unit of UTF-16 takes at most three. */
 const textBytesMax = 3 * fieldLimits.textUnitsMax;
 
 /** Undefined for any other value. */
-export function scalarAt(heap: Heap, { type, at }: Place): string | undefined {
+export function scalarAt(heap: Heap, { type, at }: HeapPlace): string | undefined {
   const { view } = heap;
   const { kind, bytes, name } = type;
   if (name === 'time.Duration') return durationOf(Number(view.getBigInt64(at, true)));

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import type { SkippingClock } from './clock.ts';
-import type { Answer, Played } from './findings.ts';
+import type { PaymentAnswer, Played } from './findings.ts';
 import type { Fleet } from './fleet.ts';
 import { afterLostWrites, type Payment, script, type ScriptStep } from './script.ts';
 import type { Visit } from './server-process.ts';
@@ -76,7 +76,7 @@ async function play(testbed: Testbed, step: ScriptStep): Promise<Played['request
 }
 
 /** An agent of its own keeps the request away from any proxy that the user has set. */
-async function post(port: number, ticket: string, { key, body }: Payment): Promise<Answer> {
+async function post(port: number, ticket: string, { key, body }: Payment): Promise<PaymentAnswer> {
   const headers = {
     'content-type': 'application/json',
     [ticketHeader]: ticket,

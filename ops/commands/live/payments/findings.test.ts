@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { type Answer, type Create, findingsOf, type Played } from './findings.ts';
+import { type PaymentAnswer, type Create, findingsOf, type Played } from './findings.ts';
 import { resultText } from './result-text.ts';
 import { script } from './script.ts';
 
-const said = (status: number, id?: string): Answer => ({ kind: 'answered', status, body: { id } });
+const said = (status: number, id?: string): PaymentAnswer => ({ kind: 'answered', status, body: { id } });
 const success = said(201, 'ch_1');
 const call = (fromMs: number): Create => ({ fromMs, toMs: fromMs + 200 });
 const charge = (fromMs: number, id = 'ch_1', amount = 500): Create => ({
@@ -12,7 +12,7 @@ const charge = (fromMs: number, id = 'ch_1', amount = 500): Create => ({
 });
 const step =
   (title: string) =>
-  (...requests: [Answer, ...Create[]][]): Played => ({
+  (...requests: [PaymentAnswer, ...Create[]][]): Played => ({
     step: script.find((one) => one.title.startsWith(title))!,
     requests: requests.map(([answer, ...creates]) => ({ node: 's1', answer, creates })),
   });
@@ -45,7 +45,7 @@ test.each([
 });
 
 test('a body may be nested 1,500 levels deep', () => {
-  const deep = (): Answer => ({
+  const deep = (): PaymentAnswer => ({
     kind: 'answered',
     status: 201,
     body: { id: 'ch_1', more: JSON.parse(`${'['.repeat(1_500)}${']'.repeat(1_500)}`) },

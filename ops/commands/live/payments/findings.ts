@@ -19,15 +19,15 @@ export interface Create {
   moved?: Movement;
 }
 
-export type Answer = { kind: 'answered'; status: number; body: unknown } | { kind: 'killed' | 'unanswered' };
+export type PaymentAnswer = { kind: 'answered'; status: number; body: unknown } | { kind: 'killed' | 'unanswered' };
 
 export interface Played {
   step: ScriptStep;
-  requests: { node: string; answer: Answer; creates: readonly Create[] }[];
+  requests: { node: string; answer: PaymentAnswer; creates: readonly Create[] }[];
 }
 
 export interface Findings extends Judged {
-  steps: (Pick<ScriptStep, 'title' | 'key' | 'body'> & { answers: (Answer & { node: string })[] })[];
+  steps: (Pick<ScriptStep, 'title' | 'key' | 'body'> & { answers: (PaymentAnswer & { node: string })[] })[];
   charges: (Movement & { key: string | null; node: string })[];
 }
 

@@ -2,7 +2,7 @@
 import { readPackage, type Package } from './declarations.ts';
 import { lastOperand, meaningOf, selectable, typeIn, type Scope } from './expressions.ts';
 import { membersOf, underlying } from './members.ts';
-import { placeAt, type Place } from './place.ts';
+import { placeAt, type CursorPlace } from './place.ts';
 import { basicTypes, builtins, constants, keywords } from './predeclared.ts';
 import { standardLibrary } from './standard-library.ts';
 import { isInText, isName, statementsOf, type Token } from './token-tree.ts';
@@ -27,7 +27,7 @@ const words = (names: readonly string[], kind: Completion['kind']): Completion[]
   names.map((name) => ({ name, kind, text: '' }));
 
 /** Puts a name at the caret, so that `env.` does not run on into the next line. */
-const placeOfCaret = (source: string, offset: number, library: readonly Package[]): Place | null =>
+const placeOfCaret = (source: string, offset: number, library: readonly Package[]): CursorPlace | null =>
   placeAt(`${source.slice(0, offset)}_${source.slice(offset)}`, offset, library);
 
 /** The likeliest come first. The editor filters them by what the learner has typed. */
@@ -49,10 +49,11 @@ export function completionsAt(source: string, offset: number, library: readonly 
   ];
 }
 
-const isNewName = ({ before }: Place): boolean => /^(func|var|const|type|package)$/.test(before.at(-1)?.text ?? '');
+const isNewName = ({ before }: CursorPlace): boolean =>
+  /^(func|var|const|type|package)$/.test(before.at(-1)?.text ?? '');
 
 /** The fields of the struct literal in which the place begins an element. */
-function keysAt({ literal, before, scope }: Place): Name[] {
+function keysAt({ literal, before, scope }: CursorPlace): Name[] {
   const type = underlying(literal?.type, scope.packages);
   if (type?.kind !== 'struct' || (before.at(-1)?.text ?? ',') !== ',') return [];
   return membersOf(literal!.type, scope.packages).filter((member) => type.members.includes(member));

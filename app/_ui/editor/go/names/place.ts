@@ -5,7 +5,7 @@ import { describeType, solutionName, underlying } from './members.ts';
 import { hasHeader, indexOf, isCase, isName, split, statementsOf, type Token } from './token-tree.ts';
 import { readSignature, readType, type Name, type Type } from './types.ts';
 
-export interface Place {
+export interface CursorPlace {
   scope: Scope;
   token: Token;
   /** The tokens of its statement, or between its brackets, on either side. */
@@ -20,11 +20,11 @@ export interface Place {
 const holds = (offset: number) => (token: Token) => token.start <= offset && offset < token.end;
 
 /** Null if no token is at `offset`. */
-export function placeAt(source: string, offset: number, library: readonly Package[]): Place | null {
+export function placeAt(source: string, offset: number, library: readonly Package[]): CursorPlace | null {
   const scope = scopeOf(readPackage(solutionName, source), library);
   let tokens: readonly Token[] = scope.solution.tree;
-  let literal: Place['literal'];
-  let call: Place['call'];
+  let literal: CursorPlace['literal'];
+  let call: CursorPlace['call'];
   /** The name that the enclosing type switch declares. */
   let switched: string | undefined;
   for (let isTop = true; ; isTop = false) {

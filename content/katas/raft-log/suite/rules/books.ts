@@ -9,7 +9,7 @@ export type Request = Extract<Message, { type: 'AppendEntries' }>;
 type Reply = Sent & { message: Extract<Message, { type: 'AppendEntriesReply' }> };
 
 /** A request, with the first reply to it. */
-export interface Answer {
+export interface AnsweredRequest {
   turn: Turn;
   request: Request;
   reply: Reply;
@@ -28,7 +28,7 @@ export interface Commit {
 export interface Books extends Execution {
   /** The submission's turns whose state is readable. */
   own: Turn[];
-  answers: Answer[];
+  answers: AnsweredRequest[];
   commits: Commit[];
   /** Whether too many messages were in flight. */
   hasFlooded: boolean;

@@ -2,7 +2,7 @@ import { finding, omission } from '#grader/check/finding.ts';
 import type { Entry } from '../../api.d.ts';
 import { sameLog, sharedLength, startsWith, termAt } from '../../world/logs.ts';
 import { named, when } from '../../world/turn.ts';
-import { type Answer, isReply, type Request } from './books.ts';
+import { type AnsweredRequest, isReply, type Request } from './books.ts';
 import { answerRule, differenceOf, turnRule } from './rule.ts';
 
 /** The log after a request that fits it: the same object, if the request brings nothing new. */
@@ -11,12 +11,12 @@ export function merged(log: Entry[], { prevLogIndex, entries }: Request): Entry[
   return isKnown ? log : log.slice(0, prevLogIndex).concat(entries);
 }
 
-const isCurrent = ({ turn, request }: Answer): boolean => request.term >= turn.before.currentTerm;
-const fits = ({ turn, request }: Answer): boolean =>
+const isCurrent = ({ turn, request }: AnsweredRequest): boolean => request.term >= turn.before.currentTerm;
+const fits = ({ turn, request }: AnsweredRequest): boolean =>
   termAt(turn.before.log, request.prevLogIndex) === request.prevLogTerm;
 
 /** The log that the node should have, and how much of its old one that keeps. Null if another rule judges the answer. */
-function outcomeOf(answer: Answer): { expected: Entry[]; kept: number } | null {
+function outcomeOf(answer: AnsweredRequest): { expected: Entry[]; kept: number } | null {
   const { turn, request, reply } = answer;
   if (!isCurrent(answer) || fits(answer) !== reply.message.success) return null;
   const { log } = turn.before;
@@ -26,7 +26,8 @@ function outcomeOf(answer: Answer): { expected: Entry[]; kept: number } | null {
   return { expected, kept: sharedLength(log, expected) };
 }
 
-const hasConflict = (answer: Answer): boolean => (outcomeOf(answer)?.kept ?? Infinity) < answer.turn.before.log.length;
+const hasConflict = (answer: AnsweredRequest): boolean =>
+  (outcomeOf(answer)?.kept ?? Infinity) < answer.turn.before.log.length;
 
 export const everyRequestAnswered = turnRule({
   id: 'every-request-answered',
@@ -100,7 +101,7 @@ export const truncateOnlyAtConflict = answerRule({
 });
 
 /** Judges a log that has kept all that it should, but is still not the expected one. */
-function wrongLog(answer: Answer): string | null {
+function wrongLog(answer: AnsweredRequest): string | null {
   const outcome = outcomeOf(answer);
   const { log } = answer.turn.after;
   if (!outcome || sameLog(log, outcome.expected) || !startsWith(log, outcome.expected.slice(0, outcome.kept)))

@@ -11,7 +11,7 @@ export interface LevelName {
   number: number;
 }
 
-export type Answer<Value> =
+export type LevelAnswer<Value> =
   | { kind: 'answered'; value: Value }
   /** Sending the same again cannot help if it was `rejected`, but may if it `failed`. */
   | { kind: 'rejected' | 'failed'; message: string };
@@ -20,7 +20,11 @@ const timeoutMs = 20_000;
 const refusalSchema = z.object({ message: z.string() });
 
 /** Never rejects. */
-async function ask<Value>(path: string, schema: z.ZodType<Value>, moves?: readonly string[]): Promise<Answer<Value>> {
+async function ask<Value>(
+  path: string,
+  schema: z.ZodType<Value>,
+  moves?: readonly string[],
+): Promise<LevelAnswer<Value>> {
   const post = moves && {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },

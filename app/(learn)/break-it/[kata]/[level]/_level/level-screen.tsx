@@ -8,11 +8,11 @@ import { Trouble } from '#ui/execution/steering/notes.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { LevelGame } from './level-game.tsx';
 import { type ShownLevel, Trail } from './level-links.tsx';
-import { type Answer, fetchLevel } from './level-routes.ts';
+import { type LevelAnswer, fetchLevel } from './level-routes.ts';
 
 export function LevelScreen({ account, level }: { account: string; level: ShownLevel }) {
   const { kata, number, title, role, par } = level;
-  const [answer, setAnswer] = useState<Answer<PlayableLevel> | null>(null);
+  const [answer, setAnswer] = useState<LevelAnswer<PlayableLevel> | null>(null);
   useEffect(() => {
     if (answer === null) void fetchLevel({ kata, number }).then(setAnswer);
   }, [answer, kata, number]);

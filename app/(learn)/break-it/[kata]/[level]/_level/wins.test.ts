@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Win } from '#contract/game/level.ts';
 import { keptMoves } from './kept-moves.ts';
-import type { Answer } from './level-routes.ts';
+import type { LevelAnswer } from './level-routes.ts';
 import { openWins } from './wins.ts';
 
 const items = new Map<string, string>();
@@ -16,12 +16,12 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 const kept = (account = 'ada', number = 1) => keptMoves('unsent-win', account, { kata: 'raft-election', number });
-const confirmed: Answer<Win> = {
+const confirmed: LevelAnswer<Win> = {
   kind: 'answered',
   value: { moves: 1, best: 1, lesson: { bug: '', text: '', faulty: [], fix: [] } },
 };
 
-function open(answer: Answer<Win>) {
+function open(answer: LevelAnswer<Win>) {
   const post = vi.fn(async (_moves: readonly string[]) => answer);
   return { post, ...openWins(kept(), post, () => {}) };
 }

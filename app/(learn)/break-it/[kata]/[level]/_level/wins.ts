@@ -1,12 +1,12 @@
 /** Sends a level's wins to the server. The shortest unconfirmed one is kept, even if the player starts over. */
 import type { Win } from '#contract/game/level.ts';
 import type { KeptMoves } from './kept-moves.ts';
-import type { Answer } from './level-routes.ts';
+import type { LevelAnswer } from './level-routes.ts';
 
 export interface WinsState {
   /** The server's latest confirmation. */
   confirmed: Win | null;
-  trouble: Exclude<Answer<Win>, { kind: 'answered' }> | null;
+  trouble: Exclude<LevelAnswer<Win>, { kind: 'answered' }> | null;
 }
 
 export interface Wins {
@@ -17,7 +17,7 @@ export interface Wins {
 
 export function openWins(
   unsent: KeptMoves,
-  post: (moves: readonly string[]) => Promise<Answer<Win>>,
+  post: (moves: readonly string[]) => Promise<LevelAnswer<Win>>,
   show: (state: WinsState) => void,
 ): Wins {
   let confirmed: Win | null = null;
