@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { queryObjects } from 'node:v8';
 import { afterEach, describe, expect, test } from 'vitest';
 import { bundleJudge } from '../bundle.ts';
 import type { JudgeRequest } from '../child-protocol.ts';
@@ -99,4 +100,17 @@ describe('a sandbox process', () => {
     const answer = await judge('(function(){ throw new Proxy({}, { get() { throw 1 } }) })');
     expect(answer).toMatchObject({ kind: 'replied', reply: { kind: 'judged', outcome: { kind: 'crashed' } } });
   });
+});
+
+test('a living process keeps none of its earlier requests in our memory', async () => {
+  const process = await openSandboxProcess();
+  opened.push(process);
+  class Probe {
+    readonly kind = 'probe';
+    readonly hash = 'unknown';
+    readonly folder = '/dev/null';
+  }
+  for (let count = 0; count < 3; count += 1) await process.exchange(new Probe(), defaultLimits);
+  // The last watch may still be waiting for its next poll.
+  await expect.poll(() => queryObjects(Probe), { timeout: 60_000 }).toBe(0);
 });

@@ -54,6 +54,13 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
   const pid = await confined.pid;
   const complaints = keepLastWords(child.stderr);
   const replies = createInterface({ input: child.stdout, crlfDelay: Infinity });
+  // If each exchange waited on `gone`, that would keep all their programs in memory for the life of the process.
+  const waiting = new Set<(how: string) => void>();
+  let goneBy: string | undefined;
+  void gone.then((how) => {
+    goneBy = how;
+    for (const onGone of waiting) onGone(how);
+  });
 
   const exchange: SandboxProcess['exchange'] = async (request, limits, onProgress) => {
     const end = Promise.withResolvers<Exchange>();
@@ -73,7 +80,9 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       } else end.resolve({ kind: 'replied', reply });
     };
     replies.on('line', onLine);
-    void gone.then((how) => end.resolve(deathOf(how, complaints(), limits)));
+    const onGone = (how: string): void => end.resolve(deathOf(how, complaints(), limits));
+    if (goneBy === undefined) waiting.add(onGone);
+    else onGone(goneBy);
     const before = await readUsage(pid);
     const exchanged = await within(pid, limits, (gotOn) => {
       getsOn = gotOn;
@@ -81,6 +90,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       return end.promise;
     });
     replies.off('line', onLine);
+    waiting.delete(onGone);
     const ended = outcomeOf(exchanged);
     const kept = settled && ended && cutShort(settled, ended);
     if (kept) {
