@@ -2,8 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { promisify } from 'node:util';
 import { gzip, gzipSync } from 'node:zlib';
-import { knownBodies } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
+import { type HotRequest, knownBodies } from '#contract/site/hot-route.ts';
 import type { Body } from './admit-body.ts';
 import { chooseEncoding, compressedBytesMin } from './choose-encoding.ts';
 import type { Exchange } from './turn-away.ts';

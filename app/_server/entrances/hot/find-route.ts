@@ -1,6 +1,6 @@
 /** Finds the hot route at an address, by the rules that Next applies to a route file. */
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import type { Front } from '#contract/site/site-process.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { type HotRoute, hotRoutes, type Params } from './routes.ts';
 
 export type FoundRoute = (request: HotRequest, front: Front) => Promise<Response>;

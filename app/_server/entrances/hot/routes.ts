@@ -2,7 +2,7 @@
  * The routes that the site's front process answers itself, so that they never wait for a page to render. Nothing that
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { answerAuth, answerSession } from '../sign-in/requests.ts';
 import { answerExamStart } from '#server/work/exam/start-request.ts';
 import type { Front } from '#contract/site/site-process.ts';

@@ -1,8 +1,8 @@
 /** The routes under /api/auth, which sign in with a password and sign out. */
 import { examAheadHeader } from '#contract/exam/due.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { now } from '#domain/clock.ts';
 import { json } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import { cookiesIn, jarOf } from '#server/requests/session/cookie-jar.ts';
 import { isDueForRenewal, sessionMaxAgeSeconds, type Session } from '#server/requests/session/session-token.ts';

@@ -1,7 +1,7 @@
 /** Runs next-auth without Next, through its handler for API routes. */
 import { createRequire } from 'node:module';
 import type { NextAuthOptions } from 'next-auth';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { cookiesIn } from '#server/requests/session/cookie-jar.ts';
 
 const require = createRequire(import.meta.url);

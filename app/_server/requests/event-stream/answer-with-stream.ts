@@ -1,7 +1,7 @@
 /** What all event stream routes share: the site's news, and a status that follows from the first read. */
 import { z } from 'zod';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { answerNothing } from '../request/answers.ts';
-import type { HotRequest } from '../request/hot-request.ts';
 import type { Session } from '../session/session-token.ts';
 import { eventStream, type Watched } from './event-stream.ts';
 import { siteNews } from './news.ts';

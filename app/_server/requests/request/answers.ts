@@ -1,10 +1,8 @@
 /** A route's answers. Each is for one person at one moment, so no cache may keep it. */
+import { knownBodies } from '#contract/site/hot-route.ts';
 import { signedOut, signInFirst, type Refused } from '#server/refusal.ts';
 import { callerOf, closedByExam, examIsElsewhere, isActor } from '../session/caller.ts';
 import type { Session } from '../session/session-token.ts';
-
-/** The bodies that `json` wrote, which spares the front reading them back from their streams. */
-export const knownBodies = new WeakMap<Response, string>();
 
 export function json(status: number, body: object, more?: Record<string, string>): Response {
   const text = JSON.stringify(body);

@@ -3,9 +3,9 @@
  * the cohort.
  */
 import { z } from 'zod';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { membersIn, selectOptionalPulse } from './pulse.ts';

@@ -1,7 +1,7 @@
 /** The health check and the metrics. The front answers both, so that they get through when pages do not. */
 import { createHash, timingSafeEqual } from 'node:crypto';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { metricsToken } from '#server/settings.ts';
 import { readFigures } from './figures.ts';
 import { selectHealth } from './health.ts';

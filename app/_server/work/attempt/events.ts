@@ -3,7 +3,7 @@
  * stream adds what the learner's instructors announce, their unread comments, and the exams that are due. An editor
  * therefore needs no second connection.
  */
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { readDueMark } from '../visibility/due-exams.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';

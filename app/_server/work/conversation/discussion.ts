@@ -1,10 +1,10 @@
 /** The conversations on a submission, as one reader gets them: on a page, or as an event stream. */
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
 import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { examWordsOf } from './policy.ts';

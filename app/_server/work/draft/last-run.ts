@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import { keepingRun } from '#domain/attempt/spare-drafts.ts';
 import { now } from '#domain/clock.ts';
@@ -11,7 +12,6 @@ import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';

@@ -2,11 +2,11 @@
 import { z } from 'zod';
 import { standaloneTextSchema, type DraftAnswer, type StandaloneText, type Draft } from '#contract/attempt/draft.ts';
 import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { missing } from '#server/refusal.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';

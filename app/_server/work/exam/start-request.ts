@@ -1,7 +1,7 @@
 /** The route behind the Start button. */
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { refused } from '#server/refusal.ts';
 import { json, turnAwayAsJson } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';

@@ -1,13 +1,13 @@
 /** Notes which of an account's browsers are at its exam, and tells each where it stands. */
 import { silentAfterMs, waitingForMs, type Presence } from '#contract/exam/presence.ts';
 import { pagesChannel } from '#contract/job/queue.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { now } from '#domain/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { StoredNotice } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { ownsSession } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';

@@ -1,13 +1,13 @@
 /** A job's event stream, which brings its place in the queue, its progress and its result back to the page. */
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { jobKinds, type Job } from '#contract/job/queue.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { selectSubmitter } from '#server/cohorts/cohort/kept-work.ts';
 import type { WorkOwner } from '#server/cohorts/cohort/sharing.ts';
 import { database } from '#server/database.ts';
 import { answerWithStream, type Streamed } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { actorOf, sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { isUuid } from '#server/uuid.ts';

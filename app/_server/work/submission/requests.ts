@@ -1,11 +1,11 @@
 /** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
 import type { Job } from '#contract/job/queue.ts';
 import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { now } from '#domain/clock.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
 import { gateStatus, json, plain, turnAway } from '#server/requests/request/answers.ts';
-import type { HotRequest } from '#server/requests/request/hot-request.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
