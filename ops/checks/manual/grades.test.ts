@@ -49,15 +49,19 @@ const argued = (...reviews: InstructorReview[]): WorkItem[] => [submission(payme
 test('each example of partial credit earns the points in its row', () => {
   const analysed = (incident: string, mark: Mark): WorkItem =>
     analysis(attempt('outage-postmortem', 'timed', { incident }), { reviews: [review('accepted', mark)] });
+  const allMet = argument(payments, { reviews: [review('accepted', 'met')] });
   const pointsFor = (work: WorkItem[], terms: Partial<Assignment> = {}): number =>
     gradeOf(someAssignment(work[0]!.kata, { partial: true, ...terms }), work).points;
   expect(tableOf(courses, 'Give partial credit').map((row) => Number(row[2]))).toEqual([
     pointsFor([raftAt(october(14), holding(2))]),
+    pointsFor([raftAt(october(14), holding(4))]),
     pointsFor([submission(attempt('logical-clocks', 'timed'))]),
     pointsFor([analysed('one', 'met'), analysed('other', 'partly')], { markedText: 'analysis' }),
     pointsFor(argued(review('accepted', 'met', 'missing')), { markedText: 'argument' }),
     pointsFor(argued(), { markedText: 'argument' }),
     pointsFor(argued(review('returned', 'met', 'missing')), { markedText: 'argument' }),
+    pointsFor([submission(payments, holding(2)), allMet], { markedText: 'argument' }),
+    pointsFor([submission(payments, holding(0)), allMet], { markedText: 'argument' }),
   ]);
 });
 
