@@ -61,12 +61,14 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
             <a className={buttonClass({ look: 'ghost' })} href={`/cohorts/${cohort}/people/links.csv`} download>
               <Download {...smallIcon} /> CSV
             </a>
-            <CopyButton
-              text={() => linkLines(window.location.origin, waiting)}
-              label={waiting.length > 1 ? `Copy all ${waiting.length} links` : 'Copy the link'}
-            >
-              {waiting.length > 1 ? `Copy all ${waiting.length}` : 'Copy the link'}
-            </CopyButton>
+            {waiting.length > 1 && (
+              <CopyButton
+                text={() => linkLines(window.location.origin, waiting)}
+                label={`Copy all ${waiting.length} links`}
+              >
+                Copy all {waiting.length}
+              </CopyButton>
+            )}
             <MailTheRest cohort={cohort} people={waiting} onDone={(message) => setOutcome({ message })} />
           </>
         )}
