@@ -5,16 +5,15 @@
 import { createInterface } from 'node:readline';
 import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
-import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
+import type { ChildReply, ChildRequest } from '../child-protocol.ts';
 import { findEndless } from './find-endless.ts';
 import { judgeInIsolate, loadScript, type LoadedScript } from './isolate.ts';
 import { probeWalls } from './probe-walls.ts';
+import { reply } from './reply.ts';
 import { createWarmJudge, type WarmJudge } from './warm-judge.ts';
 
 type Script = LoadedScript & { judgeWarm: WarmJudge };
 const scripts = new Map<string, Script>();
-
-const reply = (message: ChildReply): void => void process.stdout.write(asLine(message));
 
 async function handle(request: ChildRequest): Promise<ChildReply> {
   switch (request.kind) {
