@@ -57,11 +57,20 @@ function harmlessValue(value: OwnValue): OwnValue {
   };
 }
 
-/** A reply without any variables and lines, for one that they would push over the limit on output. */
+/**
+ * A reply without any variables and lines, for one that they would push over the limit on output. The copy counts
+ * against the submission's memory, so it shares the events' states and messages, which may be huge.
+ */
 export function withoutVariables<Reply>(reply: Reply): Reply {
-  function replacer(this: object, key: string, value: unknown): unknown {
-    const isOfEvent = (key === 'variables' || key === 'lines') && 'at' in this && 'state' in this;
-    return isOfEvent || (key === 'values' && 'events' in this) ? undefined : value;
-  }
-  return JSON.parse(JSON.stringify(reply, replacer)) as Reply;
+  if (typeof reply !== 'object' || reply === null) return reply;
+  if (Array.isArray(reply)) return reply.map(withoutVariables) as Reply;
+  if (isTrace(reply)) return bareTrace(reply) as Reply;
+  return Object.fromEntries(Object.entries(reply).map(([key, value]) => [key, withoutVariables(value)])) as Reply;
 }
+
+const isTrace = (part: object): part is Trace => 'nodes' in part && 'events' in part && Array.isArray(part.events);
+
+const bareTrace = ({ values: _values, ...trace }: Trace): Trace => ({
+  ...trace,
+  events: trace.events.map(({ variables: _variables, lines: _lines, ...event }) => event),
+});
