@@ -357,9 +357,11 @@ const eventsNeeded: Record<string, number> = {
   'room-for-1500-counters.ts': 300,
   // Numbers must run out first, or a queue must fill and empty.
   'numbers-wrap-at-a-byte.ts': 263,
+  'many-draws-hide-wrapped-numbers.ts': 257,
   'hundred-numbers-per-sender.ts': 240,
   'full-queue-drops-the-oldest.ts': 28,
   'full-queue-drops-the-newest.ts': 74,
+  'many-draws-hide-a-full-queue.ts': 108,
 };
 
 describe('mutants', async () => {
