@@ -1,4 +1,5 @@
 // @slow
+import { timePath } from '#contract/attempt/server-time.ts';
 import { tutorialCode } from '#ops/commands/pictures/tours.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { firstLines, newestOf } from './harness/data/attempts.ts';
@@ -74,7 +75,9 @@ test('an open page shows granted minutes, new points and the attempt’s end wit
   await database.assignment.create({ data: { cohortId, kata: 'logical-clocks', ...terms } });
   const points = signedIn.getByRole('region', { name: 'Your points' });
   const workbench = new Workbench(signedIn);
+  const timeAsked = signedIn.waitForResponse((answer) => answer.url().endsWith(timePath) && answer.ok());
   await workbench.open('/katas/logical-clocks', 'timed');
+  await timeAsked;
   await workbench.typeLine('// begun');
   await workbench.expectSaved('saved');
   const { id, deadlineAt } = await newestOf(database, account);

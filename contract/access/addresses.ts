@@ -48,6 +48,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   'POST /api/auth/[...nextauth]': always,
   'GET /api/health': always,
   'GET /api/ready': always,
+  'GET /api/time': always,
 
   // For a platform, and a browser that comes from one. No role is enough: nextStep (lti/steps.ts).
   'GET /api/lti/keys': always,

@@ -33,6 +33,3 @@ export const attemptNewsSchema = z.object({
   dueMark: z.string().optional(),
 });
 export type AttemptNews = z.infer<typeof attemptNewsSchema>;
-
-/** GET /api/attempts/[id]: the same, plus the draft's text and the server's time. */
-export const serverTimeSchema = z.object({ serverNow: z.number() });

@@ -31,7 +31,7 @@ function fits({ segments, takesRest }: (typeof known)[number], asked: string[]):
 function kindOf(name: string): Route['kind'] {
   if (name.endsWith('/events')) return 'stream';
   if (['/api/health', '/api/ready', '/metrics'].includes(name)) return 'probe';
-  return /^\/(api\/(drafts|attempts|auth|lti\/frames)\/|(api\/inspections|installation)$)/.test(name)
+  return /^\/(api\/(drafts|attempts|auth|lti\/frames)\/|(api\/(inspections|time)|installation)$)/.test(name)
     ? 'routine'
     : 'ordinary';
 }

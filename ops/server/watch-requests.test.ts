@@ -26,7 +26,7 @@ test.each([
 
 test('saves, files, streams and probes stay out of the log unless they fail', () => {
   const level = (url: string, status = 200, ms = 1) => levelOf(routeOf(url).kind, status, ms);
-  for (const url of [`/api/drafts/${id}`, '/favicon.ico', `/api/runs/${id}/events`, '/metrics'])
+  for (const url of [`/api/drafts/${id}`, '/api/time', '/favicon.ico', `/api/runs/${id}/events`, '/metrics'])
     expect([level(url), level(url, 200, 9000), level(url, 500)]).toEqual(['debug', 'debug', 'error']);
   expect([level('/'), level('/', 200, 9000), level('/api/ready', 503)]).toEqual(['info', 'warn', 'debug']);
 });

@@ -1,7 +1,7 @@
 'use client';
 /** Hooks that connect the page's clock and its countdown to the browser. */
 import { useEffect, useState } from 'react';
-import { serverTimeSchema } from '#contract/attempt/attempt-events.ts';
+import { serverTimeSchema, timePath } from '#contract/attempt/server-time.ts';
 import { countdownAt, untilNextSecond, type Countdown } from './countdown.ts';
 import type { Timing } from './page-attempt.ts';
 import { createPageClock, type PageClock } from './server-clock.ts';
@@ -9,9 +9,9 @@ import { createPageClock, type PageClock } from './server-clock.ts';
 /** A connection that died during a sleep never answers. Timing out lets the next request open a new one. */
 const timeoutMs = 8000;
 
-async function askServer(attempt: string): Promise<number | null> {
+async function askServer(): Promise<number | null> {
   const signal = AbortSignal.timeout(timeoutMs);
-  const response = await fetch(`/api/attempts/${attempt}`, { cache: 'no-store', signal });
+  const response = await fetch(timePath, { cache: 'no-store', signal });
   return serverTimeSchema.safeParse(await response.json()).data?.serverNow ?? null;
 }
 
@@ -32,7 +32,7 @@ function clockOf(attempt: string, saidMs: number): PageClock {
   const clock =
     clocks.get(attempt) ??
     createPageClock(saidMs, {
-      ask: () => askServer(attempt),
+      ask: askServer,
       ticks: () => ({ monotonicMs: performance.now(), wallMs: Date.now() }),
     });
   clocks.set(attempt, clock);

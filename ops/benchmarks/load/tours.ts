@@ -30,8 +30,8 @@ async function tourKatas(
   { katas, language }: Options,
   executablePath: string | undefined,
 ): Promise<Map<string, Tour>> {
-  if (executablePath === undefined) return new Map(katas.map((kata) => [kata, bareTour(kata, language)]));
   const { url, database, dialect } = site;
+  if (executablePath === undefined) return new Map(katas.map((kata) => [kata, bareTour(kata, language, dialect)]));
   const { learners } = await enrol(database, katas.length);
   return withChromium(site, executablePath, async (newPage) => {
     const tours = katas.map(async (kata, index) => {

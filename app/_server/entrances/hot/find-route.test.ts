@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { timePath } from '#contract/attempt/server-time.ts';
 import { fromThisMachineHeader } from '#contract/site/site-process.ts';
+import { withClock } from '#domain/clock.ts';
 import { findRoute } from './find-route.ts';
 import { askRoute } from './testing/ask-route.ts';
 
@@ -33,6 +35,11 @@ test.each([
 ])('%s %s answers %i', async (method, address, status, allowed) => {
   const answer = await askRoute(address, { method });
   expect([answer.status, answer.headers.get('allow')]).toEqual([status, allowed]);
+});
+
+test('a countdown learns the site’s time, without a session or the database', async () => {
+  const answer = await withClock(new Date(1234), () => askRoute(timePath));
+  expect([answer.headers.get('cache-control'), await answer.json()]).toEqual(['no-store', { serverNow: 1234 }]);
 });
 
 test('a load balancer learns that a site without a page process is unavailable', async () => {

@@ -8,6 +8,7 @@ import { answerExamStart } from '#server/work/exam/start-request.ts';
 import type { Front } from '#contract/site/site-process.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
+import { json } from '#server/requests/request/answers.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import { cookieFor, sessionSecret, tokenIn, sessionIn } from '#server/requests/session/session-cookie.ts';
 import { keepSeen } from '#server/requests/session/session-rows.ts';
@@ -54,6 +55,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'GET /api/katas/[slug]/submissions': signed((session, { slug }) => answerSubmissionList(session, slug)),
   'GET /api/submissions/[id]/notes': signed((session, { id }) => answerInstructorNotes(session, id)),
   'GET /api/attempts/[id]': signed((session, { id }) => attemptNow(session, id)),
+  'GET /api/time': async () => json(200, { serverNow: now().getTime() }),
   'GET /api/exam/due': signed(answerDue),
   'POST /api/exam/presence': signed((session, _params, request) => answerPresence(session, request)),
 

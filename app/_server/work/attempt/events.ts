@@ -115,9 +115,7 @@ function amended(news: AttemptNews, { id, draft, announced }: PieceOfNews, kata:
   return draft && draft.revision > (news.draft?.revision ?? 0) ? { ...news, draft } : undefined;
 }
 
-/**
- * Answers GET /api/attempts/:id with an AttemptNews and `serverNow`, which a page uses to set its clock after sleeping.
- */
+/** Answers GET /api/attempts/:id with an AttemptNews and `serverNow`. Only programs and earlier releases' tabs ask. */
 export async function attemptNow(session: Session | null, given: string): Promise<Response> {
   const id = known(given);
   const found = session && id && (await selectSessionNews(session, id));

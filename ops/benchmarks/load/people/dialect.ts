@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { timePath } from '#contract/attempt/server-time.ts';
 
 export interface Dialect {
   /** The built site's ids of its actions, by their functions' names. */
@@ -12,6 +13,8 @@ export interface Dialect {
   hasRunner: boolean;
   /** Whether Run saves the draft, and a run in the browser sends its code to the site. */
   keepsRuns: boolean;
+  /** Whether a countdown has a route of its own for the time, rather than its attempt's. */
+  tellsTime: boolean;
   hasExams: boolean;
   /** Whether an attempt's stream says when an exam is due, so that its editor need not ask. */
   streamsDue: boolean;
@@ -33,6 +36,7 @@ export function readDialect(root: string): Dialect {
     jobs: read('contract/access/addresses.ts').includes(`'POST /api/submissions'`) ? 'routes' : 'actions',
     hasRunner: existsSync(join(root, 'grader/browser')),
     keepsRuns: read('contract/access/addresses.ts').includes('/api/drafts/[attempt]/run'),
+    tellsTime: read('contract/access/addresses.ts').includes(timePath),
     hasExams: existsSync(join(root, 'app/exam')),
     streamsDue: existsSync(join(root, newsFile)) && read(newsFile).includes('dueMark'),
     hasExamPage: existsSync(join(root, 'app/exam/_start')),

@@ -2,6 +2,7 @@
  * What a real browser fetches at each step of a learner's way. File names change with every build, and prefetches with
  * every version, so Chromium walks the way once (record-tour.ts) and the simulated learners repeat its requests.
  */
+import { timePath } from '#contract/attempt/server-time.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Fetch } from './browser.ts';
 import type { Dialect } from './dialect.ts';
@@ -57,15 +58,15 @@ export const examAddress = (kata: string, { hasExamPage }: Dialect): string =>
   hasExamPage ? '/exam' : `/katas/${kata}`;
 
 const bare = (page: Fetch): Visit => ({ page, then: [] });
-/** Next checks `_rsc` against the router's headers, and without them it must be empty. */
+/** Earlier versions check `_rsc` against the router's headers, and without them it must be empty. */
 export const bareRefresh = (path: string): Visit =>
   bare({ path: `${path}${path.includes('?') ? '&' : '?'}_rsc`, headers: { rsc: '1' } });
 
 /** For a machine without Chromium: no files and no prefetches. */
-export function bareTour(kata: string, language: Language): Tour {
+export function bareTour(kata: string, language: Language, dialect: Dialect): Tour {
   const address = addressIn(kata, language);
   const data = bareRefresh(address);
-  const clock = { path: `/api/attempts/${anyAttempt}` };
+  const clock = { path: dialect.tellsTime ? timePath : `/api/attempts/${anyAttempt}` };
   const draft = `/api/drafts/${anyAttempt}`;
   return {
     address,
@@ -80,7 +81,7 @@ export function bareTour(kata: string, language: Language): Tour {
 }
 
 export function bareExamTour(kata: string, language: Language, dialect: Dialect): Tour {
-  const tour = bareTour(kata, language);
+  const tour = bareTour(kata, language, dialect);
   const address = examAddress(kata, dialect);
   const exam = { signIn: bare({ path: '/sign-in' }), result: tour.refresh };
   const start = bareRefresh(address);
