@@ -54,6 +54,8 @@ export const limits = {
   /** Reports from an exam's open pages. */
   presence: createLocalLimiter('presence', 240, minuteSeconds),
   attempts: createLimiter('attempt', 30, minuteSeconds),
+  /** A whole hall presses Start at once. A sitting can start only once, and room codes have their own count. */
+  examStarts: createLocalLimiter('exam-start', 30, minuteSeconds),
   grants: createLimiter('grant', 300, minuteSeconds),
   /** Adjustments saved or undone, each for any number of learners. */
   adjustments: createLimiter('adjustment', 60, minuteSeconds),

@@ -3,6 +3,7 @@ import { refused, type Refused } from '#server/refusal.ts';
 import { tryAgainIn } from './in-words.ts';
 import { limits } from './limits.ts';
 
+const attempts = 'Too many attempts started.';
 const tries = 'Too many tries.';
 const requests = 'Too many requests.';
 const submissions = 'Too many submissions.';
@@ -10,9 +11,10 @@ const submissions = 'Too many submissions.';
 const reasons = {
   adjustments: 'Too many adjustments.',
   announcements: 'Too many changes.',
-  attempts: 'Too many attempts started.',
+  attempts,
   comments: 'Too many comments.',
   conversationMarks: requests,
+  examStarts: attempts,
   grants: requests,
   invitationsByAddress: 'Too many links were tried from your network.',
   joining: tries,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
 import { started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -24,6 +25,17 @@ it('a learner starts an exam once and only in its window, until they are allowed
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
   await database().otherWindow.create({ data: { cohortId: cohort, accountId: actor.id, assignment: kata, ...window } });
   expect(await rowOf((await ada.sit(120)).id)).toMatchObject({ sitting: 2 });
+});
+
+it('a start takes 14 statements, with the session’s', async () => {
+  const { ada } = await dueExam({ roomCode: 'fox' });
+  expect(await statementsOf(() => ada.start(0, { code: 'fox' }))).toHaveLength(14);
+});
+
+it('a learner may press Start 30 times a minute', async () => {
+  const { ada } = await dueExam();
+  for (let press = 0; press < 30; press += 1) expect(await ada.start(-1)).toEqual(refusal('doesn’t open until'));
+  expect(await ada.start(0)).toEqual(refusal('Too many attempts started.'));
 });
 
 it('nobody starts the exam of a cohort that they are not in, or a kata that is no exam', async () => {

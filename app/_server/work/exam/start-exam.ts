@@ -42,7 +42,7 @@ export const startExam = (actor: Caller, given: unknown): Promise<ExamStarted> =
       schema: examStartSchema,
       invalid: 'Invalid request to start an exam.',
       may: (actor, { language }) => mayStartIn(actor, language),
-      limit: 'attempts',
+      limit: 'examStarts',
       act: startNow,
     },
     actor,
