@@ -56,6 +56,8 @@ export default {
   experimental: {
     // The largest limit that a page has in contract/access/body-limits.ts. Our server enforces each page's own.
     serverActions: { bodySizeLimit: '2mb' },
+    // Next hashes each link's request to protect shared caches, but our pages forbid every cache to keep them.
+    validateRSCRequestHeaders: false,
     // An operator builds once, and the cache takes over 200 MB.
     turbopackFileSystemCacheForBuild: false,
     // Nobody downloads the server's code, and stacks in the log stay readable without source maps.

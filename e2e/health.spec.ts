@@ -22,6 +22,14 @@ test('every page forbids scripts, frames and connections from elsewhere', async 
     });
 });
 
+// next.config.mjs relies on this.
+test('no cache may keep a page, or the data that a link fetches', async ({ request }) => {
+  const ways: Record<string, string>[] = [{}, { rsc: '1' }, { rsc: '1', 'next-router-prefetch': '1' }];
+  for (const path of ['/', '/sign-in', '/help'])
+    for (const headers of ways)
+      expect((await request.get(path, { headers })).headers()['cache-control'], path).toContain('no-store');
+});
+
 test('a browser gets scripts compressed with Brotli', async ({ request }) => {
   const script = /\/_next\/static\/[^"]+\.js/.exec(await (await request.get('/sign-in')).text())![0];
   expect((await request.get(script, { headers: { 'accept-encoding': 'br' } })).headers()['content-encoding']).toBe(

@@ -7,7 +7,7 @@ export const serverFlags: readonly string[] = [
   // In a rush no core is free, so the collector's threads would only add the cost of working together.
   '--single-threaded-gc',
   // Ten times the default. Pages run a lot of code a little, and optimising it fully took a tenth of the CPU time just
-  // when a class arrived. Maglev still compiles it early.
+  // when a class arrived. Maglev still compiles it early. Hastening Maglev too makes a mix of pages dearer.
   '--invocation-count-for-turbofan=30000',
   // A request runs through a lot of Node's code once. Huge pages save a twentieth of its time, with those below.
   '--use-largepages=silent',
