@@ -99,6 +99,20 @@ test('a returned argument costs and regains the points that the manual says', ()
   );
 });
 
+test('an exam counts only stages, as the manual says', () => {
+  const pointsFor = (kata: string, result: Partial<SubmissionItem> = {}): number => {
+    const sitting = sat(1, { assignment: kata });
+    const clock = { id: sitting.attempt, startedAt: new Date(sitting.startedMs) };
+    const work = [submission(attempt(kata, 'timed', clock), result)];
+    return gradeOf(someExam({ kata, points: 30, partial: true }), work, { sittings: [sitting] }, minute(90)).points;
+  };
+  const clocks = 'logical-clocks';
+  expect(pointsFor(payments.kata)).toBe(pointsFor(clocks));
+  expect(textOf('docs/teach/exams.md')).toContain(
+    `earns all ${pointsFor(clocks)}, and two of clocks' four stages earn ${pointsFor(clocks, holding(2))}.`,
+  );
+});
+
 test('a resit changes the exports as the manual says', () => {
   const midterm = someExam({ kata: raft, points: 30, partial: true });
   const windows = [{ ...windowOf(100, 160, 2), assignment: raft }];
