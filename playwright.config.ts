@@ -34,6 +34,11 @@ const thriftyFlags = [
   '--js-flags=--max-opt=1 --no-concurrent-sparkplug --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256',
 ];
 
+/** Tests often wait for a save or a verdict, so a spare worker pays for its installation. */
+const workers = Math.min(availableParallelism() + 1, 4);
+/** In the quick run, the unit tests use those waits. */
+const quickWorkers = availableParallelism() > 2 ? 2 : 1;
+
 export default defineConfig({
   testDir: 'e2e',
   grep: readTestFiles(import.meta.dirname, 'e2e').map((file) => browserFilter(file, wantedRun(), isFull)),
@@ -42,8 +47,7 @@ export default defineConfig({
   build: { external: ['**/*'] },
   // Each worker has an installation of its own (e2e/harness/test.ts), so that no test sees another's.
   fullyParallel: true,
-  // Tests often wait for a save or a verdict, so a spare worker pays for its installation, except in the quick run.
-  workers: wantedRun() === 'quick' ? Math.min(availableParallelism(), 2) : Math.min(availableParallelism() + 1, 4),
+  workers: wantedRun() === 'quick' ? quickWorkers : workers,
   // `npm test` names each test that needed its retry: it has found something, but blocks nobody.
   retries: 1,
   forbidOnly: true,

@@ -9,12 +9,14 @@ const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma',
 
 export const goCheck: TestStep = scriptStep('gofmt and go vet', 'ops/checks/check-go.ts');
 
+/** These read nothing that a build writes, so they need not wait for one. */
+export const earlyChecks: readonly TestStep[] = [
+  toolStep('format', 'oxfmt', '--check'),
+  scriptStep('Python’s types, lint and format', 'ops/checks/check-python.ts'),
+];
+
 export const staticChecks: Record<Run, TestStep[]> = {
-  quick: [
-    toolStep('format', 'oxfmt', '--check'),
-    toolStep('types and lint', 'oxlint'),
-    scriptStep('Python’s types, lint and format', 'ops/checks/check-python.ts'),
-  ],
+  quick: [...earlyChecks, toolStep('types and lint', 'oxlint')],
   slow: [
     scriptStep('import rules', 'ops/checks/imports/check-imports.ts', ...folders, 'instrumentation-client.ts'),
     toolStep('unused code', 'knip', '--no-config-hints'),

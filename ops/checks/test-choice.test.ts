@@ -14,7 +14,7 @@ test('the quick and the slow run each load their own files, and the full run loa
 });
 
 test('the two runs share out the static checks, and only the slow one checks Go', () => {
-  expect(checksOf()).toEqual(['format', 'types and lint', 'Python’s types, lint and format']);
+  expect(checksOf()).toEqual(['format', 'Python’s types, lint and format', 'types and lint']);
   expect(checksOf('--slow')).toEqual(['import rules', 'unused code', 'gofmt and go vet']);
   expect(checksOf('--full')).toEqual([...checksOf(), ...checksOf('--slow')]);
 });

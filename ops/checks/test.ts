@@ -1,6 +1,6 @@
 /**
- * `npm test` runs this once everything is installed. The unit tests run beside the build, and the browser tests follow.
- * The static checks fill the moments in which a core would wait. A failed step stops only the steps that need it.
+ * `npm test` runs this once everything is installed. The unit tests run beside the build, and then beside the browser
+ * tests. The static checks fill the moments in which a core would wait. A failed step stops only the steps that need it.
  *
  * `npm run test:slow` adds `--slow`, for the other half (test-runs.ts). `npm run test:full` adds `--full`, for both
  * halves and the sweeps (contract/testing/depth.ts). Other arguments choose test files by path.
@@ -22,7 +22,7 @@ import { thisMachine } from '../commands/live/servers/installed.ts';
 import { serverLines } from '../commands/live/servers/products.ts';
 import { stopSignal } from '../server/stop-signal.ts';
 import { canaries, findLeaks } from './bundle-secrets.ts';
-import { goCheck } from './static-checks.ts';
+import { earlyChecks, goCheck } from './static-checks.ts';
 import { type Choice, chooseTests } from './test-choice.ts';
 import { testFilter } from './test-filter.ts';
 import { inNeitherRun, leftOutLines } from './test-gaps.ts';
@@ -71,7 +71,7 @@ function unexpected(error: unknown): StepFailure {
   return new StepFailure(line.replace(/:$/, ''), rest.join('\n'));
 }
 
-async function checkCode({ checks }: Choice): Promise<void> {
+async function checkCode(checks: readonly TestStep[]): Promise<void> {
   for (const check of checks)
     if (check !== goCheck || (await canCheckGo())) await holds(() => runStep({ ...check, yields: true }, log, signal));
 }
@@ -157,14 +157,20 @@ async function runChoice(choice: Choice): Promise<void> {
   const preparing = prepareLanguages(choice);
   const tests = async (): Promise<void> => {
     await preparing;
-    if (choice.unit.length > 0) await unitTests(choice);
-    if ((await hasBrowser) && (await isBuilt)) await browserTests(choice, distDir);
+    const unit = choice.unit.length > 0 && unitTests(choice);
+    const browser = async (): Promise<void> => {
+      // Outside the quick run, the browser tests have enough workers to keep every core busy.
+      if (choice.run !== 'quick') await unit;
+      if ((await hasBrowser) && (await isBuilt)) await browserTests(choice, distDir);
+    };
+    await Promise.all([unit, browser()]);
   };
   const checks = async (): Promise<void> => {
+    await checkCode(choice.checks.filter((check) => earlyChecks.includes(check)));
     // The build rewrites files that the type check reads.
     await isBuilt;
     await preparing;
-    await checkCode(choice);
+    await checkCode(choice.checks.filter((check) => !earlyChecks.includes(check)));
   };
   await Promise.all([tests(), checks()]);
 }
