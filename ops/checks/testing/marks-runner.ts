@@ -1,22 +1,21 @@
 /** Vitest's runner, which skips the tests that belong to another run (../test-runs.ts), and their set-up. */
 import { readFileSync } from 'node:fs';
-import { type RunnerTestFile, TestRunner } from 'vitest';
+import { type RunnerTestFile, type SerializedConfig, TestRunner } from 'vitest';
 import { isFull } from '#contract/testing/depth.ts';
 import { titleFilter, wantedRun } from '../test-runs.ts';
 
-export default class MarksRunner extends TestRunner {
-  /** From `-t`. */
-  readonly #asked = this.config.testNamePattern;
+/**
+ * A process's files share this object. After a `vi.setConfig`, vitest keeps restoring that file's filter, so only the
+ * first file sees the pattern from `-t`.
+ */
+type SharedConfig = SerializedConfig & { askedTitles?: string };
 
+export default class MarksRunner extends TestRunner {
   override onCollectStart(file: RunnerTestFile): void {
     super.onCollectStart(file);
+    const config: SharedConfig = this.config;
+    config.askedTitles ??= config.testNamePattern?.source ?? '';
     const marks = titleFilter({ path: file.name, text: readFileSync(file.filepath, 'utf8') }, wantedRun(), isFull);
-    this.config.testNamePattern = new RegExp(`${marks.source}.*(?:${this.#asked?.source ?? ''})`, 's');
-  }
-
-  override onAfterRunFiles(files: RunnerTestFile[]): void {
-    super.onAfterRunFiles(files);
-    // The next file's runner gets the same object.
-    this.config.testNamePattern = this.#asked;
+    config.testNamePattern = new RegExp(`${marks.source}.*(?:${config.askedTitles})`, 's');
   }
 }
