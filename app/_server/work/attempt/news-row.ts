@@ -44,11 +44,13 @@ const askedSession = {
 };
 
 async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)[]> {
+  const column = (name: keyof Asked): unknown[] => asked.map((one) => one[name] ?? null);
   // The last limit makes PostgreSQL look attempts up one by one.
   const rows = await database().$select<(Row & NewestDraft & { place: number })[]>`
-    select place, found.*
-    from json_to_recordset(${JSON.stringify(asked.map((one, place) => ({ ...one, place })))}::json)
-      as asked(place int, "attemptId" uuid, id uuid, "accountId" uuid, version int),
+    select place::int, found.*
+    from unnest(
+      ${column('attemptId')}::uuid[], ${column('id')}::uuid[], ${column('accountId')}::uuid[], ${column('version')}::int[]
+    ) with ordinality as asked("attemptId", id, "accountId", version, place),
     lateral (
       select "accountId", kata, sitting, "limitSeconds", "startedAt", "deadlineAt", "endedAt",
         replace("end"::text, '-', '_') as "end", draft.*,
@@ -65,7 +67,7 @@ async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)
       limit 1
     ) as found`;
   const byPlace = new Map(rows.map((row) => [row.place, { ...row, draft: draftOf(row) }]));
-  return asked.map((_, place) => byPlace.get(place) ?? null);
+  return asked.map((_, index) => byPlace.get(index + 1) ?? null);
 }
 
 const draftOf = (row: NewestDraft): NewsRow['draft'] =>
