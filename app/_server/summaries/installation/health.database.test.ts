@@ -13,10 +13,9 @@ it('a monitor learns that nothing can be saved, though pages can still be read',
   await other.connect();
   const setTo = async (setting: string) => {
     await other.query(`alter database "${new URL(databaseUrl()).pathname.slice(1)}" ${setting}`);
-    // Connections keep the setting that they opened with.
-    await other.query(
-      'select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()',
-    );
+    // Connections keep the setting that they opened with. Our role may not end an autovacuum worker's.
+    await other.query(`select pg_terminate_backend(pid) from pg_stat_activity
+      where datname = current_database() and usename = current_user and pid <> pg_backend_pid()`);
   };
   const log = vi.spyOn(console, 'error').mockReturnValue();
   await setTo('set default_transaction_read_only = on');
