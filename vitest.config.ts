@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vitest/config';
 import { lightOptimising, thriftyHeap } from './ops/checks/v8-flags.ts';
 
 const database = '**/*.database.test.ts';
@@ -55,7 +55,16 @@ const native = new RegExp(`^${root}/${folders}/(?!.*${ownFiles}\\.ts$).*\\.ts$`)
 const loadingNatively = { ...shared, server: { deps: { external: [native] } } };
 const judging = { ...loadingNatively, setupFiles: ['contract/testing/fresh-start.ts', ...shared.setupFiles] };
 
+/** Vitest always adds the condition `development`, which loads a slower build of the Markdown parser than the site's. */
+const asInProduction: Plugin = {
+  name: 'as-in-production',
+  configResolved({ ssr }) {
+    ssr.resolve!.conditions = ['node'];
+  },
+};
+
 export default defineConfig({
+  plugins: [asInProduction],
   test: {
     // By default vitest leaves one core free, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
