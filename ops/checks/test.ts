@@ -1,6 +1,6 @@
 /**
- * `npm test` runs this once everything is installed. The unit tests run beside the build, and then beside the browser
- * tests. The static checks fill the moments in which a core would wait. A failed step stops only the steps that need it.
+ * `npm test` runs this once everything is installed. The unit tests run beside the build, which the browser tests
+ * need. The static checks fill the moments in which a core would wait. A failed step stops only the steps that need it.
  *
  * `npm run test:slow` adds `--slow`, for the other half (test-runs.ts). `npm run test:full` adds `--full`, for both
  * halves and the sweeps (contract/testing/depth.ts). Other arguments choose test files by path.
