@@ -7,7 +7,8 @@ import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { optionalActor } from '#server/requests/session/session.ts';
 import { jar } from '#server/testing/browser.ts';
-import { storeSitting } from '#server/testing/exam.ts';
+import { examMinute, storeSitting } from '#server/testing/exam.ts';
+import { dueExam } from '#server/work/exam/testing/candidate.ts';
 import { cohortOf } from '#server/work/review/testing/classroom.ts';
 import { signOutEverywhere } from '../account/actions.ts';
 import { refusalOfProof } from '../account/proof.ts';
@@ -144,13 +145,23 @@ it('the operator learns of a wrong secret, a wrong issuer or an outage, by one c
   await statusAt(6).toContain('SIGN_ON_ISSUER');
 });
 
+it('single sign-on leads to an open exam, unless the learner asked for another page', async () => {
+  const member = provider.add();
+  await dueExam({}, {}, await signUpAs(member));
+  async function endAt(minute: number, to: string) {
+    jar.clear();
+    return withClock(examMinute(minute), () => signOn(member, signOnPath('enter', to)));
+  }
+  expect([await endAt(-1, '/'), await endAt(0, '/'), await endAt(0, '/help')]).toEqual(['/', '/exam', '/help']);
+});
+
 it('during an exam, signing on again keeps its session, and another browser gets one that waits', async () => {
   const member = await someMember();
   const forgottenTab = await leave();
   await signOn(member);
   const learner = (await optionalActor())!;
   await storeSitting(learner, await cohortOf(), { sessionId: learner.sessionId });
-  expect(await comeBack(await signInThere(forgottenTab, member))).toBe('/');
+  expect(await comeBack(await signInThere(forgottenTab, member))).toBe('/exam');
   expect(await optionalActor('open')).toMatchObject({ seat: { isHere: true } });
   jar.clear();
   await signOn(member);

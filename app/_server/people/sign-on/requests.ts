@@ -43,8 +43,12 @@ const askedSchema = z.object({
 /** Answers GET /sign-on. */
 export const answerStart = async ({ url }: Request): Promise<Response> => seeOther(await start(new URL(url)));
 
+/** Where an account goes after a sign-on that asked for no particular page. */
+type FirstPage = (accountId: string) => Promise<string>;
+
 /** Answers GET /sign-on/back. */
-export const answerReturn = async ({ url }: Request): Promise<Response> => seeOther(await finish(new URL(url)));
+export const answerReturn = async ({ url }: Request, firstPage: FirstPage): Promise<Response> =>
+  seeOther(await finish(new URL(url), firstPage));
 
 async function start({ searchParams }: URL): Promise<string> {
   const { for: purpose, to, reset } = askedSchema.parse(Object.fromEntries(searchParams));
@@ -63,7 +67,7 @@ async function start({ searchParams }: URL): Promise<string> {
   return asked.url.href;
 }
 
-async function finish({ search, searchParams }: URL): Promise<string> {
+async function finish({ search, searchParams }: URL, firstPage: FirstPage): Promise<string> {
   const settings = signOnSettings();
   if (settings === null) return refuse({ problem: 'off', step: 'return', detail: notSet });
   if (search.length > searchLengthMax)
@@ -76,10 +80,14 @@ async function finish({ search, searchParams }: URL): Promise<string> {
   const problem = whyNotAdmitted(settings, person);
   if (problem !== null)
     return refuse({ problem, step: 'admission', detail: explainNotAdmitted(person), claims }, trip.to);
-  return trip.purpose === 'prove' ? prove(trip, answer) : arrive(trip, answer);
+  return trip.purpose === 'prove' ? prove(trip, answer) : arrive(trip, answer, firstPage);
 }
 
-async function arrive({ purpose, to, reset }: Trip, { person, claims }: ProviderAnswer): Promise<string> {
+async function arrive(
+  { purpose, to, reset }: Trip,
+  { person, claims }: ProviderAnswer,
+  firstPage: FirstPage,
+): Promise<string> {
   const owner = await selectOptionalOwner(person);
   if (owner?.removedAt)
     return refuse({ problem: 'removed', step: 'account', detail: 'The linked account was removed.', claims }, to);
@@ -100,7 +108,7 @@ async function arrive({ purpose, to, reset }: Trip, { person, claims }: Provider
   if (purpose === 'link' && owner.id !== (await currentSession())?.accountId)
     return refuse({ problem: 'taken', step: 'account', detail: 'Another account has this subject.', claims }, to);
   await enter(owner.id, person);
-  return to;
+  return to === '/' ? firstPage(owner.id) : to;
 }
 
 async function prove({ to, askedAtMs }: Trip, { person, authTimeSeconds, claims }: ProviderAnswer): Promise<string> {

@@ -30,3 +30,6 @@ export async function hasExamAhead(accountId: string): Promise<boolean> {
     from "Account" where id = ${accountId}::uuid`;
   return row !== undefined && (row.isSitting || hasOpened(row.near));
 }
+
+export const selectFirstPage = async (accountId: string): Promise<string> =>
+  (await hasExamAhead(accountId)) ? '/exam' : '/';

@@ -1,5 +1,6 @@
 /** Takes the browser of browser.ts through the site's routes and forms, and through a real provider. */
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
+import { GET as answerReturn } from '#app/(account)/sign-on/back/route.ts';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { hashPassword } from '#domain/account/password.ts';
@@ -10,7 +11,7 @@ import { jar } from '#server/testing/browser.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { signUpBySignOn } from '../actions.ts';
 import { thisArrival } from '../cookies.ts';
-import { answerReturn, answerStart } from '../requests.ts';
+import { answerStart } from '../requests.ts';
 import { type Member, startProvider, type TestProvider } from './provider.ts';
 
 /** Nothing listens here: the tests call the routes directly. */
