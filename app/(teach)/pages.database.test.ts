@@ -157,6 +157,19 @@ it('only an instructor is offered a copy of the course, and changes to the cohor
   await expect(readPage(OwnIncidentPage, assistant, { params: { id, own: 'new' } })).rejects.toThrow('404');
 });
 
+it.each([
+  ['paused', null, 'Sending is paused.'],
+  ['refused', new Date(8e12), 'Sending has a problem.'],
+])('a cohort’s page says that the sending of grades is %s', async (code, dueAt, words) => {
+  const instructor = await someActor();
+  const id = await cohortOf(instructor);
+  const course = { cohortId: id, deployment: '1', context: '1', title: 'Autumn', problem: 'Some cause.', dueAt };
+  await database().platform.create({
+    data: { name: 'Moodle', code, createdAt: new Date(), courses: { create: course } },
+  });
+  expect((await readPage(CohortPage, instructor, { params: { id } })).text).toContain(words);
+});
+
 describe('the operator’s pages', () => {
   const at = new Date('2026-03-01T10:00Z');
   let operator: Actor;

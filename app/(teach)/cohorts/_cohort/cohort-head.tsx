@@ -51,7 +51,7 @@ export function CohortHead({ cohort, notice, waiting, linked, hasFinalGrades }: 
         {linked.map((course) => (
           <p key={course.id} className={course.problem || course.refused > 0 ? 'text-ochre' : 'text-ink-2'}>
             <Link href={`/cohorts/${id}/platform`}>Grades in {course.platform}</Link>: {sentWords(course)}.
-            {course.problem && ' Sending has a problem.'}
+            {course.problem && (course.paused ? ' Sending is paused.' : ' Sending has a problem.')}
           </p>
         ))}
       </div>
