@@ -34,7 +34,7 @@ export const catalogue: readonly Kata[] = inLearningOrder([
 ]);
 
 /** The katas that have a suite and accept code. */
-export const judgedKatas = catalogue.filter(({ status, languages }) => status === 'open' && languages.length > 0);
+export const judgedKatas = catalogue.filter(({ languages }) => languages.length > 0);
 
 /** The coding katas with a world, a suite and contracts of their own: those that are not in a folder. */
 export const bespokeKatas = judgedKatas.filter(({ inFolder }) => !inFolder);

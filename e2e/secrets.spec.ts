@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { catalogue } from '#content/catalogue.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -19,7 +18,7 @@ async function submitted(database: PrismaClient, { id }: TestAccount): Promise<{
   return { submission: submission.id, run: run.id };
 }
 
-test('an unknown or unreleased kata gives a 404', async ({ signedIn }) => {
+test('an unknown kata gives a 404', async ({ signedIn }) => {
   for (const path of ['/katas/constructor', '/katas/..%2f..%2fpackage.json'])
     expect((await signedIn.request.get(path)).status(), path).toBe(404);
   for (const path of ['/katas/no-such-kata', '/no-such-page']) {
@@ -27,8 +26,6 @@ test('an unknown or unreleased kata gives a 404', async ({ signedIn }) => {
     await expect(signedIn.getByRole('heading', { name: 'Page not found' })).toBeVisible();
   }
   await takeScreenshots(signedIn, 'not-found', expectAccessible);
-  for (const { slug } of catalogue.filter(({ status }) => status === 'coming'))
-    expect((await signedIn.request.get(`/katas/${slug}`)).status(), slug).toBe(404);
 });
 
 test(`another learner’s submission gives a 404, as a page and as an event stream`, async ({

@@ -54,7 +54,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
   });
 
   test('the concept is drilled by a kata of the catalogue', () => {
-    expect(catalogue.filter((kata) => kata.status === 'open' && kata.concepts.includes(id))).not.toEqual([]);
+    expect(catalogue.filter((kata) => kata.concepts.includes(id))).not.toEqual([]);
   });
 
   test('the concept lists at most four incidents, and each one’s answer key names it', () => {

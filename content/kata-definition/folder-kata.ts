@@ -24,7 +24,6 @@ export const folderKata = (described: Described): Kata => ({
   limitMinutes: described.minutes,
   stages: stagesFor(described.faults).map(({ id }) => id),
   languages: ['typescript', 'javascript', 'python', 'go'],
-  status: 'open',
   ...(described.source !== undefined && { source: described.source }),
   schedules,
   // katas.test.ts holds the shipped folders to the glossary's ids.

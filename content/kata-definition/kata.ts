@@ -41,8 +41,6 @@ export interface Kata {
   languages: readonly Language[];
   /** The prose that an attempt submits with the code, or instead of it. */
   prose?: 'argument' | 'analysis';
-  /** A `coming` kata is listed, but no one can start it yet. */
-  status: 'open' | 'coming';
   /** The technique's original source, as cited below the prompt. */
   source?: string;
   /** The default number of schedules per submission. */

@@ -59,8 +59,8 @@ test('a variant takes code, and adds nothing to the standard', () => {
   }
 });
 
-test('every open kata with its own machinery has a test of its content contract', () => {
-  for (const { slug } of catalogue.filter(({ status, inFolder }) => status === 'open' && !inFolder))
+test('every kata with its own machinery has a test of its content contract', () => {
+  for (const { slug } of catalogue.filter(({ inFolder }) => !inFolder))
     expect(existsSync(join(import.meta.dirname, '../katas', slug, 'content.test.ts')), slug).toBe(true);
 });
 

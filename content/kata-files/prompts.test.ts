@@ -10,7 +10,7 @@ import { readRules } from './read-rules.ts';
 const wordsPerMinute = 200;
 
 // A folder's author chooses the prompt's form, and need not write hints.
-const inHouseStyle = catalogue.filter(({ status, inFolder }) => status === 'open' && !inFolder);
+const inHouseStyle = catalogue.filter(({ inFolder }) => !inFolder);
 
 describe.each(inHouseStyle)('the prompt of $slug', ({ slug, limitMinutes }) => {
   test('the prompt is short, ties each promise to a rule, and each rule has a sentence and a hint', async () => {

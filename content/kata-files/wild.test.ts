@@ -8,8 +8,7 @@ test.each(wild)(
     const urls = mistakes.map(({ url }) => url);
     expect([...new Set(urls)].filter((url) => url.startsWith('https://'))).toEqual(urls);
     const named = mistakes.flatMap(({ rules }) => rules);
-    // A kata that is still coming has no rules yet.
-    const known = (await readRules())[kata]?.map(({ id }) => id) ?? named;
+    const known = (await readRules())[kata]!.map(({ id }) => id);
     expect(named.filter((rule) => !known.includes(rule))).toEqual([]);
   },
 );

@@ -1,11 +1,11 @@
 /** Whichever requirements are open, the next step and each kata's own step lead to the standard. */
 import { expect, test } from 'vitest';
+import { catalogue } from '../catalogue.ts';
 import { nextBestStep, stepForKata } from './next-best-step.ts';
 import { standingOf } from './standard.ts';
 import type { ReviewState, WorkItem } from './work.ts';
 import {
   accepted,
-  allOpen,
   analysis,
   argument,
   attempt,
@@ -80,13 +80,13 @@ const combinations = statesPerRequirement.reduce<State[][]>(
 const learners = combinations.map((states) => {
   const work = states.flatMap(([own]) => own).toSorted((a, b) => a.at.getTime() - b.at.getTime());
   const needs = states.map(([, links]) => links);
-  return { needs, needed: needs.flatMap((links) => Object.values(links)), ...standingOf(work, allOpen) };
+  return { needs, needed: needs.flatMap((links) => Object.values(links)), ...standingOf(work, catalogue) };
 });
 
 test('the next step is one that the standard needs', () => {
   expect(learners).toHaveLength(5 * 3 * 3 * 6 * 4);
   for (const { needed, met, requirements } of learners) {
-    const step = nextBestStep(requirements, allOpen);
+    const step = nextBestStep(requirements, catalogue);
     if (needed.length > 0) expect(needed).toContain(step.href);
     else expect(step.kind).toBe(met === 5 ? 'complete' : 'wait');
   }
@@ -94,7 +94,7 @@ test('the next step is one that the standard needs', () => {
 
 test('each row offers the step for its kata’s requirement, then its explanation, then nothing', () => {
   for (const { requirements, needs } of learners)
-    expect(slugs.map((slug) => stepForKata(requirements, allOpen, slug)?.step.href)).toEqual(
+    expect(slugs.map((slug) => stepForKata(requirements, catalogue, slug)?.step.href)).toEqual(
       slugs.map((slug) => needs.find((links) => slug in links)?.[slug]),
     );
 });

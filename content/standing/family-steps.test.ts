@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findKata } from '../catalogue.ts';
-import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
+import { catalogue, findKata } from '../catalogue.ts';
+import { accepted, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { familySteps, stepsReachedBy } from './family-steps.ts';
 import type { WorkItem } from './work.ts';
 
@@ -34,7 +34,7 @@ test.each<[string, string[], WorkItem[]]>([
   ['one incident twice', ['solved', 'in-time'], [analysed('a'), analysed('a')]],
   ['a second incident', ['solved', 'in-time', 'another-way'], [analysed('a'), analysed('b')]],
 ])('%s reaches the steps %j', (_, expected, work) => {
-  const steps = familySteps(work, findKata(work.at(-1)!.kata)!, allOpen);
+  const steps = familySteps(work, findKata(work.at(-1)!.kata)!, catalogue);
   expect(steps.filter(({ reached }) => reached).map(({ id }) => id)).toEqual(expected);
 });
 
@@ -45,9 +45,9 @@ test('a family has only the steps that a learner can reach', () => {
     'in-time',
     'from-memory',
   ]);
-  expect(familySteps([], findKata('outage-postmortem')!, allOpen).map(({ id }) => id)).not.toContain('from-memory');
+  expect(familySteps([], findKata('outage-postmortem')!, catalogue).map(({ id }) => id)).not.toContain('from-memory');
 });
 
 test('an attempt gets credit only for the steps that it added', () => {
-  expect(stepsReachedBy(timed.id, [practised, submission(timed)], raft, allOpen)).toEqual(['in-time']);
+  expect(stepsReachedBy(timed.id, [practised, submission(timed)], raft, catalogue)).toEqual(['in-time']);
 });

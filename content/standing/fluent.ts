@@ -37,7 +37,7 @@ export const timesInTime = (work: Work, { slug, languages }: Kata): number =>
 
 /** Whether the site has a second language, service or incident for the kata. */
 export const offersAnotherWay = (kata: Kata, katas: readonly Kata[]): boolean =>
-  distinct(kata.languages).size !== 1 || variantsOf(kata, katas).some(({ status }) => status === 'open');
+  distinct(kata.languages).size !== 1 || variantsOf(kata, katas).length > 0;
 
 /** Whether the kata's family has all that Fluent asks of it. */
 export const hasAnotherWay = (work: Work, kata: Kata, katas: readonly Kata[]): boolean =>
@@ -75,9 +75,9 @@ function waysOn(work: Work, kata: Kata, katas: readonly Kata[]): NextBestStep[] 
   const inLanguages = [...Map.groupBy(unused, (language) => languageTraits[language].family).values()];
   return [
     ...inLanguages.map(([language]) => inLanguage(kata, language!)),
-    ...variantsOf(kata, katas)
-      .filter(({ status }) => status === 'open')
-      .map((variant) => stepInto(variant, `a timed pass of the same problem ${onService(variant)}`)),
+    ...variantsOf(kata, katas).map((variant) =>
+      stepInto(variant, `a timed pass of the same problem ${onService(variant)}`),
+    ),
   ];
 }
 

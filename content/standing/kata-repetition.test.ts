@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { minuteMs } from '#contract/time-units.ts';
-import { findKata } from '../catalogue.ts';
-import { allOpen, attempt, into, submission } from '../testing/work-items.ts';
+import { catalogue, findKata } from '../catalogue.ts';
+import { attempt, into, submission } from '../testing/work-items.ts';
 import { repetitionOf, repetitionStep } from './kata-repetition.ts';
 import type { AttemptItem, SubmissionItem } from './work.ts';
 
@@ -34,10 +34,10 @@ test('the step leads to the solved kata that is due first, and says when', () =>
   const failed = submission(attempt(clocks.slug, 'timed'), { outcome: 'failed' });
   const etcd = submission(attempt('election-on-etcd', 'timed'));
   const work = [failed, etcd, submission(attempt('raft-election', 'timed'))];
-  expect(repetitionStep(work, allOpen, etcd.at)).toMatchObject({
+  expect(repetitionStep(work, catalogue, etcd.at)).toMatchObject({
     text: 'To make it stick, repeat it in 8 days.',
     href: '/katas/election-on-etcd?start=from-memory',
   });
-  expect(repetitionStep(work, allOpen, into(etcd.attempt, 20_000))?.text).toBe('To make it stick, repeat it today.');
-  expect(repetitionStep([failed], allOpen, etcd.at)).toBeNull();
+  expect(repetitionStep(work, catalogue, into(etcd.attempt, 20_000))?.text).toBe('To make it stick, repeat it today.');
+  expect(repetitionStep([failed], catalogue, etcd.at)).toBeNull();
 });

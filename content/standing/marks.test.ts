@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { catalogue } from '../catalogue.ts';
 import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
-import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
+import { accepted, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { isFluent, missingForFluent } from './fluent.ts';
 import { marksOf } from './marks.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
 
-const marks = (slug: string, work: WorkItem[], katas: Kata[] = allOpen): string[] =>
+const marks = (slug: string, work: WorkItem[], katas: readonly Kata[] = catalogue): string[] =>
   marksOf(
     { work, scores: [], isFluent: isFluent(work, katas) },
     katas.find((kata) => kata.slug === slug)!,
@@ -46,18 +47,18 @@ describe('Fluent', () => {
     expect(fluent(...analyses, ...inGo, ...inGoAgain)).toBe('open');
   });
   it('Fluent is not offered if a kata has one language only', () => {
-    const katas = allOpen.map((kata) => ({
+    const katas = catalogue.map((kata) => ({
       ...kata,
       languages: kata.languages.filter((one) => one !== 'python' && one !== 'go'),
     }));
     expect([isFluent(everyKataTwice, katas), missingForFluent(everyKataTwice, katas)]).toEqual([false, []]);
   });
   it('Fluent names each pass that would complete a family', () => {
-    const ways = (work: WorkItem[], katas: Kata[] = allOpen) =>
+    const ways = (work: WorkItem[], katas: readonly Kata[] = catalogue) =>
       missingForFluent(work, katas)
         .find(({ kata }) => kata.slug === 'raft-election')
         ?.ways.map(({ title }) => title.split(' ').at(-1));
-    const noServices = allOpen.map((kata): Kata => (kata.required ? kata : { ...kata, status: 'coming' }));
+    const noServices = catalogue.filter(({ required }) => required);
     expect(ways([pass('election-on-etcd')])).toEqual(['election']);
     expect(ways(everyKataTwice)).toEqual(['Python', 'Go', 'etcd', 'ZooKeeper']);
     expect(ways(inPython, noServices)).toEqual(['TypeScript', 'Go']);
@@ -90,7 +91,7 @@ describe('Fluent', () => {
     expect(fluent(...rest, ...katas.map((kata) => pass(kata)))).toBe(state);
   });
   it('Fluent needs only two accepted analyses if the catalogue has no coding kata', () => {
-    const prose = allOpen.filter(({ languages }) => languages.length === 0);
+    const prose = catalogue.filter(({ languages }) => languages.length === 0);
     expect(isFluent([analysed('gitlab-2017-01-31')], prose)).toBe(false);
     expect(isFluent(everyKataTwice, prose)).toBe(true);
   });
@@ -118,7 +119,7 @@ describe('a bonus', () => {
   });
   it('an optional kata can declare a bonus too', () => {
     const distinctions = [{ rule: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
-    const kata = { ...allOpen[0]!, required: false, distinctions };
+    const kata = { ...catalogue[0]!, required: false, distinctions };
     expect(marks(kata.slug, [pass(kata.slug, { bonus: ['no-waste'] })], [kata])).toEqual(['Bonus: Tidy']);
   });
 });

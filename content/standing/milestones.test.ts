@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { allOpen, analysis, argument, attempt, explanation, submission } from '../testing/work-items.ts';
+import { catalogue } from '../catalogue.ts';
+import { analysis, argument, attempt, explanation, submission } from '../testing/work-items.ts';
 import { milestonesOf, milestonesReachedBy } from './milestones.ts';
 import { requiredKatas } from './required-katas.ts';
 import type { ReviewState, WorkItem } from './work.ts';
@@ -23,7 +24,7 @@ const rest = [...analyses, ...passes, argument(passes[2]!.attempt), remembered, 
 
 const announced = (work: WorkItem[]) =>
   work.flatMap((item) =>
-    milestonesReachedBy((one) => one === item, work, allOpen).map((reached) => [reached, item.id]),
+    milestonesReachedBy((one) => one === item, work, catalogue).map((reached) => [reached, item.id]),
   );
 
 test('each milestone belongs to the one piece of work that completed it', () => {
@@ -42,5 +43,5 @@ test('an early sentence reaches the standard if an instructor accepts it last', 
 });
 
 test('a learner can be Fluent before they meet the standard', () => {
-  expect(milestonesOf(rest, allOpen)).toEqual(['fluent']);
+  expect(milestonesOf(rest, catalogue)).toEqual(['fluent']);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { catalogue } from '../catalogue.ts';
 import {
   accepted,
-  allOpen,
   analysis,
   argument,
   attempt,
@@ -14,7 +14,7 @@ import { neededSteps, nextBestStep, stepForKata } from './next-best-step.ts';
 import { requirementsOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
 
-const next = (...work: WorkItem[]) => nextBestStep(requirementsOf(work), allOpen);
+const next = (...work: WorkItem[]) => nextBestStep(requirementsOf(work), catalogue);
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
 const paid = () => {
   const started = attempt('idempotent-payments', 'timed');
@@ -24,7 +24,7 @@ const analysed = (incident: string, review = accepted) =>
   analysis(attempt('outage-postmortem', 'timed', { incident }), { review });
 const explained = (...katas: string[]) => katas.map((kata) => explanation(kata, { review: accepted }));
 const clocksMet = [pass('logical-clocks'), pass('logical-clocks', 'from-memory')];
-const everySentence = explained(...allOpen.map(({ slug }) => slug));
+const everySentence = explained(...catalogue.map(({ slug }) => slug));
 
 it('a new learner’s next step is to practise the first kata', () => {
   expect(next()).toEqual({
@@ -93,10 +93,8 @@ it('the next step offers another incident while an analysis awaits review', () =
   expect(next(...rest, unread, analysed('b'))).toMatchObject({ kind: 'wait', kata: null });
 });
 
-it('the next step never leads to a kata that is not open yet', () => {
-  const onlyClocks = allOpen.map((kata) =>
-    kata.slug === 'logical-clocks' ? kata : { ...kata, status: 'coming' as const },
-  );
+it('the next step never leads to a locked kata', () => {
+  const onlyClocks = catalogue.map((kata) => ({ ...kata, isLocked: kata.slug !== 'logical-clocks' }));
   const step = nextBestStep(requirementsOf([...clocksMet, ...explained('logical-clocks')]), onlyClocks);
   expect(step).toMatchObject({ kind: 'wait', href: '/spotting' });
   expect(step.title).toBe('The remaining katas aren’t open yet');
@@ -115,7 +113,7 @@ it('checking an argument is never a step, because the standard does not need it'
   const started = attempt('idempotent-payments', 'timed');
   const own = argument(started, { review: { kind: 'waiting', for: 'writer' } });
   const rest = [pass('raft-election'), analysed('a'), analysed('b'), ...everySentence, submission(started), own];
-  const steps = neededSteps(requirementsOf([...rest, pass('logical-clocks')], allOpen), allOpen);
+  const steps = neededSteps(requirementsOf([...rest, pass('logical-clocks')], catalogue), catalogue);
   expect(steps.map(({ step }) => step.href)).toEqual(['/katas/logical-clocks?start=from-memory']);
   expect(next(...rest, ...clocksMet).kind).toBe('complete');
 });
@@ -128,7 +126,7 @@ it('the next step asks to revise a returned analysis only if the requirement sti
 });
 
 it('a pass offers a step for each requirement, starting with that kata’s explanation', () => {
-  const steps = neededSteps(requirementsOf([pass('logical-clocks')], allOpen), allOpen, 'logical-clocks');
+  const steps = neededSteps(requirementsOf([pass('logical-clocks')], catalogue), catalogue, 'logical-clocks');
   const firsts = [...Map.groupBy(steps, ({ standing }) => standing).values()].map(([first]) => first!);
   expect(firsts.map(({ standing, step }) => [standing.requirement.number, step.href])).toEqual([
     [5, '/explanations/logical-clocks'],
@@ -146,7 +144,7 @@ it('the next step returns to a running attempt only while its argument is too sh
 });
 
 it('a kata’s own step is its requirement, then its explanation, then nothing', () => {
-  const stepAfter = (...work: WorkItem[]) => stepForKata(requirementsOf(work), allOpen, 'raft-election')?.step;
+  const stepAfter = (...work: WorkItem[]) => stepForKata(requirementsOf(work), catalogue, 'raft-election')?.step;
   expect(stepAfter()).toMatchObject({ kind: 'begin', kata: 'raft-election' });
   expect(stepAfter(pass('raft-election'))).toMatchObject({ kind: 'explain', kata: 'raft-election' });
   expect(stepAfter(pass('raft-election'), ...everySentence)).toBeUndefined();

@@ -4,7 +4,7 @@ import { writingNoun } from '#contract/text/writing-noun.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';
-import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
+import { awaitsWriter, type NextBestStep, type PlannedKata, type RequirementStanding } from './standing.ts';
 import { countedIncident, type WritingItem } from './work.ts';
 
 /** A step, and the requirement that it belongs to. */
@@ -16,14 +16,14 @@ export interface RequirementStep {
 /** The first of `neededSteps`, or why there is none. */
 export const nextBestStep = (
   requirements: readonly RequirementStanding[],
-  katas: readonly Kata[],
+  katas: readonly PlannedKata[],
   justPassed?: string,
 ): NextBestStep => neededSteps(requirements, katas, justPassed)[0]?.step ?? nothingToBegin(requirements);
 
 /** The step that the standard needs for one kata: its own requirement first, then its explanation. */
 export function stepForKata(
   requirements: readonly RequirementStanding[],
-  katas: readonly Kata[],
+  katas: readonly PlannedKata[],
   kata: string,
 ): RequirementStep | null {
   const own = neededSteps(requirements, katas).filter(({ step }) => step.kata === kata);
@@ -39,7 +39,7 @@ export function stepForKata(
  */
 export function neededSteps(
   requirements: readonly RequirementStanding[],
-  katas: readonly Kata[],
+  katas: readonly PlannedKata[],
   justPassed?: string,
 ): RequirementStep[] {
   const unmet = requirements.filter(({ state }) => state !== 'met');
@@ -164,10 +164,10 @@ const explain = (
     };
   });
 
-/** Empty if all the missing work awaits review, or if the kata isn't open yet. */
-function begin(standing: RequirementStanding, katas: readonly Kata[]): NextBestStep[] {
+/** Empty if all the missing work awaits review, or if the kata is locked. */
+function begin(standing: RequirementStanding, katas: readonly PlannedKata[]): NextBestStep[] {
   const { requirement, missing } = standing;
-  const isOpen = (slug: string) => katas.some((kata) => kata.slug === slug && kata.status === 'open');
+  const isOpen = (slug: string) => katas.some((kata) => kata.slug === slug && !kata.isLocked);
   if (requirement.demand === 'explanations') return explain(standing, katas, isOpen);
   const kata = katas.find(({ slug }) => slug === requirement.katas[0] && isOpen(slug));
   if (!kata || missing === null || !isOwed(standing)) return [];

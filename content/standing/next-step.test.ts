@@ -4,17 +4,9 @@ import { type Mode, modes } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { dayMs, hourMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
+import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
-import {
-  allOpen,
-  analysis,
-  argument,
-  attempt,
-  explanation,
-  into,
-  selfAssessed,
-  submission,
-} from '../testing/work-items.ts';
+import { analysis, argument, attempt, explanation, into, selfAssessed, submission } from '../testing/work-items.ts';
 import { familySteps, isSolved } from './family-steps.ts';
 import type { KataScores } from './level-scores.ts';
 import { milestonesOf } from './milestones.ts';
@@ -33,10 +25,10 @@ const without = (kata: Kata, ...gone: Language[]): Kata => ({
   languages: kata.languages.filter((language) => !gone.includes(language)),
 });
 
-const sites: Record<string, Kata[]> = {
-  'every language': allOpen,
-  'no Go': allOpen.map((kata) => without(kata, 'go')),
-  'a second language only for clocks': allOpen.map((kata, index) => (index ? without(kata, 'go', 'python') : kata)),
+const sites: Record<string, readonly Kata[]> = {
+  'every language': catalogue,
+  'no Go': catalogue.map((kata) => without(kata, 'go')),
+  'a second language only for clocks': catalogue.map((kata, index) => (index ? without(kata, 'go', 'python') : kata)),
 };
 
 const partOf = (kata: Kata, mode: Mode) => (mode === 'from-memory' ? (kata.fromMemory?.part ?? null) : null);
@@ -45,7 +37,7 @@ const partOf = (kata: Kata, mode: Mode) => (mode === 'from-memory' ? (kata.fromM
 function someHistory(seed: number): WorkItem[] {
   const random = randomOf(seed);
   return Array.from({ length: random.below(40) }, (): WorkItem[] => {
-    const kata = random.pick(allOpen);
+    const kata = random.pick(catalogue);
     const review = random.pick(ownChecks);
     if (kata.explanation && random.chance(0.25)) return [explanation(kata.slug, { review })];
     const mode = random.pick(modes);
@@ -66,7 +58,7 @@ function someHistory(seed: number): WorkItem[] {
   }).flat();
 }
 
-const stepFor = (work: WorkItem[], katas: Kata[], open = katas): NextBestStep =>
+const stepFor = (work: WorkItem[], katas: readonly Kata[], open = katas): NextBestStep =>
   nextStepOf({
     read: { work, attempts: [] },
     scores: [],
@@ -76,7 +68,7 @@ const stepFor = (work: WorkItem[], katas: Kata[], open = katas): NextBestStep =>
   });
 
 /** The work after the learner has taken the step and succeeded. */
-function follow(step: NextBestStep, work: WorkItem[], katas: Kata[]): WorkItem[] {
+function follow(step: NextBestStep, work: WorkItem[], katas: readonly Kata[]): WorkItem[] {
   const { pathname, searchParams } = new URL(step.href, 'http://dojo.test');
   const [, page, id] = pathname.split('/');
   if (page === 'explanations') return [...work, explanation(id!, { review: selfAssessed })];
@@ -101,15 +93,15 @@ function follow(step: NextBestStep, work: WorkItem[], katas: Kata[]): WorkItem[]
 }
 
 /** Rises with a kata's first pass, and with each part of a requirement. */
-const towardsStandard = (work: WorkItem[], katas: Kata[]): number =>
+const towardsStandard = (work: WorkItem[], katas: readonly Kata[]): number =>
   katas.filter(({ slug, required }) => required && isSolved(work, slug)).length +
   requirementsOf(work, katas).reduce((sum, { have }) => sum + have, 0);
 
-const towardsFluent = (work: WorkItem[], katas: Kata[]): number =>
+const towardsFluent = (work: WorkItem[], katas: readonly Kata[]): number =>
   katas.filter((kata) => kata.required && familySteps(work, kata, katas).at(-1)!.reached).length;
 
 /** Every step must raise the measure, so the walk ends. */
-function walkTo(goal: 'standard' | 'fluent', history: WorkItem[], katas: Kata[], seed = 0): WorkItem[] {
+function walkTo(goal: 'standard' | 'fluent', history: WorkItem[], katas: readonly Kata[], seed = 0): WorkItem[] {
   const measure = goal === 'standard' ? towardsStandard : towardsFluent;
   let work = history;
   while (!milestonesOf(work, katas).includes(goal)) {
@@ -136,18 +128,18 @@ test.each(Object.entries(sites))(
 );
 
 test('the step towards Fluent names its pass, and avoids a kata that a course has locked', () => {
-  const work = walkTo('standard', [], allOpen);
-  expect(stepFor(work, allOpen)).toMatchObject({
+  const work = walkTo('standard', [], catalogue);
+  expect(stepFor(work, catalogue)).toMatchObject({
     title: 'Lamport and vector clocks in Python',
     act: 'Timed, 20 min',
     href: '/katas/logical-clocks?start=timed&language=python',
   });
-  const locked = allOpen.map((kata): Kata => (kata.required ? { ...kata, status: 'coming' } : kata));
-  expect(stepFor(work, allOpen, locked).href).toBe('/katas/election-on-etcd?start=timed');
+  const locked = catalogue.map((kata) => ({ ...kata, isLocked: kata.required }));
+  expect(stepFor(work, catalogue, locked).href).toBe('/katas/election-on-etcd?start=timed');
 });
 
 test('repetition follows the standard if the site cannot offer Fluent', () => {
-  const katas = allOpen.map((kata) => without(kata, 'go', 'python'));
+  const katas = catalogue.map((kata) => without(kata, 'go', 'python'));
   expect(stepFor(walkTo('standard', [], katas), katas).text).toMatch(/^To make it stick/);
 });
 
@@ -167,17 +159,19 @@ describe('after a pass', () => {
     attempts?: AttemptItem[];
     /** What a course adds to the first requirement. */
     points?: Pick<RequirementStanding, 'clock' | 'dueMs'>;
-    katas?: Kata[];
+    katas?: readonly Kata[];
   }
 
   function hrefAfter(
     work: WorkItem[],
-    { laterMs = 0, scores = [], attempts = [], points, katas = allOpen }: Situation = {},
+    { laterMs = 0, scores = [], attempts = [], points, katas = catalogue }: Situation = {},
   ) {
-    const requirements = requirementsOf(work, allOpen).map((one, index) => (index === 0 ? { ...one, ...points } : one));
+    const requirements = requirementsOf(work, catalogue).map((one, index) =>
+      index === 0 ? { ...one, ...points } : one,
+    );
     const studyPlan = { requirements, katas };
     const now = new Date(at.getTime() + laterMs);
-    return nextStepOf({ read: { work, attempts }, scores, katas: allOpen, studyPlan, at: now }).href;
+    return nextStepOf({ read: { work, attempts }, scores, katas: catalogue, studyPlan, at: now }).href;
   }
 
   const clocks = [practised('logical-clocks')];
@@ -195,14 +189,14 @@ describe('after a pass', () => {
   });
 
   test('a repeat that earns points goes before katas outside the course', () => {
-    const katas = allOpen.map((kata) => ({ ...kata, required: kata.slug === 'logical-clocks' }));
+    const katas = catalogue.map((kata) => ({ ...kata, required: kata.slug === 'logical-clocks' }));
     const explained = [...clocks, explanation('logical-clocks', { review: selfAssessed })];
     expect(hrefAfter(explained, { points: { clock: 'needed' }, katas })).toBe(repeat);
     expect(hrefAfter(explained, { katas })).toBe(raft);
   });
 
   test('a sequel, the levels and the optional katas all go before a repeat', () => {
-    const work: WorkItem[] = allOpen
+    const work: WorkItem[] = catalogue
       .filter(({ required }) => required)
       .flatMap(({ slug, languages }) => [
         languages.length > 0
@@ -219,7 +213,7 @@ describe('after a pass', () => {
     expect(hrefAfter(inPart, { scores: levels(null) })).toMatch(/^\/katas\//);
     const attempts = [attempt('election-on-etcd', 'timed', { end: null })];
     expect(hrefAfter(work, { scores: levels(null), attempts })).toMatch(/^\/katas\//);
-    for (let left = allOpen.filter(({ slug }) => !isSolved(work, slug)).length; left > 0; left--) {
+    for (let left = catalogue.filter(({ slug }) => !isSolved(work, slug)).length; left > 0; left--) {
       const slug = /^\/katas\/(.*)\?start=practice$/.exec(hrefAfter(work, { scores: levels(3) }))![1]!;
       expect(isSolved(work, slug)).toBe(false);
       work.push(practised(slug));
@@ -228,7 +222,7 @@ describe('after a pass', () => {
   });
 
   test('a learner who has met the standard gets something new that day, and a second language later', () => {
-    const work = [...walkTo('standard', [], allOpen), practised('raft-election')];
+    const work = [...walkTo('standard', [], catalogue), practised('raft-election')];
     expect(hrefAfter(work)).toBe('/katas/raft-log?start=practice');
     expect(hrefAfter(work, { laterMs: dayMs })).toBe(`${repeat}&language=python`);
   });

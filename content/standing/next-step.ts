@@ -10,7 +10,7 @@ import { repetitionOf, repetitionStep } from './kata-repetition.ts';
 import type { KataScores } from './level-scores.ts';
 import { neededSteps, nextBestStep, type RequirementStep } from './next-best-step.ts';
 import { somethingNew } from './something-new.ts';
-import type { NextBestStep, RequirementStanding } from './standing.ts';
+import type { NextBestStep, PlannedKata, RequirementStanding } from './standing.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
 
 interface Learner {
@@ -18,8 +18,7 @@ interface Learner {
   scores: readonly KataScores[];
   /** With the learner's own limits and the languages on offer. */
   katas: readonly Kata[];
-  /** As the learner's courses see them: a locked kata is not open. */
-  studyPlan: { requirements: readonly RequirementStanding[]; katas: readonly Kata[] };
+  studyPlan: { requirements: readonly RequirementStanding[]; katas: readonly PlannedKata[] };
   at: Date;
 }
 
@@ -70,8 +69,7 @@ function turnOf(learner: Learner, one: RequirementStep): Turn {
 }
 
 /** A course's own katas are among the needed steps, or else are not asked for. */
-const openTo = ({ studyPlan }: Learner): Kata[] =>
-  studyPlan.katas.filter(({ status, own }) => status === 'open' && !own);
+const openTo = ({ studyPlan }: Learner): Kata[] => studyPlan.katas.filter(({ isLocked, own }) => !isLocked && !own);
 
 const newFor = (learner: Learner): NextBestStep | null => somethingNew(learner.read, learner.scores, openTo(learner));
 

@@ -30,8 +30,8 @@ afterEach(() => {
   vi.resetModules();
 });
 
-test.each(['coming', 'open'] as const)('a new kata that is %s changes no one’s standing', async (status) => {
-  const later = await standardWith({ ...findKata('logical-clocks')!, slug: 'newcomer', status, required: false });
+test('a new kata changes no one’s standing', async () => {
+  const later = await standardWith({ ...findKata('logical-clocks')!, slug: 'newcomer', required: false });
   expect(later.standingOf(completed).met).toBe(5);
   for (let done = 0; done <= completed.length; done++) {
     const work = completed.slice(0, done);
@@ -63,10 +63,6 @@ test('each requirement asks only for work that its kata accepts', () => {
     else expect(languages, slug).not.toEqual([]);
     if (requirement.demand === 'pass-with-argument') expect(prose, slug).toBe('argument');
   }
-});
-
-test('every required kata is open, so the standard can be met', () => {
-  for (const slug of requiredKatas) expect(findKata(slug)?.status, slug).toBe('open');
 });
 
 test('the requirements name required katas only', () => {

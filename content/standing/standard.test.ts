@@ -1,10 +1,10 @@
 /** Tests the completion standard as docs/learn/learning.md states it. Each sentence heads the cases that check it. */
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
+import { catalogue } from '../catalogue.ts';
 import {
   accepted,
   afterDeadline,
-  allOpen,
   analysis,
   argument,
   attempt,
@@ -24,7 +24,7 @@ const payments = 'idempotent-payments';
 const postmortem = 'outage-postmortem';
 
 const requirement = (number: 1 | 2 | 3 | 4 | 5, ...work: WorkItem[]) =>
-  standingOf(work, allOpen).requirements[number - 1]!;
+  standingOf(work, catalogue).requirements[number - 1]!;
 const state = (number: 1 | 2 | 3 | 4 | 5, ...work: WorkItem[]) => {
   const { state, have, need } = requirement(number, ...work);
   return `${state}, ${have} of ${need}`;
@@ -38,7 +38,7 @@ const passed = (kata: string, mode: 'timed' | 'from-memory' | 'practice' = 'time
 
 it('the standard has five requirements, in order', () => {
   expect(standard.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5]);
-  const nobody = standingOf([], allOpen);
+  const nobody = standingOf([], catalogue);
   expect(nobody.requirements.map(({ state, have }) => [state, have])).toEqual(Array(5).fill(['open', 0]));
   expect([nobody.met, nobody.waiting]).toEqual([0, 0]);
 });
@@ -321,14 +321,14 @@ it('each piece of evidence names the work behind it', () => {
 });
 
 it('a standing counts met requirements and waiting prose', () => {
-  const standing = standingOf([passed(raft), explanation(clocks!), explanation(raft!)], allOpen);
+  const standing = standingOf([passed(raft), explanation(clocks!), explanation(raft!)], catalogue);
   expect([standing.met, standing.waiting]).toEqual([1, 2]);
 });
 
 it('a standing does not depend on the order of the learner’s work', () => {
   const started = attempt(payments, 'timed');
   const work = [passed(clocks), passed(clocks, 'from-memory'), passed(raft), submission(started), argument(started)];
-  expect(standingOf(work.toReversed(), allOpen)).toEqual(standingOf(work, allOpen));
+  expect(standingOf(work.toReversed(), catalogue)).toEqual(standingOf(work, catalogue));
 });
 
 it.each(['passed', 'failed', 'queued'] as const)(

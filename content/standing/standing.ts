@@ -1,6 +1,10 @@
 /** A learner's standing against the completion standard, as `standingOf` (standard.ts) returns it. */
+import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import type { AttemptItem, ReviewState, SubmissionItem, WritingItem } from './work.ts';
+
+/** A kata as a learner's courses see it. They require their assignments' katas, and no step begins a locked one. */
+export type PlannedKata = Kata & { isLocked?: boolean };
 
 /** Why a piece of work is shown but not counted. */
 export type WhyNot =

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { modes } from '#contract/attempt/attempt.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { folderKatas } from '../catalogue.ts';
+import { catalogue, folderKatas } from '../catalogue.ts';
 import { isVariant } from '../kata-definition/variants.ts';
-import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
+import { accepted, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
 import { familySteps } from './family-steps.ts';
 import { isFluent } from './fluent.ts';
@@ -13,14 +13,14 @@ import { requiredKatas } from './required-katas.ts';
 import { standingOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
 
-const withoutVariants = allOpen.filter((kata) => !isVariant(kata));
+const withoutVariants = catalogue.filter((kata) => !isVariant(kata));
 
 /** Several attempts per kata, in every mode, language and ending, some of them in overtime. */
 function someHistory(seed: number): WorkItem[] {
   const random = randomOf(seed);
   const some = <T>(most: number, make: (index: number) => T[]): T[] =>
     Array.from({ length: random.between(1, most) }, (_, index) => make(index)).flat();
-  return allOpen.flatMap(({ slug, languages, limitMinutes, variantOf }) =>
+  return catalogue.flatMap(({ slug, languages, limitMinutes, variantOf }) =>
     some<WorkItem>(variantOf ? 2 : 9, (index) => {
       const end = random.chance(0.1) ? 'abandoned' : 'handed-in';
       const incident = languages.length === 0 ? `incident ${index}` : null;
@@ -58,7 +58,7 @@ const histories = Array.from({ length: 200 }, (_, seed) => {
 test('work on a variant changes no requirement', () => {
   for (const { all, required } of histories) {
     const before = standingOf(required, withoutVariants);
-    const after = standingOf(all, allOpen);
+    const after = standingOf(all, catalogue);
     expect(after).toEqual(before);
   }
 });
@@ -66,26 +66,26 @@ test('work on a variant changes no requirement', () => {
 test('variants take Fluent from nobody, and give it only to learners who passed one', () => {
   const seen = new Set<string>();
   for (const { all, required } of histories) {
-    expect(isFluent(required, allOpen)).toBe(isFluentByLanguage(required));
-    seen.add(`${isFluent(required, allOpen)}, then ${isFluent(all, allOpen)}`);
+    expect(isFluent(required, catalogue)).toBe(isFluentByLanguage(required));
+    seen.add(`${isFluent(required, catalogue)}, then ${isFluent(all, catalogue)}`);
   }
   expect([...seen].toSorted()).toEqual(['false, then false', 'false, then true', 'true, then true']);
 });
 
 test.each(folderKatas)('passes of $slug change neither the standing, nor any required kata’s steps', ({ slug }) => {
   const seen = (work: readonly WorkItem[]) => ({
-    standing: standingOf(work, allOpen),
-    steps: allOpen.filter(({ required }) => required).map((kata) => familySteps(work, kata, allOpen)),
+    standing: standingOf(work, catalogue),
+    steps: catalogue.filter(({ required }) => required).map((kata) => familySteps(work, kata, catalogue)),
   });
   const passes = modes.map((mode) => submission(attempt(slug, mode), { language: 'python' }));
   for (const { required: work } of histories.slice(0, 10)) expect(seen([...work, ...passes])).toEqual(seen(work));
 });
 
 test('passes of Raft’s log change neither the standing, nor the election’s steps and next repetition', () => {
-  const election = allOpen.find(({ slug }) => slug === 'raft-election')!;
+  const election = catalogue.find(({ slug }) => slug === 'raft-election')!;
   const seen = (work: readonly WorkItem[]) => ({
-    standing: standingOf(work, allOpen),
-    steps: familySteps(work, election, allOpen),
+    standing: standingOf(work, catalogue),
+    steps: familySteps(work, election, catalogue),
     repetition: repetitionOf(work, election, new Date('2030-01-01')),
   });
   const passes = modes.map((mode) => submission(attempt('raft-log', mode), { language: 'python' }));

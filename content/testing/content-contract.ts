@@ -29,8 +29,6 @@ const textOf = (...path: string[]) => readFileSync(join(katas, ...path), 'utf8')
 export async function testContentOf(slug: string, expectTypical?: ExpectTypical): Promise<void> {
   const kata = catalogue.find((one) => one.slug === slug);
   if (!kata) throw new Error(`${slug} is not listed in content/catalogue.ts`);
-  if (kata.status === 'coming')
-    return test('the kata meets the content contract', ({ skip }) => skip('It is not open yet.'));
   test('the kata has a contract if it accepts code', async () => {
     const { contracts } = await readKataTexts(slug);
     expect(Object.keys(contracts)).toEqual(kata.languages);

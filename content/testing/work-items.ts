@@ -8,9 +8,6 @@ const monday = Date.UTC(2026, 10, 23, 9);
 let made = 0;
 const nextId = () => `item-${++made}`;
 
-/** The catalogue with every kata open, including those that are still coming. */
-export const allOpen = catalogue.map((kata) => ({ ...kata, status: 'open' as const }));
-
 const limitMinutesOf = (kata: string): number => catalogue.find(({ slug }) => slug === kata)!.limitMinutes;
 
 /** Ended by the learner unless `more` says otherwise. Later calls get higher numbers and later dates. */

@@ -3,12 +3,10 @@ import { catalogue } from '#content/catalogue.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { rubricOf } from './rubric-of.ts';
 
-const asked = catalogue
-  .filter(({ status }) => status === 'open')
-  .flatMap(({ slug, explanation, prose }) => [
-    ...(explanation ? [{ kind: 'explanation' as const, kata: slug }] : []),
-    ...(prose === 'argument' ? [{ kind: prose, kata: slug }] : []),
-  ]);
+const asked = catalogue.flatMap(({ slug, explanation, prose }) => [
+  ...(explanation ? [{ kind: 'explanation' as const, kata: slug }] : []),
+  ...(prose === 'argument' ? [{ kind: prose, kata: slug }] : []),
+]);
 
 test.each(asked)('the $kind for $kata has a rubric with unique line ids', (writing) => {
   const ids = rubricOf({ ...writing, incident: null }).lines.map(({ id }) => id);

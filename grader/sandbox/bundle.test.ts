@@ -5,9 +5,9 @@ import { catalogue } from '#content/catalogue.ts';
 import { bundleJudge, bundleExpression, stopBundling } from './bundle.ts';
 import { toyKata } from './testing/toy.ts';
 
-const suites = catalogue
-  .filter(({ status }) => status === 'open')
-  .map(({ slug }) => fileURLToPath(new URL(`../../content/katas/${slug}/suite/index.ts`, import.meta.url)));
+const suites = catalogue.map(({ slug }) =>
+  fileURLToPath(new URL(`../../content/katas/${slug}/suite/index.ts`, import.meta.url)),
+);
 
 test.each([toyKata.suiteFile, ...suites].filter((file) => existsSync(file)))(
   'the bundle of %s is small, and contains neither local paths nor zod',

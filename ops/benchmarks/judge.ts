@@ -82,7 +82,7 @@ const katas = (await measuredKatas(measured)).filter(isChosen);
 const folders = measuredFolders().filter(isChosen);
 const unknown = flags.kata?.find((slug) => ![...katas, ...folders].some((kata) => kata.slug === slug));
 if (unknown !== undefined) {
-  say(`No open kata is named "${unknown}".`);
+  say(`No coding kata is named "${unknown}".`);
   process.exit(2);
 }
 const judge = createJudge({ katas: suiteFiles(), children, log: say });

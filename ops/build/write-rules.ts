@@ -1,5 +1,5 @@
 /**
- * Copies every open kata's rule descriptions and stages into content/generated, where the site reads them through
+ * Copies every coding kata's rule descriptions and stages into content/generated, where the site reads them through
  * content/kata-files. Its argument is the folder that stands in for content/generated meanwhile.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -33,7 +33,6 @@ const listed = z.object({ default: z.object({ rules: z.array(ruleId) }) });
 const staged = z.object({ default: z.object({ stages: stageNamesSchema.default([]) }) });
 
 await runCommand(async () => {
-  // A kata that is still coming may have an unfinished suite, which must not stop the site from starting.
   const katas = judgedKatas.map(({ slug }) => slug);
   const rules = await Promise.all(katas.map(async (kata) => [kata, await rulesOf(kata)] as const));
   const stages = await Promise.all(katas.map(async (kata) => [kata, await stagesOf(kata)] as const));

@@ -17,7 +17,6 @@ interface Named {
 }
 
 export interface Line extends Named {
-  isOpen: boolean;
   optional: boolean;
   notes: ReactNode;
 }
@@ -68,24 +67,17 @@ export function FamilyRow(props: FamilyRowProps) {
         ))}
         <Services variants={services} />
       </div>
-      {kata.isOpen && (
-        <Steps
-          steps={steps}
-          marks={marks}
-          isNamedAbove={!isFirst}
-          className="self-start max-wide:col-start-2 wide:mt-1"
-        />
-      )}
+      <Steps
+        steps={steps}
+        marks={marks}
+        isNamedAbove={!isFirst}
+        className="self-start max-wide:col-start-2 wide:mt-1"
+      />
     </li>
   );
 }
 
-const Title = ({ kata }: { kata: Line }) =>
-  kata.isOpen ? (
-    <Link href={`/katas/${kata.slug}`}>{kata.title}</Link>
-  ) : (
-    <span className="text-ink-2">{kata.title}</span>
-  );
+const Title = ({ kata }: { kata: Named }) => <Link href={`/katas/${kata.slug}`}>{kata.title}</Link>;
 
 const Notes = ({ children }: { children: ReactNode }) => (
   <div className="mt-1.5 flex flex-wrap gap-x-5 gap-y-1 empty:hidden">{children}</div>

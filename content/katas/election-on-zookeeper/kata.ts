@@ -9,7 +9,6 @@ export const kata: Kata = {
   limitMinutes: 30,
   stages: ['leader', 'hand-over', 'departures', 'outages', 'anything'],
   languages: ['typescript', 'javascript', 'python', 'go'],
-  status: 'open',
   source: 'ZooKeeper’s programmer’s guide and its election recipe',
   schedules: 739,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],

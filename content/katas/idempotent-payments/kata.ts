@@ -11,7 +11,6 @@ export const kata: Kata = {
   stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler', 'table', 'failure-modes'],
   languages: ['typescript', 'javascript', 'python', 'go'],
   prose: 'argument',
-  status: 'open',
   source: 'IETF draft 07, Idempotency-Key header',
   schedules: 980,
   lineLimit: handlerLimit,

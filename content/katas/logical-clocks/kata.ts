@@ -9,7 +9,6 @@ export const kata: Kata = {
   limitMinutes: 20,
   stages: ['process', 'simulate', 'concurrent-pairs', 'verify'],
   languages: ['typescript', 'javascript', 'python', 'go'],
-  status: 'open',
   source: 'Lamport 1978; Fidge 1988; Mattern 1988',
   schedules: 400,
   fromMemory: { part: 'process', asks: 'only the first stage, `Process`' },

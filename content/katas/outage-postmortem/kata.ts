@@ -8,7 +8,6 @@ export const kata: Kata = {
   limitMinutes: 60,
   languages: [],
   prose: 'analysis',
-  status: 'open',
   source: 'The publishers’ own postmortems',
   schedules: 0,
   concepts: [

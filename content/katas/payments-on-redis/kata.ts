@@ -9,7 +9,6 @@ export const kata: Kata = {
   limitMinutes: 30,
   stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler'],
   languages: ['typescript', 'javascript', 'python', 'go'],
-  status: 'open',
   source: 'Redis’s documentation: SET, DELEX and replication',
   schedules: 1170,
   steerable: true,

@@ -8,7 +8,6 @@ export const kata: Kata = {
   limitMinutes: 60,
   stages: ['calm-election', 'crashed-leader', 'bad-network', 'restarts', 'logs'],
   languages: ['typescript', 'javascript', 'python', 'go'],
-  status: 'open',
   source: 'Raft, Figure 2 and §5.2',
   schedules: 400,
   steerable: true,

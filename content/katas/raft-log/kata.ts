@@ -10,7 +10,6 @@ export const kata: Kata = {
   stages: ['copying', 'committing', 'bad-network', 'new-leaders', 'earlier-terms'],
   languages: ['typescript', 'javascript', 'python', 'go'],
   steerable: true,
-  status: 'open',
   source: 'Raft, Figure 2, §5.3 and §5.4',
   schedules: 1000,
   concepts: ['replication', 'consensus', 'quorums', 'partitions'],

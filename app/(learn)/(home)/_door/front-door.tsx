@@ -69,7 +69,7 @@ export async function FrontDoor() {
 }
 
 function Katas() {
-  const katas = publicKatas.all.filter((kata) => kata.status === 'open' && !isVariant(kata));
+  const katas = publicKatas.all.filter((kata) => !isVariant(kata));
   return (
     <section aria-labelledby="katas" className="mt-6">
       <div className="side-head">

@@ -62,7 +62,7 @@ export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
         <Fact name="Submissions">{submissions}</Fact>
         <Fact name="Hints used">{hintsOpened}</Fact>
       </dl>
-      {own && state.kind === 'open' && kata?.status === 'open' && mayUseKata(kata).kind === 'allowed' && (
+      {own && state.kind === 'open' && kata && mayUseKata(kata).kind === 'allowed' && (
         <p className="mt-4">
           <Link
             className={buttonClass({ look: 'primary' })}

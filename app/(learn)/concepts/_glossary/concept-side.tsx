@@ -16,7 +16,7 @@ interface ConceptSideProps {
 
 export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
   const { id, incidents, source } = concept;
-  const katas = publicKatas.all.filter((kata) => kata.status === 'open' && kata.concepts.includes(id));
+  const katas = publicKatas.all.filter((kata) => kata.concepts.includes(id));
   return (
     <aside aria-label="About this concept" className="grid content-start gap-6">
       <section aria-labelledby="katas">

@@ -53,7 +53,7 @@ export async function generateMetadata({ params }: WorkbenchPageProps): Promise<
 export default async function WorkbenchPage({ params, searchParams }: WorkbenchPageProps) {
   const actor = await requireActor('seated');
   const kata = await selectKata(actor, (await params).slug);
-  if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
+  if (!kata || kata.languages.length === 0) notFound();
   if (actor.seat && actor.seat.kata !== kata.slug) redirect(`/katas/${actor.seat.kata}`);
   const query = await searchParams;
   const [attempt, wayToExam, dueMark, cookieStore] = await Promise.all([

@@ -21,7 +21,7 @@ export const KataLine = ({ kata, linked = false }: { kata: Kata; linked?: boolea
 
 /** Links to the rest of the kata's family. */
 function Relatives({ kata }: { kata: Kata }) {
-  const others = kataFamily(kata, ours).filter(({ slug, status }) => slug !== kata.slug && status === 'open');
+  const others = kataFamily(kata, ours).filter(({ slug }) => slug !== kata.slug);
   const shown = isVariant(kata) ? others.filter((other) => !isVariant(other)) : others;
   if (shown.length === 0) return null;
   return (
@@ -40,12 +40,10 @@ function Relatives({ kata }: { kata: Kata }) {
 /** Links a kata and its sequels to each other. */
 function Sequels({ kata }: { kata: Kata }) {
   const linked = [...ours.filter(({ slug }) => slug === kata.sequelOf), ...sequelsOf(kata, ours)];
-  return linked
-    .filter(({ status }) => status === 'open')
-    .map(({ slug, title }) => (
-      <span key={slug} className="print:hidden">
-        {slug === kata.sequelOf ? ' · The sequel to ' : ' · Sequel: '}
-        <Link href={`/katas/${slug}`}>{title}</Link>
-      </span>
-    ));
+  return linked.map(({ slug, title }) => (
+    <span key={slug} className="print:hidden">
+      {slug === kata.sequelOf ? ' · The sequel to ' : ' · Sequel: '}
+      <Link href={`/katas/${slug}`}>{title}</Link>
+    </span>
+  ));
 }

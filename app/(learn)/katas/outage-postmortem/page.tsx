@@ -22,7 +22,7 @@ export const metadata: Metadata = { title: publicKatas.find(slug)?.title };
 
 export default async function ChoosePage() {
   const kata = publicKatas.find(slug);
-  if (kata?.status !== 'open') notFound();
+  if (!kata) notFound();
   const actor = await requireActor();
   const [{ texts }, choice, grades] = await Promise.all([
     readMaterial(database(), kata),

@@ -77,12 +77,8 @@ function SentenceWords({ evidence }: { evidence: ExplanationEvidence }) {
   const title = publicKatas.titleOf(slug);
   return (
     <>
-      {writing || publicKatas.find(slug)?.status === 'open' ? (
-        <Link href={`/explanations/${slug}`}>{title}</Link>
-      ) : (
-        title
-      )}
-      : {writing?.sentence && `“${visibleText(writing.sentence)}” `}
+      {writing || publicKatas.find(slug) ? <Link href={`/explanations/${slug}`}>{title}</Link> : title}:{' '}
+      {writing?.sentence && `“${visibleText(writing.sentence)}” `}
       {writing ? <Reviewed writing={writing} /> : reasonWords(evidence)}
     </>
   );

@@ -20,7 +20,6 @@ export function KataRows({ progress: { read, scores, katas, course } }: { progre
     slug: kata.slug,
     title: kata.title,
     solved: isSolved(work, kata.slug),
-    isOpen: kata.status === 'open',
     optional: !kata.required && !isSet(kata),
     notes: <AnotherWay missing={missing.find((one) => one.kata === kata)} katas={katas} />,
   });

@@ -5,7 +5,7 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { FirstSteps } from '#server/summaries/board/first-steps.ts';
 import type { ChecklistItem } from '#ui/controls/checklist.tsx';
 
-const firstKata = publicKatas.all.find(({ status }) => status === 'open')!;
+const firstKata = publicKatas.all[0]!;
 
 /** `learners`: how many have joined, by their own link or by the code. */
 export function listFirstSteps(cohort: string, steps: FirstSteps, learners: number): ChecklistItem[] {

@@ -54,7 +54,7 @@ async function holdKata({ transaction, cohort }: Editing, kata: string): Promise
 async function add(editing: Editing, slug: string, given: Terms): Promise<Saved> {
   const { entries } = editing.stored;
   const kata = await holdKata(editing, slug);
-  if (kata?.status !== 'open') return refused(missing.kata);
+  if (!kata) return refused(missing.kata);
   if (kata.own?.withdrawn) return refused('This kata is withdrawn. Restore it first.');
   const terms = applying(given, kata);
   const added = done('Added the assignment.');

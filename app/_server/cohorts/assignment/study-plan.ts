@@ -8,7 +8,7 @@ import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
-import type { Evidence, RequirementStanding } from '#content/standing/standing.ts';
+import type { Evidence, PlannedKata, RequirementStanding } from '#content/standing/standing.ts';
 import type { WorkItem, WritingItem } from '#content/standing/work.ts';
 import { mayBeginKata, mayUseKata } from '#domain/kata/policy.ts';
 import type { CourseProgress } from './course-progress.ts';
@@ -20,8 +20,7 @@ import type { OwnGrade } from './own-grade.ts';
 export interface StudyPlan {
   /** The standard's requirements and those of a course's unfinished optional katas, in the order of their dates. */
   requirements: readonly RequirementStanding[];
-  /** The katas as the courses see it: they require their assignments' katas, and a locked or closed kata is still to come. */
-  katas: readonly Kata[];
+  katas: readonly PlannedKata[];
 }
 
 /** An assignment that asks for work, and the learner's work as it counts it. */
@@ -72,10 +71,7 @@ export function studyPlanOf(
     katas: katas.map((kata) => ({
       ...kata,
       required: courses.length > 0 ? grades[kata.slug]!.some(({ followsWork }) => followsWork) : kata.required,
-      status:
-        dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) || !takesAttempts(kata)
-          ? 'coming'
-          : kata.status,
+      isLocked: dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) || !takesAttempts(kata),
     })),
   };
 }

@@ -33,7 +33,7 @@ export const selectPersonalKatas = (reader: Reader): Promise<KnownKatas> => sele
 /** The katas that "Go to" offers. */
 export async function listOpenKatas(reader: Reader): Promise<Pick<Kata, 'slug' | 'title'>[]> {
   return (await selectPersonalKatas(reader)).all
-    .filter((kata) => kata.status === 'open' && mayUseKata(kata).kind === 'allowed')
+    .filter((kata) => mayUseKata(kata).kind === 'allowed')
     .map(({ slug, title }) => ({ slug, title }));
 }
 

@@ -29,7 +29,7 @@ export async function selectNamedKata(actor: Actor, name: string): Promise<Kata 
 
 /** The shortest way to name each of these katas that takes code. */
 export function namesOf(katas: readonly Kata[]): string[] {
-  const usable = katas.filter((kata) => kata.status === 'open' && kata.languages.length > 0 && isUsable(kata));
+  const usable = katas.filter((kata) => kata.languages.length > 0 && isUsable(kata));
   const isClear = (name: string): boolean =>
     usable.filter(({ slug, own }) => (own?.name ?? slug) === name).length === 1;
   return usable.map(({ slug, own }) => (own && isClear(own.name) ? own.name : slug));

@@ -18,7 +18,7 @@ export const getMe: Handler<'getMe'> = async ({ actor, token }) => ({
 /** Holds no prompt, so neither a lock nor an attempt from memory has anything to hide. */
 export const listKatas: Handler<'listKatas'> = async ({ actor }, { cursor, limit }) => {
   const [all, courses] = await Promise.all([selectOwnKatas(actor), listOwnMemberships(actor.id).then(ownCoursesOf)]);
-  const katas = all.filter(({ status }) => status === 'open').filter(isUsable);
+  const katas = all.filter(isUsable);
   const last = katas.findIndex(({ slug }) => slug === cursor);
   if (cursor !== undefined && last < 0) return failure('invalid', `Check “cursor” in the query. ${unknownCursor}.`);
   const rest = katas.slice(last + 1).map((kata) => ({

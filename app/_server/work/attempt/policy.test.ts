@@ -15,10 +15,9 @@ it('a from-memory attempt has no hints', () => {
   expect(mayOpenHint('timed').kind).toBe('allowed');
 });
 
-it('a learner can start an open kata in any mode, except a written kata from memory', () => {
+it('a learner can start a kata in any mode, except a written kata from memory', () => {
   const kata = findKata('logical-clocks')!;
   expect(mayStart(kata, 'from-memory').kind).toBe('allowed');
-  expect(mayStart({ ...kata, status: 'coming' }, 'practice').kind).toBe('denied');
   expect(mayStart({ ...kata, languages: [] }, 'timed').kind).toBe('allowed');
   expect(mayStart({ ...kata, languages: [] }, 'from-memory').kind).toBe('denied');
 });

@@ -12,9 +12,8 @@ import type { Actor } from '#server/requests/session/actor.ts';
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
   attempt.accountId === actor.id ? allowed : denied(missing.attempt);
 
-/** Denies a kata that is closed or not released yet, and a written kata from memory. */
+/** Denies a kata that is closed, and a written kata from memory. */
 export function mayStart(kata: Kata, mode: Mode): Decision {
-  if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   if (mode === 'from-memory' && kata.languages.length === 0)
     return denied(`“${kata.title}” is a written kata, so you can’t do it from memory.`);
   return mayUseKata(kata);

@@ -90,10 +90,10 @@ export async function selectPracticeWork(actor: Actor, slug: string): Promise<Wo
 
 /**
  * Tells a verdict where the prompt states each rule, and which hint helps with it. Null while an attempt from memory
- * hides the kata's texts, and for a kata that is not open.
+ * hides the kata's texts, and for an unknown kata.
  */
 export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleGuide | null> {
-  if ((await selectKata(actor, kata))?.status !== 'open') return null;
+  if (!(await selectKata(actor, kata))) return null;
   const texts = await selectKataTexts(actor, kata);
   return texts.kind === 'shown' ? { kata, rules: guidedRules(texts) } : null;
 }

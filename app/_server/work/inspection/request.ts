@@ -69,7 +69,7 @@ async function outcomeOf(session: Session, request: HotRequest, timeouts: Timeou
     if (!isActor(caller)) return { reply: caller ?? signedOut };
     kata = await selectKata(caller, asked.kata);
   }
-  if (kata?.status !== 'open') return refusal(missing.kata);
+  if (!kata) return refusal(missing.kata);
   const usable = mayUseKata(kata);
   if (usable.kind === 'denied') return refusal(usable.message);
   const { name, optional } = languageTraits[asked.language];

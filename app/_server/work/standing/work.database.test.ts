@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { catalogue } from '#content/catalogue.ts';
 import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { standingOf } from '#content/standing/standard.ts';
-import { allOpen } from '#content/testing/work-items.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
@@ -244,7 +244,7 @@ describe('prose', () => {
     const { id } = await explain(actor);
     await review(id, reader, 'accepted', later(90));
     await review(id, reader, 'returned', later(80));
-    const standing = standingOf((await selectLearnerWork(actor)).work, allOpen);
+    const standing = standingOf((await selectLearnerWork(actor)).work, catalogue);
     expect(standing.requirements[4]).toMatchObject({
       state: 'partly',
       have: 1,

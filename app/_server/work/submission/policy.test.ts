@@ -9,9 +9,8 @@ it('only the code’s author can take over its execution, and an operator cannot
   expect(mayTakeOver({ ...actor, operator: true }, { owner: 'b' }).kind).toBe('denied');
 });
 
-it('a learner can submit only to a released kata, in one of its languages', () => {
+it('a learner can submit only in one of the kata’s languages', () => {
   const [kata] = catalogue;
-  expect(maySubmit({ ...kata!, status: 'open' }, 'typescript').kind).toBe('allowed');
-  expect(maySubmit({ ...kata!, status: 'coming' }, 'typescript').kind).toBe('denied');
+  expect(maySubmit(kata!, 'typescript').kind).toBe('allowed');
   expect(maySubmit({ ...kata!, languages: ['javascript'] }, 'typescript').kind).toBe('denied');
 });

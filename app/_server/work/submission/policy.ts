@@ -8,8 +8,6 @@ import type { Actor } from '#server/requests/session/actor.ts';
 export const mayTakeOver = (actor: Actor, { owner }: { owner: string }): Decision =>
   owner === actor.id ? allowed : denied('Only the code’s author can play from here.');
 
-/** Denies a kata that is not released yet, and a language that the kata does not offer. */
 export function maySubmit(kata: Kata, language: Language): Decision {
-  if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   return kata.languages.includes(language) ? allowed : denied(`“${kata.title}” doesn’t support this language.`);
 }

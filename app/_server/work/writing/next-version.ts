@@ -22,11 +22,8 @@ export type About = {
   attemptId: string | null;
 };
 
-/** Undefined unless the kata is open and asks for an explanation, which no own kata does. */
-export function findExplanationTask(slug: string): ExplanationTask | undefined {
-  const kata = publicKatas.find(slug);
-  return kata?.status === 'open' ? kata.explanation : undefined;
-}
+/** Undefined unless the kata asks for an explanation, which no own kata does. */
+export const findExplanationTask = (slug: string): ExplanationTask | undefined => publicKatas.find(slug)?.explanation;
 
 /** An explanation belongs to a learner and a kata, never to an attempt or an incident. */
 export const explanationOf = (accountId: string, kata: string): About => ({

@@ -20,8 +20,8 @@ interface KataRowProps extends Row {
 }
 
 /** A variant gets a line of its own only if there is something to say about it. */
-const needsLine = ({ kata, terms, summary, access }: Row): boolean =>
-  Boolean(terms) || summary.running !== null || summary.practising || access !== 'usual' || kata.status !== 'open';
+const needsLine = ({ terms, summary, access }: Row): boolean =>
+  Boolean(terms) || summary.running !== null || summary.practising || access !== 'usual';
 
 export function KataRow({ family, variants, isNewcomer, ...row }: KataRowProps) {
   const services = variants
@@ -42,7 +42,6 @@ const lineOf = ({ optional, terms, ...state }: Row): Line => ({
   slug: state.kata.slug,
   title: state.kata.title,
   solved: state.summary.solved,
-  isOpen: state.kata.status === 'open',
   optional,
   notes: (
     <>

@@ -23,7 +23,6 @@ export function KataState(props: KataStateProps) {
 }
 
 function wordsOf({ kata, summary: { running, practising, waitingSince }, needed, access }: KataStateProps): ReactNode {
-  if (kata.status !== 'open') return 'Coming';
   if (access === 'closed' || (access === 'usual' && kata.own?.access === 'sat'))
     return (
       <Status tone="none" glyph={Lock} small>

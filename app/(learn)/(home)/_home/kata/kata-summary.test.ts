@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
+import { catalogue } from '#content/catalogue.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
-import { allOpen, analysis, attempt, into } from '#content/testing/work-items.ts';
+import { analysis, attempt, into } from '#content/testing/work-items.ts';
 import { summariseKata } from './kata-summary.ts';
 
-const clocks = allOpen.find(({ slug }) => slug === 'logical-clocks')!;
-const postmortem = allOpen.find(({ slug }) => slug === 'outage-postmortem')!;
+const clocks = catalogue.find(({ slug }) => slug === 'logical-clocks')!;
+const postmortem = catalogue.find(({ slug }) => slug === 'outage-postmortem')!;
 
 /** Includes the attempts that hold this work, plus empty ones. */
 const summary = (work: WorkItem[], now = new Date(), attempts: AttemptItem[] = [], kata = clocks) =>

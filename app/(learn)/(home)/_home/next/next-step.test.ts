@@ -1,17 +1,18 @@
 import { expect, test } from 'vitest';
+import { catalogue } from '#content/catalogue.ts';
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
-import { allOpen, attempt, into, submission } from '#content/testing/work-items.ts';
+import { attempt, into, submission } from '#content/testing/work-items.ts';
 import { summariseKata } from '../kata/kata-summary.ts';
 import { nextStep } from './next-step.ts';
 
 function situation(work: WorkItem[], now = new Date(0), more: AttemptItem[] = []) {
   const attempts = [...new Set([...work.flatMap((item) => item.attempt ?? []), ...more])];
   const summaries = Object.fromEntries(
-    allOpen.map((kata) => [kata.slug, summariseKata(kata, { attempts, work }, now)]),
+    catalogue.map((kata) => [kata.slug, summariseKata(kata, { attempts, work }, now)]),
   );
-  return { katas: allOpen, summaries, work, step: nextBestStep(requirementsOf(work), allOpen) };
+  return { katas: catalogue, summaries, work, step: nextBestStep(requirementsOf(work), catalogue) };
 }
 const next = (...given: Parameters<typeof situation>) => nextStep(situation(...given));
 const pass = (kata: string) => submission(attempt(kata, 'timed'));

@@ -29,7 +29,7 @@ interface Situation {
 export function nextStep({ katas, summaries, work, step, exams = [] }: Situation): NextStep {
   const due = exams.find(({ exam }) => exam.state === 'due' && !exam.isCalledOff);
   if (due) return { kind: 'exam', grade: due };
-  const open = katas.filter((kata) => kata.status === 'open' && kata.own?.access !== 'sat');
+  const open = katas.filter((kata) => kata.own?.access !== 'sat');
   for (const kata of open) {
     const attempt = summaries[kata.slug]?.running;
     if (attempt) return { kind: 'running', kata, attempt };

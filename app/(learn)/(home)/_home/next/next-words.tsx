@@ -74,7 +74,7 @@ export function nextWords(facts: NextFacts): NextWords {
 }
 
 /** A new learner starts with it, unless their cohort has another one due first. */
-const firstKata = publicKatas.all.find(({ status }) => status === 'open')!;
+const firstKata = publicKatas.all[0]!;
 
 function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 'first'>): string {
   if (first && step.kata === firstKata.slug) return firstKata.invitation ?? `Start with ${firstKata.title}`;

@@ -30,7 +30,7 @@ export async function generateMetadata({ params }: PassedPageProps): Promise<Met
 export default async function PassedPage({ params, searchParams }: PassedPageProps) {
   const actor = await requireActor();
   const kata = await selectKata(actor, (await params).slug);
-  if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
+  if (!kata || kata.languages.length === 0) notFound();
   const { solutions, solution, whole } = await searchParams;
   const passed = await loadPassed(actor, kata, solutions === 'show');
   // An own kata's page says why it is closed, without promising solutions.

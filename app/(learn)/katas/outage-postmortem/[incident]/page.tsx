@@ -58,7 +58,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const [{ incident }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
   const kata = publicKatas.find(slug);
   const shown = await selectOptionalShown(actor, incident);
-  if (kata?.status !== 'open' || shown === null) notFound();
+  if (!kata || shown === null) notFound();
   const [{ texts }, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, grades] =
     await Promise.all([
       readMaterial(database(), kata),

@@ -23,10 +23,10 @@ interface ExplanationsPageProps {
   searchParams: Promise<Query>;
 }
 
-/** Undefined unless the kata is open and asks for an explanation. */
+/** Undefined unless the kata asks for an explanation. */
 function titleOf(slug: string): string | undefined {
   const kata = publicKatas.find(slug);
-  return kata?.status === 'open' && kata.explanation ? kata.title : undefined;
+  return kata?.explanation ? kata.title : undefined;
 }
 
 export async function generateMetadata({ params }: ExplanationsPageProps): Promise<Metadata> {

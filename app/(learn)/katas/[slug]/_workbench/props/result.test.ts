@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findKata } from '#content/catalogue.ts';
+import { catalogue, findKata } from '#content/catalogue.ts';
 import { stepsReachedBy } from '#content/standing/family-steps.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
-import { allOpen, argument, attempt, submission } from '#content/testing/work-items.ts';
+import { argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
@@ -68,7 +68,7 @@ test('a given-up attempt claims no pass, but practice that was merely ended keep
 test('a pass names the steps that it reached, and a requirement that it met', () => {
   const said = (kata: string, mode: 'timed' | 'practice') => {
     const pass = submission(attempt(kata, mode));
-    const steps = stepsReachedBy(pass.attempt.id, [pass], findKata(kata)!, allOpen);
+    const steps = stepsReachedBy(pass.attempt.id, [pass], findKata(kata)!, catalogue);
     return reachedSentence(steps, requirementsOf([pass]), pass.attempt.id);
   };
   expect(said('raft-election', 'timed')).toBe('You solved it in time. The standard’s second requirement is met.');

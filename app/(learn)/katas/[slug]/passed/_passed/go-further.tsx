@@ -16,7 +16,7 @@ import type { Passed } from './load-passed.ts';
 export function GoFurther({ kata, passed: { pass, progress } }: { kata: Kata; passed: Passed }) {
   const server = liveServers.get(kata.slug);
   const levels = levelCounts[kata.slug];
-  const isLeft = ({ slug, status }: Kata): boolean => status === 'open' && !isSolved(progress.read.work, slug);
+  const isLeft = ({ slug }: Kata): boolean => !isSolved(progress.read.work, slug);
   const sequels = sequelsOf(kata, progress.katas).filter(isLeft);
   const variants = kataFamily(kata, progress.katas).filter(
     (one) => isVariant(one) && isLeft(one) && !progress.course.set.includes(one.slug),

@@ -43,7 +43,7 @@ export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: A
   /** Faults wait for the first try, because most fields are invalid while they are being typed. */
   const [tried, setTried] = useState(false);
   const languages = course.languages.filter(({ language }) => kata.languages.includes(language));
-  const offered = katas.filter(({ canBeSet }) => canBeSet);
+  const offered = katas.filter(({ withdrawn }) => !withdrawn);
   const own = offered.filter(({ isOwn }) => isOwn);
 
   const submit = (event: SubmitEvent<HTMLFormElement>) => {

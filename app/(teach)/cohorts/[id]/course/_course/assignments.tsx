@@ -34,7 +34,7 @@ export function Assignments({ course, katas, links, editable, edit, toSet }: Ass
   const removed = course.entries.filter(({ isSet }) => !isSet);
   const [open, setOpen] = useState<{ id?: string; kata?: string } | null>(() => {
     if (editable && set.some(({ id }) => id === edit)) return { id: edit };
-    return editable && katas.some(({ slug, canBeSet }) => canBeSet && slug === toSet) ? { kata: toSet } : null;
+    return editable && katas.some(({ slug, withdrawn }) => !withdrawn && slug === toSet) ? { kata: toSet } : null;
   });
   const [told, setTold] = useState<{ message: string } | null>(null);
   const restoring = useSaving(setTold);
