@@ -21,6 +21,7 @@ const promises = {
   // 92a27e30 released this value, so it has to stay. Make no further exception.
   '0bcd02d5': edited(fileOf('0bcd02d5'), `${ungraded}.3`, 'pending'),
   '92a27e30': fileOf('92a27e30'),
+  '987528bb4': fileOf('987528bb4'),
 };
 
 test.for(Object.entries(promises))(

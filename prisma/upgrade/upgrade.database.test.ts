@@ -13,6 +13,7 @@ import { addingJob, shiftingVersion, waitingJobs } from '../queue/testing/jobs.t
 import { releasedDatabase } from '../testing/released-database.ts';
 import third from '../testing/released/0bcd02d5.json' with { type: 'json' };
 import fourth from '../testing/released/92a27e30.json' with { type: 'json' };
+import fifth from '../testing/released/987528bb4.json' with { type: 'json' };
 import second from '../testing/released/418128f.json' with { type: 'json' };
 import first from '../testing/released/db15bef.json' with { type: 'json' };
 import { runModule, scratchDatabase, scratchFolder } from '../testing/scratch.ts';
@@ -92,6 +93,7 @@ test('the backup that 418128f wrote is intact, and every table keeps its rows th
 test.for([
   ['0bcd02d5', third, 43],
   ['92a27e30', fourth, 46],
+  ['987528bb4', fifth, 55],
 ] as const)('%s’s backup is intact, and keeps every row through an upgrade', async ([release, tables, count]) => {
   expect(await verifyBackup(backupOfRelease(release))).toMatchObject({ accounts: tables.Account.rows, checked: true });
   expect(Object.values(tables).filter(({ rows }) => rows > 0)).toHaveLength(count);
@@ -109,9 +111,9 @@ test.for([
 });
 
 test('no released migration has been edited', async () => {
-  const url = await releasedDatabase('92a27e30');
+  const url = await releasedDatabase('987528bb4');
   const applied = await query<{ migration_name: string; checksum: string }>(url, 'select * from _prisma_migrations');
-  expect(applied).toHaveLength(fourth._prisma_migrations.rows);
+  expect(applied).toHaveLength(fifth._prisma_migrations.rows);
   for (const { migration_name, checksum } of applied)
     expect(sha256(await readMigrationSql(migration_name))).toBe(checksum);
 });

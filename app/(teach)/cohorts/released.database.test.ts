@@ -20,7 +20,7 @@ import CohortPage from './[id]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
 
-const releases = ['db15bef', '418128f', '0bcd02d5', '92a27e30'];
+const releases = ['db15bef', '418128f', '0bcd02d5', '92a27e30', '987528bb4'];
 
 async function upgrade(release: string): Promise<void> {
   const url = await releasedDatabase(release);
@@ -55,7 +55,8 @@ it.for(releases)('the verdicts of %s open, and dashboards read their own rule an
   expect(rows.map(({ outcome }) => outcome)).toContain('failed');
   for (const row of rows) {
     const verdict = verdictSchema.parse(row.verdict);
-    const stages = today.get(row.kata)!;
+    // An upgrade changes only the stages of the katas that we ship.
+    const stages = row.kata.startsWith('own-') ? stagesOf(verdict) : today.get(row.kata)!;
     expect(tryIn(row).rules[0]).toBe(leadOf(verdict)?.invariant);
     expect(stages[stageAt(tryIn(row), stages) ?? -1]?.id).toBe(expectedStage(verdict));
   }
@@ -76,7 +77,7 @@ it.for(releases)('the cohorts of %s open, with their learners’ pages', async (
     const { rows } = (await selectOptionalBoard(operator, id))!;
     const page = await readPage(CohortPage, operator, { params: { id } });
     // Raft had no stages before that release.
-    if (release !== '92a27e30') expect(page.text).not.toContain('A calm election');
+    if (releases.indexOf(release) < releases.indexOf('92a27e30')) expect(page.text).not.toContain('A calm election');
     for (const row of rows.slice(0, 3)) {
       expect(page.text).toContain(row.name);
       expect((await readPage(LearnerPage, operator, { params: { id, account: row.id } })).each('h1')).toEqual([

@@ -32,9 +32,9 @@ async function upgrade(release: string, statements: readonly string[] = []): Pro
   });
 }
 
-async function gradebookOf(cohort: string) {
+async function gradebookOf(cohort: string, day = '2027-01-01') {
   const operator = await someActor(true);
-  const file = await withClock(new Date('2027-01-01'), () => selectGradebookFile(operator, cohort, 'gradebook.csv'));
+  const file = await withClock(new Date(day), () => selectGradebookFile(operator, cohort, 'gradebook.csv'));
   if ('message' in file) throw new Error(file.message);
   return rowsIn(await new Response(file.body).text());
 }
@@ -44,16 +44,22 @@ async function gradebookAfterUpgrade(...statements: string[]) {
   return gradebookOf(cohortId);
 }
 
-test('92a27e30’s gradebooks stay as released', async () => {
-  await upgrade('92a27e30');
-  const cohorts = {
-    homework: cohortId,
-    exam: examCohortId,
-    archived: '01a2cdf3-5cff-779e-8a7b-c27344575322',
-  };
-  for (const [name, id] of Object.entries(cohorts)) {
-    const released = await readFile(`prisma/testing/released/92a27e30-gradebook-${name}.csv`, 'utf8');
-    expect(await gradebookOf(id), name).toEqual(rowsIn(released));
+/** Each cohort's id, by the file that holds its gradebook. */
+const fourthGradebooks = {
+  '92a27e30-gradebook-homework.csv': cohortId,
+  '92a27e30-gradebook-exam.csv': examCohortId,
+  '92a27e30-gradebook-archived.csv': '01a2cdf3-5cff-779e-8a7b-c27344575322',
+};
+const fifthGradebooks = { ...fourthGradebooks, '987528bb4-gradebook.csv': '01a2e11f-89f3-74be-98fe-5def9c56f37f' };
+
+test.for([
+  ['92a27e30', '2027-01-01', fourthGradebooks],
+  ['987528bb4', '2027-01-05', fifthGradebooks],
+] as const)('%s’s gradebooks stay as released', async ([release, day, gradebooks]) => {
+  await upgrade(release);
+  for (const [file, id] of Object.entries(gradebooks)) {
+    const released = await readFile(`prisma/testing/released/${file}`, 'utf8');
+    expect(await gradebookOf(id, day), file).toEqual(rowsIn(released));
   }
 });
 
