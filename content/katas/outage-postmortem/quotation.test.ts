@@ -130,6 +130,34 @@ describe('typed and copied quotations', () => {
   });
 });
 
+describe('scripts without spaces', () => {
+  test.each([
+    ['Chinese', '切换以后旧的主节点仍然接受写入请求，直到租约到期。'],
+    ['Japanese', '切り替えの後も古いリーダーがサーバーへの書き込みを受け付けた。'],
+    ['Thai', 'ฐานข้อมูลหลักยังคงรับการเขียนหลังจากเครือข่ายถูกแบ่ง'],
+    ['Lao', 'ຖານຂໍ້ມູນຫຼັກຍັງຮັບການຂຽນຫຼັງຈາກເຄືອຂ່າຍຂາດ'],
+    ['Khmer', 'ម៉ាស៊ីនមេនៅតែទទួលការសរសេរបន្ទាប់ពីបណ្តាញដាច់'],
+    ['Burmese', 'ကွန်ရက်ပြတ်ပြီးနောက်ဆာဗာသည်ဆက်လက်အလုပ်လုပ်သည်'],
+    ['rare characters', '位于𠮷田的机房和𩸽号机柜同时断电'],
+  ])('every passage of a sentence is found: %s', (_script, text) => {
+    const letters = Array.from(new Intl.Segmenter('en').segment(text), ({ segment }) => segment);
+    const passages = letters.slice(5).map((_, from) => letters.slice(from, from + 5).join(''));
+    expect(passages.filter((passage) => !standsIn(passage, text))).toEqual([]);
+  });
+
+  const mixed = '切换以后Redis集群丢失了300个键，\n旧的主节点仍然\n接受写入。\n随后恢复。';
+
+  test.each(['Redis集群丢失了300', '集群丢失了', '以后Redis', '以后 Redis 集群', '个键，旧的主节点仍然接受写入。随后'])(
+    'a passage is found beside Latin words, numbers and line breaks: %s',
+    (quotation) => expect(standsIn(quotation, mixed)).toBe(true),
+  );
+
+  test.each(['dis集群丢失了', '切换以后Red', '集群丢失了30', '00个键', '旧的节点仍然接受写入'])(
+    'a cut Latin word, a cut number or a gap is not found: %s',
+    (quotation) => expect(standsIn(quotation, mixed)).toBe(false),
+  );
+});
+
 describe('false quotations', () => {
   test.each([
     ['other words', 'the assumption that parts never fail'],

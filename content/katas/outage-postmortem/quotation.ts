@@ -57,6 +57,10 @@ const folded = (text: string): string =>
 const footnoteMark = /\[\^?\d{1,3}\]|[†‡]|(?<=\p{Ll}{3}|\p{L}[.,;)'])\d{1,2}(?![\p{L}\p{N}]|[.,]\d)/uy;
 const punctuation = String.raw`[-'\x60.,:;!?()[\]%‰°/<>=~\p{Sc}]`;
 
+const unspacedScripts = ['Han', 'Hiragana', 'Katakana', 'Bopomofo', 'Thai', 'Lao', 'Khmer', 'Myanmar'];
+/** A letter or accent of a script that puts no spaces between its words. */
+const unspaced = String.raw`(?=[\p{L}\p{M}])[${unspacedScripts.map((script) => String.raw`\p{scx=${script}}`).join('')}]`;
+
 /** Marks that only one side may have, in the order to try them. */
 const layoutMarks: readonly RegExp[] = [
   // A word hyphenated at a line's end. A one-line field turns the break into a space.
@@ -67,6 +71,8 @@ const layoutMarks: readonly RegExp[] = [
   /`|\*+(?=\p{L})|(?<=\S)\*+(?!\d)|(?<![\p{L}\p{N}])_+|_+(?![\p{L}\p{N}])/uy,
   // A space beside punctuation or before a unit: "98 %", "40 ms", or the break that a link leaves before a comma.
   new RegExp(String.raw`(?<=${punctuation})\s|\s(?=${punctuation})|(?<=\d)\s(?=\p{L})`, 'uy'),
+  // These scripts break a line anywhere, and only some writers put spaces around a Latin word.
+  new RegExp(String.raw`(?<=${unspaced}|[。、])\s|\s(?=${unspaced})`, 'uy'),
 ];
 
 function lengthAt(mark: RegExp, text: string, at: number): number {
@@ -104,8 +110,14 @@ function endOfMatch(line: string, source: string, start: number, budget: { steps
   return inSource;
 }
 
+/**
+ * A word may end at any letter of a script without spaces. Intl.Segmenter only guesses those ends from a dictionary, and
+ * a wrong guess would reject a true quotation.
+ */
+const wordPart = String.raw`(?!${unspaced})[\p{L}\p{N}]`;
+
 /** Between two letters or digits, or at the separator inside a number. */
-const insideWord = /(?<=[\p{L}\p{N}])[\p{L}\p{N}]|(?<=\d)[.,]\d|(?<=\d[.,])\d/uy;
+const insideWord = new RegExp(String.raw`(?<=${wordPart})${wordPart}|(?<=\d)[.,]\d|(?<=\d[.,])\d`, 'uy');
 
 /**
  * True if `quotation` occurs in `text` without a gap, and neither begins nor ends inside a word. False for a blank
