@@ -170,20 +170,17 @@ test('the load benchmark’s candidates send what a browser sends in an exam in 
   expect(seat.ledger.waits.replay).not.toEqual([]);
 
   const result = simulated.sitOut();
-  await database.$transaction(
-    async (holding) => {
-      await holding.$executeRaw`set local idle_in_transaction_session_timeout = 0`;
-      // No worker can take a job, so both pages show a submission that waits, as in a hall.
-      await holding.$executeRaw`lock table "JudgingShare" in exclusive mode`;
-      for (const { id } of await database.attempt.findMany({ where: { examCohortId: cohort.id } })) {
-        await passMinutes(database, id, 31);
-        await tellOf(database, id);
-      }
-      for (const sent of [real, imitated])
-        await expect.poll(() => sent.join(), { timeout: 60_000 }).toContain('/api/submissions/ID/events');
-    },
-    { timeout: 150_000 },
-  );
+  await database.$transaction(async (holding) => {
+    await holding.$executeRaw`set local idle_in_transaction_session_timeout = 0`;
+    // No worker can take a job, so both pages show a submission that waits, as in a hall.
+    await holding.$executeRaw`lock table "JudgingShare" in exclusive mode`;
+    for (const { id } of await database.attempt.findMany({ where: { examCohortId: cohort.id } })) {
+      await passMinutes(database, id, 31);
+      await tellOf(database, id);
+    }
+    for (const sent of [real, imitated])
+      await expect.poll(() => sent.join(), { timeout: 60_000 }).toContain('/api/submissions/ID/events');
+  });
   await result;
   await expectTheSame();
 });

@@ -4,7 +4,7 @@ import type pg from 'pg';
 import { poolMs, poolOptions, poolSize } from './connection.ts';
 import { Prisma, PrismaClient } from './generated/client.ts';
 import { preferPlanned } from './prefer-planned.ts';
-import type { Program } from './time-limits.ts';
+import { transactionMs, type Program } from './time-limits.ts';
 
 type Statement = { text: string; values?: unknown[] };
 
@@ -64,8 +64,9 @@ export function createPrisma(databaseUrl: string, program: Program = 'command', 
   const adapter = prepares
     ? new Adapter({ ...options, ...lasting }, { statementNameGenerator: ({ sql, args }) => nameOf(sql, args) })
     : new Adapter(options);
-  // Prisma's own 2 s would refuse saves and submissions just when a whole class is at work.
-  const transactionOptions = { maxWait: poolMs };
+  // Prisma's own 2 s for a connection would refuse saves just when a whole class is at work, and its 5 s for a
+  // transaction would fail a large one.
+  const transactionOptions = { maxWait: poolMs, timeout: transactionMs[program] };
   // Outside production, the default format would capture a stack for every statement.
   const client = new PrismaClient({ adapter, transactionOptions, errorFormat: 'minimal' });
 

@@ -56,13 +56,10 @@ it('the site gives up after 20 s on a connection that falls silent, and works ag
 });
 
 it('a write after an abandoned transaction is committed, and the abandoned one is not', async () => {
-  const abandoned = site.$transaction(
-    async (transaction) => {
-      await transaction.account.create(account('abandoned'));
-      throw new Error(await errorAfter(20_000, () => transaction.account.count()));
-    },
-    { timeout: 60_000 },
-  );
+  const abandoned = site.$transaction(async (transaction) => {
+    await transaction.account.create(account('abandoned'));
+    throw new Error(await errorAfter(20_000, () => transaction.account.count()));
+  });
   await expect(abandoned).rejects.toThrow('did not answer');
   await site.account.create(account('later'));
   expect(await direct.account.findMany({ select: { name: true } })).toEqual([{ name: 'later' }]);

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createPrisma, type Database } from './client.ts';
 import { withConnection } from './connect.ts';
 import { poolSize } from './connection.ts';
@@ -21,20 +21,36 @@ test('an operator’s stricter limit stays', async () => {
   expect(await site.$queryRaw`show statement_timeout`).toEqual([{ statement_timeout: '15s' }]);
 });
 
+test.for([
+  ['site', 119],
+  ['worker', 59],
+  ['command', 3599],
+] as const)('a transaction of the %s may last %i seconds', async ([program, seconds]) => {
+  const client = createPrisma(url, program);
+  onTestFinished(async () => {
+    vi.useRealTimers();
+    await client.$disconnect();
+  });
+  await client.$connect();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const rows = await client.$transaction(async (transaction) => {
+    vi.advanceTimersByTime(seconds * 1000);
+    return transaction.$queryRaw`select 1 as one`;
+  });
+  expect(rows).toEqual([{ one: 1 }]);
+});
+
 test('a site that lost every connection in a stall repeats each transaction, and stores it once', async () => {
   const stallOnce = (name: string): Promise<void> => {
     let tries = 0;
     return whenFree(() =>
-      site.$transaction(
-        async (transaction) => {
-          await transaction.account.create({ data: { name, email: `${name}@example.test` } });
-          if (++tries > 1) return;
-          await transaction.$executeRaw`select pg_advisory_xact_lock(hashtext(${name}))`;
-          await transaction.$executeRaw`set local idle_in_transaction_session_timeout = 1`;
-          await query(url, `select pg_advisory_xact_lock(hashtext('${name}'))`);
-        },
-        { timeout: 60_000 },
-      ),
+      site.$transaction(async (transaction) => {
+        await transaction.account.create({ data: { name, email: `${name}@example.test` } });
+        if (++tries > 1) return;
+        await transaction.$executeRaw`select pg_advisory_xact_lock(hashtext(${name}))`;
+        await transaction.$executeRaw`set local idle_in_transaction_session_timeout = 1`;
+        await query(url, `select pg_advisory_xact_lock(hashtext('${name}'))`);
+      }),
     );
   };
   await Promise.all(Array.from({ length: poolSize }, (_, index) => stallOnce(`learner${index}`)));

@@ -19,8 +19,8 @@ export type Program = keyof typeof answerMs;
  */
 export const stallMs = 10_000;
 
-/** The site's longest transaction is an erasure. */
-const transactionMs: Record<Program, number> = { site: 2 * minuteMs, worker: minuteMs, command: hourMs };
+/** The one limit on a transaction, for both PostgreSQL and Prisma. The site's longest erase an account or copy a course. */
+export const transactionMs: Record<Program, number> = { site: 2 * minuteMs, worker: minuteMs, command: hourMs };
 
 /** A statement that sets the limits for a session. It keeps an operator's stricter ones, and skips unknown ones. */
 export function limiting(program: Program): string {

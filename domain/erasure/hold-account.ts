@@ -24,7 +24,7 @@ export async function holdAccount<T>(
   // Not `whenFree`: an erasure that was cut off may be in the ledger, and a second try could refuse it.
   for (;;) {
     try {
-      return await database.$transaction(held, { timeout: 120_000 });
+      return await database.$transaction(held);
     } catch (error) {
       if (!isBusy(error) || performance.now() > untilMs) throw error;
     }

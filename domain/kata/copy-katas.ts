@@ -18,14 +18,16 @@ export async function copyOwnKatas(
     for key share`;
   const slugs = new Map(taken.map(({ slug }) => [slug, newOwnSlug()]));
   const at = now();
-  await transaction.$executeRaw`
-    with source as (
-      select k.*, copy, v.files from unnest(${[...slugs.keys()]}::text[], ${[...slugs.values()]}::text[]) as pair(slug, copy)
-      join "OwnKata" k using (slug) join "KataVersion" v on v.kata = k.slug and v.number = k.version
-    ), katas as (
-      insert into "OwnKata" (slug, "cohortId", name, version, listing, "showsSolutions", "createdAt")
-      select copy, ${to}::uuid, name, 1, listing, false, ${at}::timestamptz from source)
-    insert into "KataVersion" (kata, number, contract, files, "createdAt")
-    select copy, 1, 1, files, ${at}::timestamptz from source`;
+  // One statement per kata, because hundreds of megabytes could outlast a single statement's time limit.
+  for (const [slug, copy] of slugs)
+    await transaction.$executeRaw`
+      with source as (
+        select k.*, v.files from "OwnKata" k join "KataVersion" v on v.kata = k.slug and v.number = k.version
+        where k.slug = ${slug}
+      ), katas as (
+        insert into "OwnKata" (slug, "cohortId", name, version, listing, "showsSolutions", "createdAt")
+        select ${copy}, ${to}::uuid, name, 1, listing, false, ${at}::timestamptz from source)
+      insert into "KataVersion" (kata, number, contract, files, "createdAt")
+      select ${copy}, 1, 1, files, ${at}::timestamptz from source`;
   return slugs;
 }

@@ -96,10 +96,7 @@ const inTurn = <T>(
   incident: string,
   work: (transaction: Prisma.TransactionClient) => Promise<T>,
 ): Promise<T> =>
-  database.$transaction(
-    async (transaction) => {
-      await transaction.$executeRaw`select pg_advisory_xact_lock(hashtext(${`publication ${incident}`}))`;
-      return work(transaction);
-    },
-    { timeout: 30_000 },
-  );
+  database.$transaction(async (transaction) => {
+    await transaction.$executeRaw`select pg_advisory_xact_lock(hashtext(${`publication ${incident}`}))`;
+    return work(transaction);
+  });

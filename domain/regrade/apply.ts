@@ -16,9 +16,6 @@ import { readWaiting, type Waiting } from './waiting.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-/** The command runs at low priority, so a busy machine may keep it waiting. */
-const timeouts = { maxWait: 30_000, timeout: minuteMs };
-
 /**
  * Counts what it replaced. Each learner and kata has its own transaction, so locks are brief, and a grade changes at
  * once with its entry in the log. That names the account `by` as its author, or else the command.
@@ -33,9 +30,8 @@ export async function applyVerdicts(
   const groups = Map.groupBy(all, ({ accountId, submission }) => `${accountId} ${submission.kata}`);
   const apply = async (own: readonly Waiting[]): Promise<void> => {
     const graded = await readGraded(database, own);
-    const applied = await database.$transaction(
-      (transaction) => givingWay(transaction, () => applyOwn(transaction, own, graded, by)),
-      timeouts,
+    const applied = await database.$transaction((transaction) =>
+      givingWay(transaction, () => applyOwn(transaction, own, graded, by)),
     );
     for (const { gain } of applied) counts[gain] += 1;
   };

@@ -156,13 +156,10 @@ describe('the sweep', () => {
     await save(failing.actor, failing.id, after(startedAt, 1000), 'x');
     const log = vi.fn();
     await whileRefusingJobs(database(), async () => {
-      await database().$transaction(
-        async (transaction) => {
-          await transaction.$queryRaw`select id from "Attempt" where id = ${locked.id}::uuid for update`;
-          await sweepDeadlines(expiring(due, { log }));
-        },
-        { timeout: 60_000 },
-      );
+      await database().$transaction(async (transaction) => {
+        await transaction.$queryRaw`select id from "Attempt" where id = ${locked.id}::uuid for update`;
+        await sweepDeadlines(expiring(due, { log }));
+      });
     });
     expect(await Promise.all(attempts.map(endOf))).toEqual([null, null, 'expired']);
     expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(failing.id));

@@ -28,9 +28,8 @@ export interface Expiring {
  */
 export async function expire(id: string, expiring: Expiring): Promise<Expiry> {
   try {
-    return await expiring.database.$transaction(
-      (transaction) => givingWay(transaction, () => endIfDue(transaction, id, expiring)),
-      { maxWait: 10_000, timeout: 20_000 },
+    return await expiring.database.$transaction((transaction) =>
+      givingWay(transaction, () => endIfDue(transaction, id, expiring)),
     );
   } catch (error) {
     if (isBusy(error)) return { kind: 'busy' };

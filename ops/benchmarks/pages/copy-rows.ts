@@ -1,11 +1,9 @@
 /** Gives another version's empty database the same class, as far as its schema can hold it. */
-import { minuteMs } from '#contract/time-units.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /** A running site writes these itself. */
 const ownTables = ['_prisma_migrations', 'Worker', 'Secret', 'SetUpLink', 'AddedLanguage', 'RateLimit'];
 const rowsAtOnce = 1000;
-const unhurried = { timeout: 20 * minuteMs };
 
 export async function copyRows(from: PrismaClient, to: PrismaClient): Promise<void> {
   // A table comes after those that its foreign keys lead to.
@@ -40,4 +38,4 @@ const copyTable = (
         `[${rows.map(({ row }) => row).join()}]`,
       );
     }
-  }, unhurried);
+  });

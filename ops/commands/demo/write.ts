@@ -9,7 +9,6 @@ type Transaction = Prisma.TransactionClient;
 
 /** A statement takes at most 32,767 values. */
 const rowsAtOnce = 2000;
-const timeouts = { maxWait: 10_000, timeout: 600_000 };
 
 export async function writeTerm(database: PrismaClient, rows: Rows): Promise<void> {
   await database.$transaction(async (transaction) => {
@@ -32,7 +31,7 @@ export async function writeTerm(database: PrismaClient, rows: Rows): Promise<voi
     await inPortions(rows.drafts, (some) => writeDrafts(transaction, some, numbers));
     await inPortions(rows.conversations, (data) => transaction.conversation.createMany({ data }));
     await inPortions(rows.comments, (data) => transaction.comment.createMany({ data }));
-  }, timeouts);
+  });
   await database.$executeRaw`vacuum analyze`;
 }
 

@@ -1,6 +1,5 @@
 /** A transaction that locks a cohort before any of its rows. The opposite order would deadlock with archiving. */
 import pLimit from 'p-limit';
-import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
@@ -17,9 +16,6 @@ const locks = {
   member: Prisma.sql`for key share`,
 };
 
-/** The holder of a lock may read the grades of thousands, on a busy machine. */
-const patient = { timeout: minuteMs };
-
 /**
  * `isOpen` is false if the cohort is archived or does not exist. While it holds the cohort, it gives way rather than wait
  * for anybody's rows. Checks no policy.
@@ -33,7 +29,7 @@ export const tryHoldingCohort = <Answer>(
     const [cohort] = await transaction.$queryRaw<{ isOpen: boolean }[]>`
       select "closedAt" is null as "isOpen" from "Cohort" where id = ${cohortId}::uuid ${locks[lock]}`;
     return givingWay(transaction, () => change(transaction, cohort?.isOpen ?? false));
-  }, patient);
+  });
 
 /** A hall starts its exam at one word, and must leave half of the front's connections free for saves. */
 const inTurn = pLimit(5);

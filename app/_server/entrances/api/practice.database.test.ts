@@ -68,16 +68,13 @@ it('an API submission is refused if a timed attempt starts at the same moment', 
   await started(actor, 'practice');
   const waiting = () => database().$queryRaw`
     select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`;
-  const { answer } = await database().$transaction(
-    async (transaction) => {
-      const opening = { accountId: actor.id, kata: clocks, mode: 'timed', incident: null, at: new Date() } as const;
-      await openAttempt(transaction, opening, await lockNewest(transaction, actor.id, kata));
-      const answer = submit();
-      await eventually(async () => expect(await waiting()).toHaveLength(1));
-      return { answer };
-    },
-    { timeout: 30_000 },
-  );
+  const { answer } = await database().$transaction(async (transaction) => {
+    const opening = { accountId: actor.id, kata: clocks, mode: 'timed', incident: null, at: new Date() } as const;
+    await openAttempt(transaction, opening, await lockNewest(transaction, actor.id, kata));
+    const answer = submit();
+    await eventually(async () => expect(await waiting()).toHaveLength(1));
+    return { answer };
+  });
   expect([(await answer).said, await count()]).toEqual(['409 attempt-open', 0]);
 });
 

@@ -51,7 +51,7 @@ export const submitPractice: Handler<'submitPractice'> = async ({ actor }, sent)
   if (tooMany !== null) return tooMany;
   const quota = await selectQuota(database(), actor.id, now());
   if (quota.kind === 'used-up') return tryLater('over-quota', quotaExceeded, quota.renewsInMs);
-  return database().$transaction((transaction) => write(transaction, actor.id, kata, practice), { timeout: 10_000 });
+  return database().$transaction((transaction) => write(transaction, actor.id, kata, practice));
 };
 
 /** Every start takes the same lock, so no timed attempt can begin between the check and the write. */

@@ -83,7 +83,7 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
     if (opened.kind === 'open') await pairIncident(transaction, opening);
     return opened.kind === 'refused' ? opened : { kind: 'started' as const, attempt: opened.attempt };
   };
-  const outcome = await database().$transaction(open, { timeout: 10_000 });
+  const outcome = await database().$transaction(open);
   return outcome.kind === 'refused' ? outcome : { kind: outcome.kind, attempt: await attemptDetail(outcome.attempt) };
 }
 

@@ -7,7 +7,6 @@ import { draftLimitBytes, draftTooLarge, type StandaloneText } from '#contract/a
 import { decodeDraft, sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { patienceMs } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
 import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { inWords } from '#server/requests/limit/in-words.ts';
@@ -80,7 +79,7 @@ export async function saveDraft(
     return saved(draft, row);
   };
   const wanted = attemptLock(actor.id, 'attempt' in target ? target.attempt : undefined);
-  const outcome = await waitingFor(wanted, () => database().$transaction(save, { timeout: patienceMs }));
+  const outcome = await waitingFor(wanted, () => database().$transaction(save));
   // No stream follows a standalone draft.
   if (written?.attempt) tellOfDraft(written.attempt, written.highest);
   return unlessHidden(actor, outcome);

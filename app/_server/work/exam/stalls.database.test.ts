@@ -45,5 +45,5 @@ it('a browser’s run waits for a run on the server without a deadlock', async (
     await transaction.$executeRaw(keepingRun(locked, { language: 'typescript', source: 'earlier', createdAt }));
     return { answer };
   };
-  expect(await (await database().$transaction(race, { timeout: 30_000 })).answer).toMatchObject({ status: 200 });
+  expect(await (await database().$transaction(race)).answer).toMatchObject({ status: 200 });
 });

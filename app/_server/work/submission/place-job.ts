@@ -6,7 +6,6 @@ import { inTime } from '#domain/attempt/state.ts';
 import { isResit, starterTest } from '#domain/attempt/untouched.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
-import { patienceMs } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
 import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
@@ -60,7 +59,7 @@ export async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?:
     const placed = job.kind === 'submission' ? { ...job, isStarter } : job;
     return (await writeJob(transaction, placed, Prisma.sql`select ${attempt.id}::uuid as id`))!;
   };
-  return waitingFor(lock, () => database().$transaction(write, { timeout: patienceMs }));
+  return waitingFor(lock, () => database().$transaction(write));
 }
 
 /** The `believed` attempt, or else the newest. The same statement finds out whether an exam may be due. */

@@ -133,20 +133,17 @@ it('a job goes into practice if its attempt ends while it waits', async () => {
   const actor = await someActor();
   const { id } = await started(actor, 'timed');
   const session = await sessionOf(actor);
-  const { posted } = await database().$transaction(
-    async (transaction) => {
-      await transaction.attempt.update({ where: { id }, data: { endedAt: startedAt, end: 'handed_in' } });
-      const posted = post(session, 'submission', { ...solution, attempt: id });
-      await eventually(async () =>
-        expect(
-          await database().$queryRaw`
+  const { posted } = await database().$transaction(async (transaction) => {
+    await transaction.attempt.update({ where: { id }, data: { endedAt: startedAt, end: 'handed_in' } });
+    const posted = post(session, 'submission', { ...solution, attempt: id });
+    await eventually(async () =>
+      expect(
+        await database().$queryRaw`
         select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`,
-        ).toHaveLength(1),
-      );
-      return { posted };
-    },
-    { timeout: 60_000 },
-  );
+      ).toHaveLength(1),
+    );
+    return { posted };
+  });
   expect(await posted).toMatchObject({ kind: 'accepted', attempt: expect.not.stringMatching(id) });
 });
 

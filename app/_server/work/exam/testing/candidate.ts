@@ -88,5 +88,5 @@ export async function overtaken<Answer>(
     });
     return { answer };
   };
-  return (await database().$transaction(race, { timeout: 30_000 })).answer;
+  return (await database().$transaction(race)).answer;
 }
