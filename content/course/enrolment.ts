@@ -2,6 +2,7 @@
 import type { ExtraTime } from '#contract/teaching/extra-time.ts';
 import type { Stay } from '../standing/cohort-count.ts';
 import type { Dates } from './course.ts';
+import type { Extensions, Precedence } from './other-dates.ts';
 
 /** An instructor has set a learner's points. In earlier versions, it could set their due time too, or instead. */
 export interface Adjustment {
@@ -29,10 +30,8 @@ export interface Granted {
 }
 
 /** A learner's or a section's dates for an assignment, before any extra time. */
-export interface OtherWindow extends Dates {
+export interface OtherWindow extends Dates, Extensions, Precedence {
   assignment: string;
-  /** False for a section's. */
-  isPersonal: boolean;
   /** The number of the exam's sitting that it is for. */
   sitting: number;
 }

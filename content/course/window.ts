@@ -3,6 +3,7 @@ import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Assignment, Dates } from './course.ts';
 import type { Enrolment, Granted, Sitting } from './enrolment.ts';
+import { datesWith, settled, type Times } from './other-dates.ts';
 
 /** Work earns points if its attempt began at `opensMs` or later, and it was submitted before the close. */
 export interface OwnWindow extends Dates {
@@ -16,24 +17,22 @@ export interface OwnWindow extends Dates {
 /** `overdue`: the work for points is still missing. `late`: it was submitted, but some of it after the due time. */
 export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
 
-/** Each date is the learner's own, or else their section's, or else the usual one. exam.ts does the same for an exam. */
+/** The dates of other-dates.ts, with the learner's extra minutes on top. exam.ts does the same for an exam. */
 export function windowOf(assignment: Assignment, learner: Enrolment): OwnWindow {
   const { id, earlier } = assignment;
   const others = learner.windows.filter((one) => one.assignment === id);
-  const dateOf = (name: keyof Dates): number | null =>
-    others.find((one) => one[name] !== null)?.[name] ?? assignment[name];
-  const opensMs = earlier ? null : dateOf('opensMs');
-  const moved = (setMs: number): number => setMs + minutesFor(assignment, opensMs, setMs, learner) * minuteMs;
+  const limiting = ({ opensMs, dueMs, closesMs }: Dates): Times<number> =>
+    earlier ? { opens: null, due: dueMs, closes: null } : { opens: opensMs, due: dueMs, closes: closesMs };
+  const limits = others.map((one) => ({ ...one, ...limiting(one) }));
+  const { opens, due, closes } = settled(datesWith(limiting(assignment), limits));
+  const moved = (setMs: number): number => setMs + minutesFor(assignment, opens, setMs, learner) * minuteMs;
 
-  const setClosesMs = earlier ? null : dateOf('closesMs');
-  const setDueMs = dateOf('dueMs') ?? setClosesMs;
-  const dueMs = setDueMs && moved(setDueMs);
+  const dueMs = due && moved(due);
   return {
-    opensMs,
+    opensMs: opens,
     dueMs,
-    // Nothing closes before it is due, so a later due time alone is an extension.
-    closesMs: setClosesMs && Math.max(moved(setClosesMs), dueMs!),
-    movedMinutes: dueMs === null ? 0 : (dueMs - setDueMs!) / minuteMs,
+    closesMs: closes && moved(closes),
+    movedMinutes: dueMs === null ? 0 : (dueMs - due!) / minuteMs,
     excused: learner.excused.includes(id),
     isPersonal: others.some((one) => one.isPersonal && one.dueMs !== null),
   };

@@ -30,3 +30,6 @@ export function visibleText(text: string): string {
     .replace(towers, '$1')
     .toWellFormed();
 }
+
+/** A name in a message, where right-to-left text must not reorder the words around it. */
+export const isolated = (name: string): string => `\u2068${visibleText(name)}\u2069`;

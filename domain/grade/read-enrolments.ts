@@ -44,7 +44,8 @@ const adjustmentItems = sql`jsonb_build_object('id', id, 'assignment', kata, 'po
   'due', due, 'reason', reason, 'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
 
 const windowItems = sql`jsonb_build_object('assignment', assignment, 'opens', opens, 'due', due, 'closes', closes,
-  'sitting', sitting, 'isPersonal', rank < 2) order by ${windowPrecedence}`;
+  'sitting', sitting, 'isPersonal', rank < 2, 'isOneOfSeveral', rank = 3,
+  'extendsUsual', "extendsUsual", 'extendsSection', "extendsSection") order by ${windowPrecedence}`;
 
 const sittings = sql`(select "examCohortId" as "cohortId", * from "Attempt" where sitting is not null) as sittings`;
 

@@ -52,4 +52,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270102010927_lesson_steps': 'Lets dashboards see which steps a learner has passed in practice.',
   '20270102084446_claims_and_marks': 'Lets the site check an analysis’s claims, and marks earn partial credit.',
   '20270102122000_platforms': 'Adds learning platforms, their linked courses and the grades sent to them.',
+  '20270104163000_extensions': 'Notes which other dates are extensions, so that they never end before the class’s.',
 };

@@ -41,7 +41,7 @@ export function makeException(learner: Learner, exception: Exception): void {
   const row = { id: idAt(random, at), cohortId, accountId, assignment: kata };
   if (exception.kind === 'due') {
     const dates = { opens: null, due: dateOf(now, exception.dueDaysAgo, '23:59'), closes: null };
-    rows.otherWindows.push({ ...row, ...dates });
+    rows.otherWindows.push({ ...row, ...dates, extendsUsual: ['due'], extendsSection: ['due'] });
     return logChange(learner, { kind: 'window-set', detail: { kata, title, section: null, ...dates } }, at);
   }
 

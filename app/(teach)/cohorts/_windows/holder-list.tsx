@@ -5,7 +5,7 @@ import { grouped } from '#contract/text/counted.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { Field } from '#ui/controls/field.tsx';
 import { searchFor } from '../_board/board-view.ts';
-import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
+import { datesInEffect, datesWords, endsBefore, hasMoved, hasUnusedWindow, type Holder } from './holders.ts';
 
 interface HolderListProps {
   holders: readonly Holder[];
@@ -58,8 +58,8 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
                 <bdi className="block truncate text-12 text-ink-3">{holder.detail}</bdi>
               </span>{' '}
               <span className="max-w-3/5 text-right">
-                {holder.window && datesWords(holder.window, windows)}{' '}
-                <span className="block text-12 text-ink-3">{stateWords(holder)}</span>
+                {holder.window && datesWords(datesInEffect(holder), windows)}{' '}
+                <span className="block text-12 text-ink-3">{stateWords(holder, windows)}</span>
               </span>
             </button>
           </li>
@@ -81,8 +81,10 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
   );
 }
 
-function stateWords(holder: Holder): string {
+function stateWords(holder: Holder, { usual }: Windows): string {
   if (holder.window === null) return holder.next > 1 ? 'has started or sat it' : 'no dates of their own';
   const kind = holder.window.sitting > 1 ? 'resit' : 'own dates';
-  return hasUnusedWindow(holder) ? kind : `${kind}, used`;
+  if (!hasUnusedWindow(holder)) return `${kind}, used`;
+  if (endsBefore(holder.applying, usual)) return `${kind}, earlier than usual`;
+  return hasMoved(holder) ? `${kind}, moved by later ones` : kind;
 }

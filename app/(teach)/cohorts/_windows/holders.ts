@@ -1,11 +1,12 @@
 /** Sections and learners as the dialog lists them, with what other dates would mean for each. Pure. */
 import type { WallDates } from '#content/course/course.ts';
+import { endNames, settled } from '#content/course/other-dates.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { listsSection } from '#contract/roster/sections.ts';
 import type { WindowKey } from '#contract/teaching/other-window.ts';
 import { counted } from '#contract/text/counted.ts';
 import { timeOf, wallWords } from '#contract/text/wall-time.ts';
-import type { SectionHolder } from '#server/summaries/other-window/read-holders.ts';
+import type { SectionHolder } from '#server/cohorts/other-dates/read-holders.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
@@ -25,7 +26,7 @@ export const holdersOf = (windows: Windows): Holder[] => [
   ...windows.learners.map(ofLearner),
 ];
 
-function ofSection({ name, window, inherited }: SectionHolder, { learners }: Windows): Holder {
+function ofSection({ name, window, inherited, applying }: SectionHolder, { learners, minutes }: Windows): Holder {
   const members = learners.filter(({ section }) => listsSection(section, name));
   const shared = members.filter(({ section }) => section !== name);
   const started = members.filter(({ sittings }) => sittings > 0).length;
@@ -38,7 +39,8 @@ function ofSection({ name, window, inherited }: SectionHolder, { learners }: Win
       `The usual dates apply to ${counted(unplaced, 'learner')} without a section. Match them to the roster under Invite people.`,
     started > 0 &&
       `For ${counted(started, 'learner')} who already started the exam, a later close only extends running clocks.`,
-    apart > 0 && `The personal dates of ${counted(apart, 'learner')} come first.`,
+    apart > 0 &&
+      `The personal dates of ${counted(apart, 'learner')} come first${minutes === null ? ', but a later date here also moves their extensions' : ''}.`,
   ];
   return {
     key: `section:${name}`,
@@ -47,6 +49,7 @@ function ofSection({ name, window, inherited }: SectionHolder, { learners }: Win
     detail: counted(members.length, 'learner'),
     window,
     inherited,
+    applying,
     next: 1,
     notes: notes.filter((note) => note !== false),
   };
@@ -70,12 +73,30 @@ function ofLearner(learner: Windows['learners'][number]): Holder {
     detail: visibleText(learner.email),
     window: learner.window,
     inherited: learner.inherited,
+    applying: learner.applying,
     next: learner.sittings + 1,
     notes: notes.filter((note) => note !== false),
   };
 }
 
 export const hasUnusedWindow = ({ window, next }: Holder): boolean => window?.sitting === next;
+
+/** The dates that their window sets, as they apply now. The holder must have a window. */
+export function datesInEffect({ window, applying }: Holder): WallDates {
+  const { opens, due, closes } = settled(applying);
+  return { opens: window!.opens && opens, due: window!.due && due, closes: window!.closes && closes };
+}
+
+/** Whether later dates have overtaken an extension of theirs, and so apply instead. */
+export const hasMoved = (holder: Holder): boolean =>
+  holder.window !== null && endNames.some((name) => holder.window![name] !== datesInEffect(holder)[name]);
+
+/** Whether `dates` leave less time than `others`, because they are due or close earlier. */
+export function endsBefore(dates: WallDates, others: WallDates): boolean {
+  const own = settled(dates);
+  const other = settled(others);
+  return endNames.some((name) => own[name] !== null && (other[name] === null || own[name] < other[name]));
+}
 
 /** "Fri 12 Feb, 09:00 to 09:45" */
 export const spanWords = ({ opens, closes }: { opens: string; closes: string }, today: string): string =>

@@ -14,7 +14,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Field } from '#ui/controls/field.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { useSending } from '../_forms/use-sending.tsx';
-import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
+import { datesInEffect, datesWords, hasMoved, hasUnusedWindow, type Holder } from './holders.ts';
 import { suggestedDates } from './suggested-dates.ts';
 
 interface WindowFormProps {
@@ -22,7 +22,7 @@ interface WindowFormProps {
   windows: Windows;
   holder: Holder;
   reload: () => Promise<void>;
-  /** `moved` says whose points rose, or whose clocks were extended. */
+  /** `moved` says whom else the save concerned. */
   onDone: (message: string, moved: string | undefined) => void;
   onCancel: () => void;
 }
@@ -60,7 +60,12 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
   };
   return (
     <form ref={form} onSubmit={save} className="mt-3 grid grid-cols-1 gap-3 text-13">
-      {isUnused && <p>Their own dates: {datesWords(holder.window!, windows)}.</p>}
+      {isUnused && (
+        <p>
+          Their own dates: {datesWords(datesInEffect(holder), windows)}.
+          {hasMoved(holder) && ' Later dates have overtaken the extension below, so they apply instead.'}
+        </p>
+      )}
       {holder.notes.map((note) => (
         <p key={note}>{note}</p>
       ))}
@@ -82,6 +87,7 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
       </div>
       <p className="hint mt-0">
         Times are {placeOf(zone)}, and extra time comes on top.{' '}
+        {minutes === null && 'An extension never ends before the usual date, even if you postpone that. '}
         {names.length === 3 && 'A due time after the close extends the close. '}
         {minutes !== null && `The exam lasts ${counted(minutes, 'minute')}. `}
         <span aria-live="polite" className="text-ochre">

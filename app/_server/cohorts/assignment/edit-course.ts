@@ -7,6 +7,7 @@ import { counted } from '#contract/text/counted.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { overtakenByCourse } from '../other-dates/overtaken.ts';
 import { changeCourse, type Changing } from './change-course.ts';
 import { readUses } from './exam-uses.ts';
 import { extendClocks } from './extend-clocks.ts';
@@ -42,8 +43,9 @@ export function editCourse(
     edit,
     async (changing) => write({ ...changing, stored: await readEditable(changing.transaction, changing.cohort) }),
     async (answer, transaction, change) => {
+      const leftBehind = await overtakenByCourse(transaction, change);
       const extended = await extendClocks(transaction, change, actor.id);
-      const sentences = [answer.message, extended, await tooLateWords(transaction, change)];
+      const sentences = [answer.message, extended, await tooLateWords(transaction, change), leftBehind];
       return { ...answer, message: sentences.filter(Boolean).join(' ') };
     },
   );

@@ -2,10 +2,15 @@
 import type { WindowKey } from '#contract/teaching/other-window.ts';
 import { asUnconfirmed, type Unconfirmed } from '#server/cohorts/assignment/preview.ts';
 import { refusalToLead, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import {
+  readLearnerHolders,
+  readSectionHolders,
+  type LearnerHolder,
+  type SectionHolder,
+} from '#server/cohorts/other-dates/read-holders.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdAssignment, type HeldAssignment } from '../adjustment/hold-grades.ts';
-import { readLearnerHolders, readSectionHolders, type LearnerHolder, type SectionHolder } from './read-holders.ts';
 
 /** A section or a learner. A section has no sittings, so its window is always for the first. */
 interface Holder extends SectionHolder, Pick<LearnerHolder, 'sittings' | 'isWriting'> {

@@ -6,13 +6,18 @@ import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { dateNamesOf, firstDates } from '#server/cohorts/other-dates/other-dates.ts';
+import {
+  readLearnerHolders,
+  readSectionHolders,
+  type LearnerHolder,
+  type SectionHolder,
+} from '#server/cohorts/other-dates/read-holders.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { archived, notSet } from '../adjustment/hold-grades.ts';
-import { dateNamesOf, firstDates } from './other-dates.ts';
-import { readLearnerHolders, readSectionHolders, type LearnerHolder, type SectionHolder } from './read-holders.ts';
 
 export interface Windows {
   kind: 'found';

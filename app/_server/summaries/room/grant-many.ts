@@ -1,5 +1,6 @@
 /** Grants minutes to any number of an exam's running sittings. The window's close is no limit. */
 import { z } from 'zod';
+import { isolated } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import { uuids } from '#domain/bulk-sql.ts';
@@ -13,7 +14,7 @@ import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { addMinutes, grantId } from '#server/work/attempt/grant-statement.ts';
-import { archivedWords, findCohort, isolated, moreTimeSchema, type TimeGiven } from './more-time.ts';
+import { archivedWords, findCohort, moreTimeSchema, type TimeGiven } from './more-time.ts';
 
 /** A request that repeats its `key` grants nothing more. */
 const examGrantSchema = moreTimeSchema.extend({ key: z.uuid() });

@@ -1,6 +1,5 @@
 /** What granting minutes and reopening share. Both name their attempts, so they reach only those that the page showed. */
 import { z } from 'zod';
-import { visibleText } from '#content/words/visible-text.ts';
 import { assignmentKeySchema } from '#contract/teaching/assignment-key.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
@@ -28,6 +27,3 @@ export const findCohort = {
 };
 
 export const archivedWords = 'This cohort is archived.';
-
-/** A learner's name in a message, where right-to-left text must not reorder the words around it. */
-export const isolated = (name: string): string => `\u2068${visibleText(name)}\u2069`;

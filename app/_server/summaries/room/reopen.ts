@@ -1,5 +1,6 @@
 /** Reopens sittings for some minutes from now. Each keeps its attempt, its browser, its work and its verdicts. */
 import { findAssignment } from '#content/course/course.ts';
+import { isolated } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
@@ -16,7 +17,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { lockAttempt, lockNewest, takeExamTurn } from '#server/work/attempt/open.ts';
 import { makeWay } from '#server/work/exam/open-exam.ts';
-import { archivedWords, findCohort, isolated, moreTimeSchema, type MoreTime, type TimeGiven } from './more-time.ts';
+import { archivedWords, findCohort, moreTimeSchema, type MoreTime, type TimeGiven } from './more-time.ts';
 import { mayReopen, reopenedTimes } from './reopening.ts';
 
 const reasonsMax = 3;

@@ -72,6 +72,12 @@ it.each([
   },
 );
 
+it('the form says which of a homework’s other dates follow a move', () => {
+  expect(notes({ closes: '2027-03-08T11:00' }, { terms: homework }, { ...unused, otherWindows: 1 })).toEqual([
+    expect.stringMatching(/^1 learner or section has other dates\. An extension never ends before these/),
+  ]);
+});
+
 it('the form warns that other dates go when an exam becomes homework', () => {
   expect(notes({ supervised: false }, {}, { ...unused, otherWindows: 2 })).toEqual([
     'Changing “Supervised” deletes its other dates, which 2 learners or sections have.',

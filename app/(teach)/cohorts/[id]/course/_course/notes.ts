@@ -38,9 +38,7 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
       (terms.opens
         ? 'Until it opens, learners see it as “Upcoming homework”, with its dates and points.'
         : 'Without an opening, learners see this kata as soon as it is set.'),
-    (isMoved || isTurned) &&
-      others &&
-      `${isTurned ? 'Changing “Supervised” deletes' : 'This doesn’t move'} its other dates, which ${counted(others, 'learner or section has', 'learners or sections have')}.`,
+    (isMoved || isTurned) && others && otherDatesNote(others, terms, isTurned),
     terms.partial &&
       !terms.supervised &&
       entry?.beforeMarks &&
@@ -50,6 +48,13 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
       unstaged &&
       `${counted(unstaged, 'learner has', 'learners have')} timed failures whose verdicts lack today’s stages. Ask an operator to run \`regrade\`, which supplies them.`,
   ].filter(isSaid);
+}
+
+function otherDatesNote(count: number, { supervised }: Terms, isTurned: boolean): string {
+  const have = counted(count, 'learner or section has', 'learners or sections have');
+  if (isTurned) return `Changing “Supervised” deletes its other dates, which ${have}.`;
+  if (supervised) return `This doesn’t move its other dates, which ${have}.`;
+  return `${have} other dates. An extension never ends before these dates, but an earlier date stays as it is.`;
 }
 
 function earlierNote({ supervised, opens, closes }: Terms, { kata, entry }: Editing): Note {

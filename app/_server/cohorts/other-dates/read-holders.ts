@@ -4,13 +4,15 @@ import { sectionsAmong } from '#contract/roster/sections.ts';
 import { isAmong, type Reading } from '#domain/bulk-sql.ts';
 import { enrolmentColumns, sharesGrades, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { applyingDates, firstDates, type OtherDates } from './other-dates.ts';
+import { applyingDates, datesUnder, firstDates, type OtherDates } from './other-dates.ts';
 
 export interface SectionHolder {
   name: string;
   window: OtherDates | null;
   /** The dates that apply without that window. */
   inherited: WallDates;
+  /** Those that apply with it. They are later than its own if they have overtaken an extension. */
+  applying: WallDates;
 }
 
 export interface LearnerHolder extends SectionHolder {
@@ -40,18 +42,16 @@ export async function readLearnerHolders(
   const ofIt = <One extends { assignment: string }>(all: readonly One[] | null): One[] =>
     all?.filter((one) => one.assignment === assignment.id) ?? [];
   return rows.map(({ id, name, email, windows, sittings, adjustments }) => {
-    const datesAmong = (isPersonal: boolean) =>
-      applyingDates(
-        ofIt(windows).filter((one) => one.isPersonal === isPersonal),
-        assignment,
-      );
+    const personal = ofIt(windows).filter(({ isPersonal }) => isPersonal);
+    const sections = ofIt(windows).filter(({ isPersonal }) => !isPersonal);
     const latest = supervised ? ofIt(sittings).at(-1) : undefined;
     return {
       id,
       name,
       email,
-      window: datesAmong(true),
-      inherited: firstDates([datesAmong(false) ?? assignment, assignment]),
+      window: applyingDates(personal, assignment),
+      inherited: datesUnder(sections, assignment),
+      applying: datesUnder(ofIt(windows), assignment),
       sittings: latest?.number ?? 0,
       isWriting: latest?.endedMs === null,
       isAdjusted: ofIt(adjustments).some(({ points }) => points !== null),
@@ -74,7 +74,12 @@ export async function readSectionHolders(
     windows.map(({ section }) => section!),
   );
   return names.map((name) => {
-    const own = windows.filter(({ section }) => section === name);
-    return { name, window: applyingDates(own, assignment), inherited: firstDates([assignment]) };
+    const own = windows.filter(({ section }) => section === name).map((one) => ({ ...one, isPersonal: false }));
+    return {
+      name,
+      window: applyingDates(own, assignment),
+      inherited: firstDates([assignment]),
+      applying: datesUnder(own, assignment),
+    };
   });
 }
