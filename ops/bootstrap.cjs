@@ -156,9 +156,11 @@ function undoNpm() {
   var call = require('./commands/help/help.cjs').scriptCall(args);
   if (!call) return;
   var isForLearners = call.name in require('./commands/help/usages.cjs').forLearners;
-  var refusal = require('./commands/help/flag-refusal.cjs').flagRefusal(call, process.ppid);
+  var restored = require('./commands/help/restore-flags.cjs').restoreFlags(call);
   // To a caller of grade, 1 would mean that the solution is wrong.
-  if (refusal) fail(refusal, isForLearners ? 2 : 1);
+  if (restored.refusal) fail(restored.refusal, isForLearners ? 2 : 1);
+  if (restored.warning) console.error(restored.warning);
+  args = args.slice(0, args.length - call.given.length).concat(restored.args);
   if (!isForLearners) return;
   try {
     process.chdir(process.env.INIT_CWD || '.');

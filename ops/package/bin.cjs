@@ -28,6 +28,7 @@ async function main() {
       console.error(`quorum-dojo: ${command.message}`);
       return void (process.exitCode = 2);
     case 'run': {
+      if (command.warning) console.error(command.warning);
       const parent = process.ppid;
       const copy = await readyCopy(resolve(__dirname, '../..'), join(home, 'programs'), command.needs);
       // npx may have been stopped meanwhile. From here on the bootstrap watches for that.

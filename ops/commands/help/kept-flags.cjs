@@ -7,7 +7,7 @@ const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const { join } = require('node:path');
 
-/** @typedef {Map<string, string>} Settings by name, as in `dry-run`; true is 'true', and false is empty */
+/** @typedef {{ name: string, value: string }} Flag named as in `dry-run`; true is 'true', and false is empty */
 
 /** npm 9 to 12 set these unasked, or for `--silent`. Knowing them saves asking npm at every command. */
 const usual = new Set([
@@ -69,10 +69,19 @@ function readOptional(file) {
   }
 }
 
+/** The variables that npm itself started with. Only Linux shows them. Under `npm exec`, a shell may stand in between. */
+function npmsEnvironment() {
+  const status = (pid) => readOptional(`/proc/${pid}/status`) ?? '';
+  const grandparent = /^PPid:\s*(\d+)/m.exec(status(process.ppid))?.[1];
+  const npm = [process.ppid, grandparent].find((pid) => /^Name:\s*npm\b/.test(status(pid)));
+  return npm === undefined ? undefined : readOptional(`/proc/${npm}/environ`)?.split('\0');
+}
+
 /**
- * The settings in the .npmrc files and in npm's own environment. A later one overrides an earlier.
- * @param {string} inherited
- * @returns {Settings}
+ * The settings in the .npmrc files and in npm's own environment. A later one overrides an earlier. A value is null if
+ * only npm can work it out, because it is a list or names a variable.
+ * @param {string[]} inherited
+ * @returns {Map<string, string | null>}
  */
 function standingSettings(inherited) {
   const {
@@ -83,12 +92,14 @@ function standingSettings(inherited) {
   const files = [global, user, join(project ?? '', '.npmrc')];
   const lines = [
     ...files.flatMap((file) => readOptional(file)?.split('\n') ?? []),
-    ...inherited.split('\0').filter((line) => /^npm_config_/i.test(line)),
+    ...inherited.filter((line) => /^npm_config_/i.test(line)),
   ];
   return new Map(
     lines.map((line) => {
-      const [key, value = 'true'] = line.replaceAll(/[#;].*|["']|\[\]/g, '').split('=');
-      return [nameOf(key.trim()), value.trim()];
+      const [, key, list, text = 'true'] = /^(.*?)\s*(\[\])?\s*(?:[#;].*|=\s*(.*?)\s*)?$/s.exec(line.trim());
+      const quoted = /^(["'])(.*)\1/.exec(text)?.[2];
+      const value = inherited.includes(line) ? text : (quoted ?? text.replace(/\s*[#;].*/, ''));
+      return [nameOf(key), list || value.includes('${') ? null : value];
     }),
   );
 }
@@ -106,21 +117,24 @@ function npmsSettings(doubtful) {
 }
 
 /**
+ * Also deletes the flags' variables, or an npm that we start would obey them: with -g, it would install globally.
  * @param {string[]} options the names of the command's own flags
- * @param {number} [npmPid] npm's process, if known
- * @returns {Settings}
+ * @returns {{ flags: Flag[], mayBeInherited: boolean }} `mayBeInherited` if this system hides npm's environment
  */
-function keptFlags(options, npmPid) {
+function takeKeptFlags(options) {
   // Yarn and pnpm pass every flag on.
-  if (!/np[mx]-cli\.c?js$/.test(process.env.npm_execpath ?? '')) return new Map();
-  const inherited = npmPid && readOptional(`/proc/${npmPid}/environ`);
-  const standing = standingSettings(inherited ?? '');
+  if (!/np[mx]-cli\.c?js$/.test(process.env.npm_execpath ?? '')) return { flags: [], mayBeInherited: false };
+  const inherited = npmsEnvironment();
+  const standing = standingSettings(inherited ?? []);
   const isTyped = ([name, value]) => {
     if (name === 'yes' && value === '') return !isOff(standing.get(name));
     if (usual.has(name) || retired.has(name) || (meantForUs.has(name) && isOff(value))) return false;
-    if (standing.has(name)) return value === 'true' && isOff(standing.get(name));
+    if (standing.has(name)) {
+      const canDiffer = options.includes(name) && !meantForUs.has(name) && standing.get(name) !== null;
+      return canDiffer ? value !== standing.get(name) : value === 'true' && isOff(standing.get(name));
+    }
     if (inherited || options.includes(name) || meantForUs.has(name)) return true;
-    // Only Linux shows npm's environment. Elsewhere, let pass what may be exported for an add-on: build-from-source, say.
+    // Let pass what may be exported for an add-on: build-from-source, say.
     return !name.includes('-') && ['', 'true'].includes(value);
   };
   const variables = Object.entries(process.env).filter(([key]) => /^npm_config_[^_/@]/.test(key));
@@ -132,7 +146,10 @@ function keptFlags(options, npmPid) {
 
   // npm reads --apply as -a -p -p -l -y.
   const ofApply = ['all', 'parseable', 'long', 'yes'];
-  if (ofApply.some((name) => kept.has(name)) && ofApply.every((name) => process.env[variableOf(name)] === 'true')) {
+  const isApply =
+    ofApply.some((name) => kept.has(name)) && ofApply.every((name) => process.env[variableOf(name)] === 'true');
+  for (const name of kept.keys()) delete process.env[variableOf(name)];
+  if (isApply) {
     for (const name of ofApply) kept.delete(name);
     kept.set('apply', 'true');
   }
@@ -144,7 +161,9 @@ function keptFlags(options, npmPid) {
   }
   // A command that asks no question honours --yes already, and npx has a question of its own.
   if (!options.includes('yes') || process.env.npm_command === 'exec') kept.delete('yes');
-  return kept;
+  // npm joins a repeated flag's values with empty lines.
+  const flags = [...kept].flatMap(([name, values]) => values.split('\n\n').map((value) => ({ name, value })));
+  return { flags, mayBeInherited: inherited === undefined };
 }
 
-module.exports = { keptFlags };
+module.exports = { takeKeptFlags };

@@ -228,4 +228,4 @@ const forContributors = {
   },
 };
 
-module.exports = { forLearners, usages: { ...forLearners, ...forOperators, ...forContributors } };
+module.exports = { forLearners, forContributors, usages: { ...forLearners, ...forOperators, ...forContributors } };

@@ -2,14 +2,14 @@
 'use strict';
 const { join, resolve, sep } = require('node:path');
 const { needsOf } = require('../../install/needs.cjs');
-const { flagRefusal } = require('../help/flag-refusal.cjs');
 const { helpText } = require('../help/help.cjs');
+const { restoreFlags } = require('../help/restore-flags.cjs');
 const { usages } = require('../help/usages.cjs');
 
 /**
  * @typedef {import('../../install/needs.cjs').Needs} Needs
  * @typedef {{ kind: 'help' | 'version' } | { kind: 'usage', text: string } | { kind: 'mistake', message: string }
- *   | { kind: 'run', needs: Needs, args: string[], env: Record<string, string> }} Command
+ *   | { kind: 'run', needs: Needs, args: string[], env: Record<string, string>, warning?: string }} Command
  */
 
 /** @type {Record<string, { runs: string[] }>} */
@@ -94,10 +94,10 @@ const mistake = (message) => ({ kind: 'mistake', message });
  * @returns {Command}
  */
 function readCommand(argv, { env, cwd, home }) {
-  const data = takeFlag(argv, '--data');
-  const [name, ...given] = data.rest;
+  const typed = takeFlag(argv, '--data');
+  const [name, ...words] = typed.rest;
   if (name === undefined || name === 'help' || argv.includes('--help') || argv.includes('-h')) {
-    const subject = data.rest.find((word) => Object.hasOwn(commands, word));
+    const subject = typed.rest.find((word) => Object.hasOwn(commands, word));
     return subject ? { kind: 'usage', text: helpText(commandCall(subject)) } : { kind: 'help' };
   }
   if (name === '--version' || name === '-v') return { kind: 'version' };
@@ -105,8 +105,10 @@ function readCommand(argv, { env, cwd, home }) {
     return mistake(`unknown command ${name}. Choose one of: ${Object.keys(commands).join(', ')}.`);
   // npx keeps the flags before our name, and `npm exec` keeps them all.
   const isFromNpx = env.npm_command === 'exec' && /^["']?quorum-dojo\b/.test(env.npm_lifecycle_script ?? '');
-  const refusal = isFromNpx && flagRefusal(commandCall(name, data.value ? [...given, `--data=${data.value}`] : given));
+  const { refusal, warning, args = words } = isFromNpx ? restoreFlags(commandCall(name, words)) : {};
   if (refusal) return mistake(refusal);
+  const data = typed.value === undefined ? takeFlag(args, '--data') : { value: typed.value, rest: args };
+  const given = data.rest;
   if (data.value === '') return mistake('--data needs a folder.');
   const isOfThisMachine = ['start', 'doctor'].includes(name) || (name === 'operator' && /-language$/.test(given[0]));
   if (data.value && env.DATABASE_URL && !isOfThisMachine)
@@ -130,7 +132,7 @@ function readCommand(argv, { env, cwd, home }) {
 
   const { runs } = commands[name];
   const ours = { QUORUM_DOJO_COMMAND: 'npx quorum-dojo', ...(port ? { PORT: port } : {}) };
-  return { kind: 'run', needs: needsOf(runs[0]), args: [...runs, ...rest], env: { ...folders, ...ours } };
+  return { kind: 'run', needs: needsOf(runs[0]), args: [...runs, ...rest], env: { ...folders, ...ours }, warning };
 }
 
 module.exports = { commands, help, readCommand };
