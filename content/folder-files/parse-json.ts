@@ -1,6 +1,7 @@
 /** Parses a JSON file that a person wrote, and explains each mistake in a sentence. */
 import type { z } from 'zod';
 import { counted, grouped } from '#contract/text/counted.ts';
+import { characterName, firstSyntaxMistake } from './json-syntax.ts';
 import { FolderError } from './layout.ts';
 
 const problemsMax = 10;
@@ -25,43 +26,12 @@ function valueOf(file: string, text: string): unknown {
   try {
     value = JSON.parse(text);
   } catch {
-    const at = firstWrongCharacter(text);
-    throw mistake(at, syntaxAdvice(text.slice(0, at).trimEnd(), text.slice(at)));
+    const { at, sentence } = firstSyntaxMistake(text);
+    throw mistake(at, sentence);
   }
   const repeated = findRepeatedKey(text);
   if (repeated) throw mistake(repeated.at, `${repeated.key} is there twice. Rename or remove one.`);
   return value;
-}
-
-/** V8 names no position for some mistakes, so this bisects for the longest start that could still become JSON. */
-function firstWrongCharacter(text: string): number {
-  let good = 0;
-  let bad = text.length + 1;
-  while (bad - good > 1) {
-    const middle = (good + bad) >> 1;
-    if (mayContinue(text.slice(0, middle))) good = middle;
-    else bad = middle;
-  }
-  return good;
-}
-
-function mayContinue(start: string): boolean {
-  try {
-    JSON.parse(start);
-    return true;
-  } catch (error) {
-    const { message } = error as Error;
-    return message.startsWith('Unexpected end') || message.includes(` at position ${start.length} (`);
-  }
-}
-
-function syntaxAdvice(before: string, rest: string): string {
-  if (rest === '') return 'the JSON ends too soon. Close every quote and bracket.';
-  if (rest.startsWith('/')) return 'JSON has no comments. Remove this one.';
-  if (before.endsWith(',') && /^[\]}]/.test(rest)) return 'a comma comes before the closing bracket. Remove it.';
-  if (/^['‘’“”]/.test(rest)) return 'JSON takes only straight double quotes. Use those.';
-  const found = JSON.stringify(rest.slice(0, 20).replace(/(?<=[^])\n[^]*/, ''));
-  return `this is not valid JSON. Check the commas, quotes and brackets before ${found}.`;
 }
 
 /** `JSON.parse` would silently keep the last, so a copied rule or mutant would replace its original. */
@@ -102,7 +72,9 @@ function demandOf(issue: z.core.$ZodRawIssue): string | undefined {
       return `must be one of ${issue.values.map((value) => JSON.stringify(value)).join(', ')}`;
     case 'unrecognized_keys': {
       const known = Object.keys((issue.inst as z.ZodObject).shape).filter((key) => key !== '$schema');
-      return `has the unknown field ${JSON.stringify(issue.keys[0])}. Use only ${known.join(', ')}`;
+      const hidden = /(?! )[\p{Z}\p{C}]/u.exec(issue.keys[0]!)?.[0];
+      const note = hidden === undefined ? '' : `, with ${characterName(hidden)} in it`;
+      return `has the unknown field ${JSON.stringify(issue.keys[0])}${note}. Use only ${known.join(', ')}`;
     }
     default:
       return undefined;
