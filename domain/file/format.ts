@@ -19,7 +19,8 @@ export type Format = (typeof signatures)[number][0] | ZipFormat | OfficeFormat;
 /** Returns null if the file may be text. */
 export function formatOf(file: Buffer): Format | null {
   const head = file.toString('latin1', 0, 1024);
-  if (head.startsWith('PK\x03\x04')) return zipFormat(file);
+  // A packer that was ready to split its archive leaves a mark before the first entry.
+  if (/^(?:PK00|PK\x07\x08)?PK\x03\x04/.test(head)) return zipFormat(file);
   if (head.startsWith('\xd0\xcf\x11\xe0')) return officeFormat(file);
   return signatures.find(([, signature]) => signature.test(head))?.[0] ?? null;
 }

@@ -25,6 +25,17 @@ const saved = (encode: (text: string) => string | Buffer): Packed[] =>
 const withSuite = (over: Partial<Packed>): Buffer =>
   zipOf(plain.map((entry) => (entry.name === 'suite.ts' ? { ...entry, ...over } : entry)));
 
+/** Each entry's folder has one spelling in the list, and another in its own header. */
+const spelt = (listed: Buffer, local: Buffer): Buffer =>
+  zipOf(
+    [...folder].map(([path, data]) => ({
+      name: Buffer.concat([listed, Buffer.from(path)]),
+      localName: Buffer.concat([local, Buffer.from(path)]),
+      data,
+    })),
+  );
+const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1');
+
 const litter: Packed[] = [
   { name: 'week 3/', data: '' },
   { name: '__MACOSX/week 3/zebras/kata.json', data: 'x' },
@@ -45,6 +56,10 @@ it.each<[string, Buffer]>([
   ['with CRLF and a byte order mark', zipOf(saved((text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`))],
   ['in UTF-16', zipOf(saved((text) => Buffer.from(`\uFEFF${text}`, 'utf16le')))],
   ['in Zip64 with data descriptors', zipOf(plain, true)],
+  ['through a pipe, padded as by bsdtar', Buffer.concat([zipOf(plain, true)], 20_480)],
+  ['with a line break behind the archive', Buffer.concat([zipOf(plain), latin1('\r\n')])],
+  ['with backslashes in the entries alone, as IZArc does', spelt(latin1('a/'), latin1('a\\'))],
+  ['with one code page in the list and another in the entries', spelt(latin1('Z\x84hler/'), latin1('Zähler/'))],
 ])('an instructor packs a folder %s', async (_, archive) => {
   expect(await read(archive)).toEqual(folder);
 });
@@ -70,6 +85,9 @@ it.each<[string, Buffer, string]>([
   ['a name that is unsafe to unpack', zipOf([...plain, { name: 'solutions/c:\n.ts', data: 'x' }]), 'Rename'],
   ['too many entries', withCount(archiveEntriesMax + 1), 'more than 20,000 entries'],
   ['a count that drops a file', withCount(plain.length - 1), 'damaged'],
+  ['two names for one entry', withSuite({ localName: latin1('suite.js') }), 'damaged'],
+  ['two folders for one entry', spelt(Buffer.from('ä/'), Buffer.from('ö/')), 'damaged'],
+  ['zeros in place of its end', Buffer.concat([zipOf(plain).subarray(0, -30)], 20_480), 'damaged'],
   ['gzip', gzipSync('x'), 'This is a .tar.gz file'],
   ['7-Zip', Buffer.from('377abcaf271c', 'hex'), 'This is a .7z file'],
   ['RAR', Buffer.from('Rar!\x1a\x07'), 'This is a .rar file'],

@@ -33,7 +33,7 @@ export async function readArchive(archive: Buffer): Promise<FolderFiles> {
   }
   try {
     // With its own decoding, yauzl refuses names such as ../kata/kata.json, which harm nobody here.
-    const zip = await fromBufferPromise(archive, { decodeStrings: false });
+    const zip = await fromBufferPromise(withoutPadding(archive), { decodeStrings: false });
     const entries = await listEntries(zip, archive);
     const listed = entries.map((entry) => ({ entry, path: nameOf(entry), bytes: entry.uncompressedSize }));
     return await readPicked(listed, ({ entry }, path) => unpack(zip, archive, entry, path));
@@ -42,6 +42,14 @@ export async function readArchive(archive: Buffer): Promise<FolderFiles> {
     // All of this works on bytes in memory, so any other error is the archive's.
     throw new FolderError(/encryption/.test((error as Error).message) ? encrypted : damaged);
   }
+}
+
+const endRecordBytes = 22;
+
+/** yauzl refuses any byte behind the archive's end record and comment, but bsdtar fills its last block with zeros. */
+function withoutPadding(archive: Buffer): Buffer {
+  const at = archive.lastIndexOf('PK\x05\x06', -endRecordBytes, 'latin1');
+  return at < 0 ? archive : archive.subarray(0, at + endRecordBytes + archive.readUInt16LE(at + 20));
 }
 
 const localHeaderBytes = 30;
@@ -56,11 +64,20 @@ async function listEntries(zip: ZipFile, archive: Buffer): Promise<Entry[]> {
   for await (const entry of zip.eachEntry()) entries.push(entry);
   const namesAgree = entries.every(({ relativeOffsetOfLocalHeader: at, fileNameRaw: name }) => {
     const start = at + localHeaderBytes;
-    return archive.readUInt16LE(at + 26) === name.length && name.equals(archive.subarray(start, start + name.length));
+    return isSameName(name, archive.subarray(start, start + archive.readUInt16LE(at + 26)));
   });
   const hasMore = hasMark(archive, Number(zip.readEntryCursor), 'PK\x01\x02');
   if (!namesAgree || hasMore) throw new FolderError(damaged);
   return entries;
+}
+
+/** Packers on Windows may write an entry's name with other slashes than in the list, or in another code page. */
+function isSameName(listed: Buffer, local: Buffer): boolean {
+  const readings = (name: Buffer): string[] =>
+    [getFileNameLowLevel(0, name, [], true), name.toString(isUtf8(name) ? 'utf8' : 'latin1')].map((text) =>
+      text.replaceAll('\\', '/'),
+    );
+  return listed.equals(local) || readings(listed).some((text) => readings(local).includes(text));
 }
 
 /** macOS writes UTF-8 without saying so. */

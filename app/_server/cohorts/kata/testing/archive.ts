@@ -3,7 +3,9 @@ import { crc32, deflateRawSync } from 'node:zlib';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
 
 export interface Packed {
-  name: string;
+  name: string | Buffer;
+  /** The name in the entry's own header, if it differs from the one in the list. */
+  localName?: Buffer;
   data: string | Buffer;
   /** The size that its headers claim. */
   claims?: number;
@@ -34,7 +36,15 @@ export function zipOf(entries: readonly Packed[], streamed = false): Buffer {
   const body: Buffer[] = [];
   const list: Buffer[] = [];
   let at = 0;
-  for (const { name: path, data, claims, flags = 0, method = 8, mode = 0o100644 } of entries) {
+  for (const {
+    name: path,
+    localName = Buffer.from(path),
+    data,
+    claims,
+    flags = 0,
+    method = 8,
+    mode = 0o100644,
+  } of entries) {
     const name = Buffer.from(path);
     const bytes = Buffer.from(data);
     const packed = method === 8 ? deflateRawSync(bytes) : bytes;
@@ -48,11 +58,11 @@ export function zipOf(entries: readonly Packed[], streamed = false): Buffer {
       fields([4, 0x04034b50]),
       head,
       streamed ? Buffer.alloc(12) : sizes,
-      fields([2, name.length], [2, 0]),
+      fields([2, localName.length], [2, 0]),
     ];
     const place = fields([2, name.length], [2, extra.length], [2, 0], [4, 0], [4, mode * 0x10000], [4, at]);
     list.push(fields([4, 0x02014b50], [2, 0x32d]), head, sizes, place, name, extra);
-    body.push(Buffer.concat([...local, name, packed, after]));
+    body.push(Buffer.concat([...local, localName, packed, after]));
     at += body.at(-1)!.length;
   }
   const directory = Buffer.concat(list);

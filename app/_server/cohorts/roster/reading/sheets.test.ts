@@ -122,6 +122,23 @@ it.each<[string, (path: string) => string]>([
   expect(linesOf(await readFile(file))).toEqual([nneka]);
 });
 
+it.each<[string, (file: Buffer) => Buffer]>([
+  ['padded it with zeros', (file) => Buffer.concat([file], 10_240)],
+  ['wrote backslashes in an entry alone', (file) => file.fill('\\', file.indexOf('xl/') + 2, file.indexOf('xl/') + 3)],
+  ['was ready to split it', withSplitMark],
+])('an import reads a workbook whose packer %s', async (_, repack) => {
+  expect(linesOf(await readFile(repack(Buffer.from(workbook({ Roster: roster })))))).toEqual([nneka, tomas]);
+});
+
+/** The mark moves every entry, and the list, by four bytes. */
+function withSplitMark(file: Buffer): Buffer {
+  const marked = Buffer.concat([Buffer.from('PK00'), file]);
+  const entries = [...marked.toString('latin1').matchAll(new RegExp(`PK${String.fromCharCode(1, 2)}`, 'g'))];
+  for (const at of [...entries.map(({ index }) => index + 42), marked.length - 6])
+    marked.writeUInt32LE(marked.readUInt32LE(at) + 4, at);
+  return marked;
+}
+
 it('an import reads rich text, links and formulas under a merged title', async () => {
   const rich =
     '<c t="inlineStr"><is><r><t xml:space="preserve">Nneka </t></r><r><rPr><b/></rPr><t>Okafor</t></r></is></c>';
