@@ -14,7 +14,7 @@ COPY . .
 
 # Builds Go's toolchain, and proves it. Go itself stays behind in this stage.
 FROM sources AS go-toolchain
-COPY --from=golang:1.26.3-bookworm /usr/local/go /usr/local/go
+COPY --from=golang:1.26.6-bookworm /usr/local/go /usr/local/go
 RUN ADDED_LANGUAGES=go node ops/bootstrap.cjs ops/commands/operator.ts add-language go
 
 FROM sources

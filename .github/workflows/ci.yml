@@ -35,7 +35,7 @@ jobs:
       # Without Go, its tests would be skipped.
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.3
+          go-version: 1.26.6
           cache: false
 
       # The runner's own is older, so the tests would fetch a third party's build from npm.

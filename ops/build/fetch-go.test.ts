@@ -9,7 +9,7 @@ import { buildToolchain, goRelease, layOutModule } from '#grader/sandbox/go/tool
 import { emptyMachine } from '#prisma/embedded/builds/testing/machine.ts';
 import { ensureGo } from './ensure-go.ts';
 import { findGo, type Go, NoGo } from './find-go.ts';
-import { machineWithNewerGo, settingOf, tinyRelease, wholeRelease } from './testing/go-proxy.ts';
+import { canPassForPinned, machineWithNewerGo, settingOf, tinyRelease, wholeRelease } from './testing/go-proxy.ts';
 import { tryFindGo } from './try-go.ts';
 
 const quiet = () => undefined;
@@ -61,7 +61,7 @@ test('a built toolchain needs no Go @go', async () => {
 
 if (isFull)
   test('a whole Go from the module proxy builds the toolchain @go', { timeout: 900_000 }, async ({ go, skip }) => {
-    skip(settingOf(go, 'GOVERSION') !== `go${goRelease}`, `It needs exactly Go ${goRelease}.`);
+    skip(!canPassForPinned(go), `It needs exactly Go ${goRelease}.`);
     const { fetched, machine } = machineWithNewerGo(go, wholeRelease(go));
     vi.stubEnv('GOMODCACHE', machine.env.GOMODCACHE);
     expect((await findGo(quiet, { machine })).executable).toBe(fetched);

@@ -1,4 +1,4 @@
-/** The two ways to fetch the pinned Go. Each resolves to its executable, or throws a reason of one line. */
+/** The two ways to fetch Go. Each resolves to its executable, or throws a reason of one line. */
 import { join } from 'node:path';
 import { minuteMs } from '#contract/time-units.ts';
 import { goRelease, goVersion } from '#grader/sandbox/go/toolchain/index.ts';
@@ -20,7 +20,7 @@ const limitMinutes = 15;
 export const keptFolder = `go-${goVersion}-${process.platform}-${process.arch}`;
 
 /**
- * Lets another Go fetch it into the user's module cache, or find it there (https://go.dev/doc/toolchain). The user's
+ * Lets another Go fetch the pinned release into the user's module cache, or find it there (https://go.dev/doc/toolchain). The user's
  * own settings choose the module proxy and the checksum database.
  */
 export async function fetchThroughGo(executable: string, fetching: Fetching): Promise<string> {
@@ -35,15 +35,20 @@ export async function fetchThroughGo(executable: string, fetching: Fetching): Pr
   return join(root, 'bin/go');
 }
 
-/** Replaces a kept Go of another patch level. */
+/** Takes the newest patch release there, because conda-forge may lack the pinned one. It replaces any other. */
 export async function fetchFromCondaForge(stores: Stores, fetching: Fetching): Promise<string> {
   const { env } = fetching;
   const store = openStore(stores);
   const place = join(store, keptFolder);
   const executable = join(place, 'bin/go');
-  await withProgress(`Fetching Go ${goRelease} from conda-forge into ${place} (once)`, fetching, (signal) => {
-    const fetch = (scratch: string) => installFromCondaForge(`go-nocgo=${goRelease}`, { scratch, place, env, signal });
-    return keepBuild({ store, place }, fetch, () => versionOf(executable) === goRelease);
+  await withProgress(`Fetching Go ${goVersion} from conda-forge into ${place} (once)`, fetching, (signal) => {
+    let newest: string | undefined;
+    const fetch = async (scratch: string): Promise<string> => {
+      const build = await installFromCondaForge(`go-nocgo=${goVersion}`, { scratch, place, env, signal });
+      newest = versionOf(join(build, 'bin/go'));
+      return build;
+    };
+    return keepBuild({ store, place }, fetch, () => newest !== undefined && versionOf(executable) === newest);
   });
   return executable;
 }

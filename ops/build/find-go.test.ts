@@ -19,8 +19,9 @@ function machineWith(programs: Record<string, string>) {
   return { top, bin, store, machine: { ...machine, env: { PATH: bin } } };
 }
 
+/** Its newest Go is older than the pinned release. */
 const micromamba = `PATH=/usr/bin:/bin
-case "$*" in *go-nocgo=1.26.3) ;; *) exit 1 ;; esac
+case "$*" in *go-nocgo=1.26) ;; *) exit 1 ;; esac
 while [ "$1" != --prefix ]; do shift; done
 mkdir -p "$2/bin" && printf '#!/bin/sh\\n${saying('1.26.3')}\\n' > "$2/bin/go" && chmod +x "$2/bin/go"`;
 
@@ -32,8 +33,8 @@ async function build({ title }: Go): Promise<string> {
 /** A Go that answers with the pinned release when it is asked for that. */
 function machineWithFetcher(version: string) {
   const fetched = emptyMachine().top;
-  const go = `if [ "$GOTOOLCHAIN" = go1.26.3 ]; then echo '${fetched}'; else ${saying(version)}; fi`;
-  return { ...machineWith({ go, micromamba }), pinned: writeScript(join(fetched, 'bin'), 'go', saying('1.26.3')) };
+  const go = `if [ "$GOTOOLCHAIN" = go${goRelease} ]; then echo '${fetched}'; else ${saying(version)}; fi`;
+  return { ...machineWith({ go, micromamba }), pinned: writeScript(join(fetched, 'bin'), 'go', saying(goRelease)) };
 }
 
 test('the image builds with the pinned release', () => {
@@ -42,7 +43,7 @@ test('the image builds with the pinned release', () => {
 
 test.each(['1.27.1', '1.28rc1', '1.26.9', '1.21.0'])('Go %s fetches the pinned release', async (version) => {
   const { pinned, machine } = machineWithFetcher(version);
-  expect(await withGo(build, quiet, { machine })).toBe(`Go 1.26.3 from ${pinned}`);
+  expect(await withGo(build, quiet, { machine })).toBe(`Go ${goRelease} from ${pinned}`);
 });
 
 test('a later patch release that the hooks fit fetches nothing', async () => {
@@ -91,7 +92,7 @@ test('the build finds the Go that it last used, even outside PATH', async () => 
 
 test.each([
   [{}, /^found no usable Go 1\.26: micromamba is not on PATH, so conda-forge cannot supply it\. Install Go 1\.26/],
-  [{ go: saying('1.26rc1') }, /is version 1\.26rc1; fetching Go 1\.26\.3 with \S+ failed/],
+  [{ go: saying('1.26rc1') }, /is version 1\.26rc1; fetching Go 1\.26\.\d+ with \S+ failed/],
   [{ go: saying('1.20.14') }, /is version 1\.20\.14; micromamba.* put it on PATH\.$/],
   [{ go: 'exit 1' }, /does not run; micromamba/],
   [{ micromamba: 'echo "critical libmamba No network"; exit 1' }, /from conda-forge failed \(No network\)\./],

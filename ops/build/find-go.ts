@@ -1,4 +1,4 @@
-/** Finds a Go to build with: the machine's, or else the pinned release, through the machine's Go or conda-forge. */
+/** Finds a Go to build with: the machine's, or else the pinned release through the machine's Go, or conda-forge's. */
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { OperatorError } from '#contract/command/failure.ts';
@@ -71,12 +71,12 @@ export async function withGo<Result>(use: (go: Go) => Promise<Result>, log: Log,
     }
   };
   let reasonsTold = 0;
-  const tryFetching = async (how: string, fetch: () => Promise<string>): Promise<[Result] | undefined> => {
+  const tryFetching = async (what: string, fetch: () => Promise<string>): Promise<[Result] | undefined> => {
     for (const reason of reasons.slice(reasonsTold)) log(`Looking further, because ${reason}.`);
     reasonsTold = reasons.length;
     const fetched = await fetch().catch((error: unknown) => {
       signal?.throwIfAborted();
-      reasons.push(`fetching Go ${goRelease} ${how} failed (${reasonOf(error)})`);
+      reasons.push(`fetching Go ${what} failed (${reasonOf(error)})`);
     });
     return fetched ? tryOne(fetched) : undefined;
   };
@@ -92,13 +92,15 @@ export async function withGo<Result>(use: (go: Go) => Promise<Result>, log: Log,
   const fetching = { env: machine.env, log, signal };
   const fetcher = here.find((one) => canFetch(versionOf(one)));
   if (usesModuleProxy && fetcher !== undefined) {
-    const used = await tryFetching(`with ${fetcher}`, () => fetchThroughGo(fetcher, fetching));
+    const used = await tryFetching(`${goRelease} with ${fetcher}`, () => fetchThroughGo(fetcher, fetching));
     if (used) return used[0];
   }
   const unavailable = whyNoMicromamba(machine.env);
   if (fetches && unavailable !== undefined) reasons.push(`${unavailable}, so conda-forge cannot supply it`);
   else if (fetches && !kept.some((one) => versionOf(one) === goRelease)) {
-    const used = await tryFetching('from conda-forge', () => fetchFromCondaForge(machine.stores, fetching));
+    const used = await tryFetching(`${goVersion} from conda-forge`, () =>
+      fetchFromCondaForge(machine.stores, fetching),
+    );
     if (used) return used[0];
   }
   const why = reasons.length > 0 ? `: ${reasons.join('; ')}` : '';

@@ -25,14 +25,26 @@ export const tinyRelease: Release = {
   'pkg/tool/empty': Buffer.of(),
 };
 
-/** A module may hold no other module, so Go publishes itself with each go.mod renamed. */
+/** A program can take another name of the same length, except on macOS, which would not run the changed program. */
+export function canPassForPinned(go: Go): boolean {
+  const own = settingOf(go, 'GOVERSION');
+  return process.platform === 'darwin' ? own === `go${goRelease}` : own.length === `go${goRelease}`.length;
+}
+
+/**
+ * This Go under the pinned release's name, because conda-forge may have only another patch release. A module may hold
+ * no other module, so Go publishes itself with each go.mod renamed.
+ */
 export function wholeRelease(go: Go): Release {
   const root = settingOf(go, 'GOROOT');
+  const own = settingOf(go, 'GOVERSION');
+  const renamed = (path: string): Buffer =>
+    Buffer.from(readFileSync(join(root, path), 'latin1').replaceAll(own, `go${goRelease}`), 'latin1');
   const exclude = ['**/testdata/**', '**/*_test.go', 'src/cmd/**'];
   return Object.fromEntries(
     globSync(['VERSION', '{bin,lib,pkg,src}/**'], { cwd: root, exclude })
       .filter((path) => statSync(join(root, path)).isFile())
-      .map((path) => [path.replace(/\/go\.mod$/, '/_go.mod'), readFileSync(join(root, path))]),
+      .map((path) => [path.replace(/\/go\.mod$/, '/_go.mod'), renamed(path)]),
   );
 }
 

@@ -1,8 +1,8 @@
 /** Where the files in ../runtime hook into Go's own runtime. Another Go release needs each of these checked by hand. */
 import { mismatch } from '#contract/installation/insides.ts';
 
-/** The release that the hooks were checked against, and the only one that we fetch. The Dockerfile repeats it. */
-export const goRelease = '1.26.3';
+/** The release that we recommend, and fetch through another Go. The Dockerfile and the workflow repeat it. */
+export const goRelease = '1.26.6';
 /** The language's version. Its other patch releases serve too, if every hook fits. */
 export const goVersion = goRelease.replace(/\.\d+$/, '');
 
