@@ -38,6 +38,7 @@ test.each([
   ['as grade prints it', `${failed}\n`],
   ['after a byte order mark', `\ufeff${failed}\r\n`],
   ['below npm’s own lines', `\n> quorum-dojo@0.1.0 grade\n> exec node\n\n${failed}\n`],
+  ['above npm’s own error', `${failed}\n${JSON.stringify({ error: { code: 1 } }, null, 2)}\n`],
   ['indented', JSON.stringify(JSON.parse(failed), null, 2)],
   ['exported by the site', writeExecution({ ...origin, invariant: 'first', ...counterexample(5) })],
 ])('--replay finds the first counterexample in a file %s', (_, text) => {

@@ -42,8 +42,12 @@ const savedSchema = z.union([
     .transform((execution) => savedOf(execution, [execution])),
 ]);
 
+/** What npm appends to a failing verdict, if `--json` stood before `--`. */
+const npmsError = /^\{\s*"error": \{[^]*/m;
+
 /** Skips a byte order mark, and the lines that npm prints without `--silent`. */
-export function parseSaved(text: string, file: string): Saved {
+export function parseSaved(saved: string, file: string): Saved {
+  const text = saved.replace(npmsError, '');
   const json = text.slice(text.search(/^\s*\{/m), text.lastIndexOf('}') + 1).trim();
   try {
     return savedSchema.parse(JSON.parse(json));
