@@ -1,5 +1,6 @@
 /** The submission's nodes in one execution, and the `Crash` with which they may end it. */
-import { Crash, type Subject } from '#grader/kit/world/subject.ts';
+import { requireMethods } from '#grader/kit/world/methods.ts';
+import type { Crash, Subject } from '#grader/kit/world/subject.ts';
 import type { Guard } from '#grader/sim/world/guard.ts';
 import type { Ending, Instance } from '#grader/sim/world/schedule.ts';
 
@@ -41,7 +42,12 @@ export class Instances<M> {
   /** Throws a `Crash` if the submission brought about this ending. */
   check(ending: Ending | null): void {
     if (ending?.kind === 'misused') throw this.#subject.misuse(ending.message, ending.by);
-    if (ending?.kind === 'threw') throw this.#crash ?? this.#subject.crash(ending.thrown);
+    if (ending?.kind !== 'threw') return;
+    if (this.#crash) throw this.#crash;
+    const crash = this.#subject.crash(ending.thrown);
+    // An error without a line may come from the judge's own call of a method that a field has hidden since.
+    if (crash.line === undefined) for (const made of this.#made.values()) this.#requireMethods(made);
+    throw crash;
   }
 
   /** If the environment refused a call from a getter that the judge was reading, that misuse replaces the error. */
@@ -50,13 +56,15 @@ export class Instances<M> {
   }
 
   #construct(environment: object): Instance<M> {
-    const { name, methods } = this.#class;
     const { load, touch } = this.#subject;
-    const make = load()[name] as new (environment: object) => Instance<M>;
+    const make = load()[this.#class.name] as new (environment: object) => Instance<M>;
     this.#subject.inspector?.runs(make);
     const made = touch(() => new make(environment));
-    const missing = touch(() => methods.find((method) => typeof Reflect.get(made, method) !== 'function'));
-    if (missing !== undefined) throw new Crash(`${name} has no ${missing}() method`);
+    this.#requireMethods(made);
     return made;
+  }
+
+  #requireMethods(made: object): void {
+    requireMethods(this.#subject, this.#class.name, made, this.#class.methods);
   }
 }

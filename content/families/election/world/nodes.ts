@@ -1,6 +1,6 @@
 /** An election's nodes while it runs: it starts and stops their programs, and keeps track of who leads. */
+import { findUncallable } from '#grader/kit/world/methods.ts';
 import { seen, type Subject } from '#grader/kit/world/subject.ts';
-import { Misuse } from '#grader/sim/misuse.ts';
 import type { Turn } from '#grader/sim/service/history.ts';
 import type { Process } from '#grader/sim/service/process.ts';
 import type { World } from '#grader/sim/service/world.ts';
@@ -18,8 +18,9 @@ interface Candidate {
 
 export interface Node {
   process: Process<ElectionTypes>;
-  /** Both are set in its first turn. */
+  /** These three are set in its first turn. The judge calls the program's `instance` through `candidate`. */
   environment?: object;
+  instance?: Candidate;
   candidate: Candidate | undefined;
   /** While it leads. */
   token: number | undefined;
@@ -30,10 +31,6 @@ export interface Node {
 }
 
 const nothing = (): undefined => undefined;
-
-function refuse(why: string): never {
-  throw new Misuse(why);
-}
 
 export class Nodes {
   /** By index: the latest life. */
@@ -75,9 +72,8 @@ export class Nodes {
           process.inspector?.runs(Candidate);
           const candidate = new Candidate(environment);
           node.candidate = seen(this.#subject, node, candidate, methods);
-          const lacking = methods.find((name) => typeof candidate[name] !== 'function');
-          if (lacking === undefined) return node.candidate.start();
-          return process.ask(() => refuse(`Candidate has no ${lacking}() method.`), nothing);
+          node.instance = candidate;
+          return this.#call(node, 'start');
         },
         nothing,
       );
@@ -121,7 +117,16 @@ export class Nodes {
     if (node.stopCalledAt !== undefined || process.condition === 'down') return;
     node.stopCalledAt = process.now;
     const stopped = (): void => process.ask(nothing, nothing, () => ({ kind: 'stopped' }));
-    process.receive({ cause: 'stop', handle: () => this.#await(node, () => node.candidate!.stop(), stopped) });
+    process.receive({ cause: 'stop', handle: () => this.#await(node, () => this.#call(node, 'stop'), stopped) });
+  }
+
+  /** Checks the methods before each call, because a field may hide one at any time. */
+  #call({ process, instance, candidate }: Node, method: keyof Candidate): unknown {
+    const uncallable = findUncallable('Candidate', instance!, method === 'start' ? methods : [method]);
+    if (!uncallable) return candidate![method]();
+    return process.ask(nothing, () => {
+      throw this.#subject.misuse(`${uncallable.message}.`, uncallable.by);
+    });
   }
 
   /** Calls a method that may return a promise. A rejection is an error that escaped. */

@@ -39,8 +39,10 @@ class AnyProcess {
     this.#kept = kept;
     this.#number = number;
     const lacking = this.#act(['newProcess', 0, id, processCount]);
+    // An own property would look like a learner's field that hides the method.
     for (const name of methods)
-      if (isList(lacking) && lacking.includes(name)) Object.defineProperty(this, name, { value: undefined });
+      if (isList(lacking) && lacking.includes(name))
+        Object.setPrototypeOf(this, Object.create(Object.getPrototypeOf(this) as object, { [name]: {} }) as object);
   }
 
   static fieldsOf(this: void, process: object): OwnField[] | undefined {

@@ -10,6 +10,7 @@ import seeded_random
 import wire
 from life import Life
 from logical_clocks import Message, Stamp, TraceEvent
+from methods import refuse_hidden
 from values import attribute, foreign
 from wire import Frame
 
@@ -73,6 +74,9 @@ vars(copy)["_deepcopy_dispatch"].update(dict.fromkeys((Stamp, Message, TraceEven
 
 
 def result_of(name: str, function: Callable[..., object], *arguments: object) -> object:
+    if not callable(function):
+        for process in wire.life.processes:
+            refuse_hidden("Process", process, name)
     try:
         result = function(*arguments)
     except NotImplementedError as error:
@@ -115,6 +119,8 @@ class Driver(Life):
         process = self.namespace["Process"](own_id, process_count)
         self.processes.append(process)
         lacking = [name for name, method in METHODS.items() if not callable(getattr(process, method, None))]
+        for name in lacking:
+            refuse_hidden("Process", process, METHODS[name])
         return ("done", clocks_of(process), lacking)
 
     def on_local_event(self, number: int) -> Frame:

@@ -1,4 +1,5 @@
 /** Wraps one of the program's `Process` objects for the judge. Every method may throw `Crash` or `Malformed`. */
+import { requireMethods } from '#grader/kit/world/methods.ts';
 import { readCount, readParts } from '#grader/kit/world/reading.ts';
 import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import { readStamp, type Stamp } from './stamp.ts';
@@ -28,6 +29,8 @@ export interface DrivenProcess {
   receive(message: Stamp & { from: number; to: number }): Answer & { message: KeptValue };
 }
 
+const methods = ['localEvent', 'send', 'receive'];
+
 /**
  * Creates a process in its own module instance, so that two processes share nothing, not even module variables.
  * `subject.origins` maps the subject itself to the function that ran last.
@@ -41,12 +44,19 @@ export function driveProcess(subject: Subject, id: number, processes: number): D
     () => new (Process as new (...all: number[]) => Program)(id, processes),
   ) as Program;
 
-  for (const method of ['localEvent', 'send', 'receive'] as const)
-    if (typeof subject.touch(() => process[method]) !== 'function')
-      throw new Crash(`Process has no ${method}() method`);
+  requireMethods(subject, 'Process', process, methods);
+  const call = (name: string, action: () => unknown): unknown => {
+    try {
+      return subject.call(name, action);
+    } catch (crash) {
+      // An error without a line may come from our own call of a method that a field has hidden since.
+      if (crash instanceof Crash && crash.line === undefined) requireMethods(subject, 'Process', process, methods);
+      throw crash;
+    }
+  };
 
   subject.origins?.set(subject, Process);
-  const acting = seen(subject, subject, process, ['localEvent', 'send', 'receive']);
+  const acting = seen(subject, subject, process, methods);
   const read = (what: string, value: unknown) => readStamp(subject, what, value, processes);
   const keep = (value: unknown): KeptValue => ({ again: () => rereadStamp(subject, value, processes) });
   const answer = (value: unknown, what: string): Answer => ({ stamp: read(what, value), kept: keep(value) });
@@ -56,18 +66,18 @@ export function driveProcess(subject: Subject, id: number, processes: number): D
     clock: () => read('the process', process),
     localEvent: () =>
       answer(
-        subject.call('localEvent()', () => acting.localEvent()),
+        call('localEvent()', () => acting.localEvent()),
         'its answer',
       ),
     send(to) {
-      const message = subject.call('send()', () => acting.send(to));
+      const message = call('send()', () => acting.send(to));
       const stamped = answer(message, 'its answer');
       const ends = readParts(subject, 'its answer', message, ['from', 'to']);
       return { ...stamped, addressed: { from: readCount('`from`', ends.from), to: readCount('`to`', ends.to) } };
     },
     receive({ from, to, lamport, vector }) {
       const message = subject.handOver({ from, to, lamport, vector: [...vector] });
-      const answered = subject.call('receive()', () => acting.receive(message));
+      const answered = call('receive()', () => acting.receive(message));
       return { ...answer(answered, 'its answer'), message: keepMessage(subject, message, { from, to }, processes) };
     },
   };

@@ -6,6 +6,7 @@ from typing import Any
 import raft_election as contract
 import wire
 from life import Life, synchronous
+from methods import refuse_hidden, require_methods
 from raft_election import AppendEntries, AppendEntriesReply, LogEntry, Persistent, RequestVote, RequestVoteReply
 from values import attribute, foreign, plain
 from wire import DONE, Frame, call
@@ -107,9 +108,7 @@ class Driver(Life):
         self.term = self.vote = self.state = DONE
         self.node: Any = self.namespace["Node"](Environment())
         node = self.node
-        for name in ("start", "receive"):
-            if not callable(getattr(node, name, None)):
-                raise TypeError(f"Node has no {name}() method")
+        require_methods("Node", node, ("start", "receive"))
         synchronous(node.start(), "start()")
         log = attribute(node, "log")
         return (*self.report(), attribute(node, "id"), terms_of(log))
@@ -124,7 +123,9 @@ class Driver(Life):
             message = RequestVote(term, first, second, third)
         else:
             message = RequestVoteReply(term, first)
-        returned = self.node.receive(sender, message)
+        if not callable(receive := self.node.receive):
+            refuse_hidden("Node", self.node, "receive")
+        returned = receive(sender, message)
         if returned is not None:
             synchronous(returned, "receive()")
         return self.report()

@@ -10,6 +10,7 @@ import tasks
 from async_life import AsyncLife
 from failure import failed
 from life import synchronous
+from methods import refuse_hidden, require_methods
 from remote_calls import Callback
 from remote_exports import Export, exports_of
 from remote_fields import Fields
@@ -79,6 +80,8 @@ class RemoteLife(AsyncLife):
             function = self.namespace[export.name]
         else:
             function = getattr(self.instance, export.name)
+            if not callable(function):
+                refuse_hidden(type(self.instance).__name__, self.instance, export.name)
         if "asyncio" not in self.OFFERED:
             # There can be no tasks, so the event is spared the loop.
             if (result := function(*given)) is not None:
@@ -126,9 +129,7 @@ class RemoteLife(AsyncLife):
         if export.methods:
             self.instance = result
             self.fields = Fields(export.fields, self.VALUES) if export.fields else None
-            for method in export.methods:
-                if not callable(getattr(result, method, None)):
-                    raise TypeError(f"{export.name} has no {method}() method")
+            require_methods(export.name, result, export.methods)
         elif result is not None:
             synchronous(result, f"{export.name}()")
             if export.has_result:

@@ -36,7 +36,13 @@ def described(error: BaseException) -> tuple[str, int | None]:
         passed = [*dropwhile(lambda place: counts[place] == 1, passed)] or passed
     places = [place for place, _ in groupby(passed)]
     lines = [f"  line {line}, in {name[:40]}" for line, name in places[:_FRAMES_MAX]]
-    return "\n".join((_headline(error, steps) + note, *lines)), places[0][0] if places else None
+    return "\n".join((_headline(error, steps) + note, *lines)), places[0][0] if places else _given_line(error)
+
+
+def _given_line(error: BaseException) -> int | None:
+    """See methods.py."""
+    line = vars(error).get("line") if type(error) is TypeError else None
+    return line if type(line) is int else None
 
 
 def _steps(error: BaseException) -> list[TracebackType]:
