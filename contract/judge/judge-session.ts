@@ -95,6 +95,8 @@ export interface Crash extends CrashSite, Partial<Tally>, Staged {
   tooManyEvents?: TooManyEvents & EventSource;
   /** For a crash that no session has explained: in a run, while the module loads, or in a microtask. */
   missed?: Missed[];
+  /** See `Program.noteChange`. */
+  changes?: LocatedRemark[];
 }
 
 /**
@@ -207,6 +209,11 @@ export interface Program extends ProgramRealm {
    * and never throws. Undefined if the object cannot be read, as after its process has died.
    */
   fieldsOf?(holder: object, handed: readonly object[]): OwnField[] | undefined;
+  /**
+   * Notes for a failing verdict how a value that the program has just passed will arrive changed. Call it within the
+   * program's call, in an execution that a learner will see.
+   */
+  noteChange?(message: string): void;
   /** Empties the console output that a run has kept so far. */
   discardOutput?(): void;
   /** Restarts the virtual Math.random and Date for a schedule, so that no schedule depends on the one before it. */

@@ -189,6 +189,8 @@ export const crashedSchema = z.object({
   error: z.string(),
   /** In the learner's source, from 1. */
   line: z.number().int().positive().optional(),
+  /** Absent if there are none, and in older verdicts. */
+  remarks: z.array(remarkSchema).optional(),
 });
 export const exhaustedSchema = z.object({
   kind: z.literal('exhausted'),

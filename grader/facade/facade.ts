@@ -30,6 +30,7 @@ export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeMod
       lines: new WeakMap(),
       callingLine: undefined,
       followed: undefined,
+      noteChange: (message) => realm.noteChange?.(message),
     };
     const callingLines = new WeakMap<object, number>();
     let escaped: { thrown: unknown } | undefined;

@@ -47,6 +47,8 @@ export interface Watch {
   callingLine: number | undefined;
   /** Set during an execution whose waits are followed. */
   followed: Followed | undefined;
+  /** See `Program.noteChange`. */
+  noteChange(message: string): void;
 }
 
 export interface Followed {
@@ -94,6 +96,15 @@ export class Life {
     }
     if (!this.#done) throw new Fault('Your program did not finish an event.');
     if (watch.followed && this.#followedEvents++ < followedEventsMax) this.blocked();
+  }
+
+  get isWatched(): boolean {
+    return this.#watch.on;
+  }
+
+  /** Notes that a value of the current call will arrive changed. */
+  changed(message: string): void {
+    this.#watch.noteChange(message);
   }
 
   /** See `Channel.blocked`. */
@@ -144,6 +155,10 @@ export class Life {
         return undefined;
       case 'print':
         if (typeof call[1] === 'string') console.log(call[1]);
+        return undefined;
+      // Only an engine's driver sends this, for a change that it makes before the judge sees the value.
+      case 'valueChanged':
+        if (typeof call[1] === 'string' && this.isWatched) this.changed(call[1].slice(0, errorUnitsMax));
         return undefined;
       case 'failed':
         throw new Fault(typeof call[1] === 'string' ? call[1].slice(0, errorUnitsMax) : 'Error', lineIn(call[2]));

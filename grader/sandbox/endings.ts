@@ -179,6 +179,7 @@ function crashEnding(crash: Crash, positions: SourcePositions, limits: Limits): 
     kind: 'crashed',
     error: told + advice,
     ...lineOf(site, positions),
+    ...(!unfinished && remarksIn(crash.changes, positions)),
     ...(counterexample && { counterexample: inOwnWords(counterexample, positions) }),
     ...(rules && { rules }),
     ...(stages && { stages }),

@@ -27,8 +27,10 @@ const handedMax = 20;
 /** A trace may round its times to a tenth of a millisecond. */
 const momentOf = (lane: number, at: number): string => `${lane} ${Math.round(at * 10)}`;
 
+type Inspected = Pick<Program, 'Error' | 'fieldsOf' | 'noteChange'>;
+
 export class Inspector {
-  readonly #program: Pick<Program, 'Error' | 'fieldsOf'>;
+  readonly #program: Inspected;
   #moments: Set<string>;
   readonly #glimpses: Glimpse[] = [];
   /** The program's objects, by the wrappers through which the judge calls them. */
@@ -40,7 +42,7 @@ export class Inspector {
   #units = 0;
 
   /** `shown` come from an earlier execution of the same schedule. */
-  constructor(program: Pick<Program, 'Error' | 'fieldsOf'>, shown: readonly TraceEvent[]) {
+  constructor(program: Inspected, shown: readonly TraceEvent[]) {
     this.#program = program;
     this.#moments = new Set(shown.map(({ node, at }) => momentOf(node, at)));
   }
@@ -62,6 +64,11 @@ export class Inspector {
   /** The program is calling its environment, and is still on the stack. */
   called(): void {
     if (this.#hasRoom()) this.#current!.acts.push(new this.#program.Error());
+  }
+
+  /** A value that the program is passing will arrive changed. The sentence says how. */
+  changed(message: string): void {
+    this.#program.noteChange?.(message);
   }
 
   /** The node has crashed within this event, so the rest of its handler never happened. */

@@ -73,6 +73,7 @@ export function RunView({ report, createdAt, edited, inLesson, stepThrough, ...l
       ) : (
         <EndingView ending={report} {...links} />
       )}
+      {report.kind === 'crashed' && <Remarks remarks={report.remarks} {...links} />}
       <ConsoleOutput output={report.console} />
     </div>
   );

@@ -136,6 +136,12 @@ function Summary({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
     case 'failed':
       return <Remarks remarks={verdict.remarks} {...links} />;
     case 'crashed':
+      return (
+        <>
+          <EndingView ending={verdict} {...links} />
+          <Remarks remarks={verdict.remarks} {...links} />
+        </>
+      );
     case 'exhausted':
     case 'rejected':
     case 'internal-error':

@@ -24,7 +24,7 @@ class Response:
 
 AttributeValue: TypeAlias = str | int | float | bool
 """Store anything else, None included, as JSON in a string. A number is only as
-exact as a float.
+exact as a float, and a whole one comes back as an int.
 """
 
 Item: TypeAlias = dict[str, Any]

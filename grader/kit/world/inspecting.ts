@@ -12,7 +12,12 @@ export interface Played {
 }
 
 /** Takes the steps while the judge listens, and while an inspector looks at the last events of `shown`. */
-export function* inspecting<T>(played: Played, shown: Trace, { eventsMax }: Extent, steps: Steps<T>): Steps<T> {
+export function* inspecting<T>(
+  played: Played,
+  shown: Pick<Trace, 'events'>,
+  { eventsMax }: Extent,
+  steps: Steps<T>,
+): Steps<T> {
   const { program, subject } = played;
   subject.inspector = new Inspector(program, shown.events.slice(-eventsMax));
   program.listen(true);

@@ -3,9 +3,10 @@ import type { ExportKind, Program, KataWorld, RunResult } from '#contract/judge/
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { atOnce, isSteps, type Steps } from '#grader/check/steps.ts';
-import { inspected } from './inspecting.ts';
+import { inspected, inspecting } from './inspecting.ts';
 import { unstartedOf, type WorldStage } from './started.ts';
 import { Crash, type Subject, subjectOf } from './subject.ts';
+import { extents } from './variables.ts';
 
 /** A kata's public world, as its author writes it. */
 export interface WorldDefinition {
@@ -70,6 +71,10 @@ function* running(definition: WorldDefinition, program: Program, { seed }: { see
   program.discardOutput?.();
   const shown = yield* play();
   if (!shown) return { kind: 'crashed', error: notStartedSentence(stages), ...staged, unfinished: true };
-  if (shown.kind === 'crashed') return { ...shown, ...staged };
+  if (shown.kind === 'crashed') {
+    // Only an inspected execution notes the values that arrive changed, and one of those may explain the crash.
+    if (program.fieldsOf) yield* inspecting({ program, subject }, { events: [] }, extents.brief, play());
+    return { ...shown, ...staged };
+  }
   return { ...shown, trace: yield* inspected({ program, subject }, shown.trace, again()), ...staged };
 }

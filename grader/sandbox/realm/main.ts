@@ -4,7 +4,16 @@
  */
 import { type AskSuite, KataError } from '#contract/judge/suite-link.ts';
 import type { Game, Steered } from '#contract/game/steering.ts';
-import type { CrashSite, Program, JudgeSession, LocatedRemark, Missed, Suite } from '#contract/judge/judge-session.ts';
+import type {
+  CrashSite,
+  Program,
+  JudgeSession,
+  LocatedRemark,
+  Missed,
+  RunResult,
+  SessionResult,
+  Suite,
+} from '#contract/judge/judge-session.ts';
 import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, pulsePlaces, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
@@ -19,6 +28,8 @@ type Submission = ProgramModule | OwnRealm | Transport;
 /** A whole suite, or in a browser only its public world, which a person may be able to steer. */
 export type Playable = Pick<Suite, 'exports' | 'run'> &
   Partial<Suite> & { steering?(program: Program, game: Game): Generator<void, Steered> };
+
+const changesMax = 3;
 
 /** Whether the suite refused to replay a schedule: see `Suite.open`. */
 const isRefusal = (thrown: unknown): thrown is Error =>
@@ -56,11 +67,25 @@ export function openRealm(
 
   let escaped: CrashSite | undefined;
 
+  const changes: LocatedRemark[] = [];
+  const noteChange = (message: string): void => {
+    if (changes.length === changesMax || changes.some((one) => one.message === message)) return;
+    changes.push({ message, ...program!.locate(new program!.Error()) });
+  };
+
   const remarks = (): LocatedRemark[] => [
+    ...changes,
     ...platform.remarks(),
     ...(transport?.remarks?.() ?? []),
     ...(program?.promising && suite.promises ? [{ message: suite.promises }] : []),
   ];
+
+  /** A crash's own text explains a missing facility, so its verdict lists only the changes. */
+  const withRemarks = (result: SessionResult | RunResult): RealmReply => ({
+    ...result,
+    ...(result.kind === 'crashed' && changes.length > 0 && { changes }),
+    remarks: remarks(),
+  });
 
   const missed = (): Missed[] => transport?.missed?.() ?? platform.missed();
 
@@ -69,6 +94,7 @@ export function openRealm(
     ...counted,
     instantiate: () => platform.loading(() => counted.instantiate()),
     missed,
+    noteChange,
     setDecoy: platform.setDecoy,
     hasReadDate: platform.wasAskedForTime,
     moveDate: world.moveDate,
@@ -112,15 +138,16 @@ export function openRealm(
         suite.reset?.();
         session = undefined;
         alarm = undefined;
+        changes.length = 0;
         if (typeof submission === 'function') program = counting(createProgram(submission, world, output, errors));
         else if ('alarm' in submission!) {
-          program = createWarmProgram(submission);
+          program = { ...createWarmProgram(submission), noteChange };
           alarm = submission.alarm;
         } else {
           transport = submission!;
           const refusal = transport.load(suite.exports);
           if (refusal) return refusal;
-          const realm = createProgram(() => ({}), world, output, errors);
+          const realm = { ...createProgram(() => ({}), world, output, errors), noteChange };
           const behindFacade = facade!.programOf(transport, realm, command.consoleUnits > 0);
           program = counting(command.stepwise ? stepwise(behindFacade) : behindFacade);
         }
@@ -149,14 +176,14 @@ export function openRealm(
         const passed = result.kind === 'explored' && result.violations.every(({ bonus }) => bonus);
         const sharing = passed ? transport?.findSharing() : undefined;
         if (sharing !== undefined) return { kind: 'crashed', error: sharing };
-        return { ...result, remarks: remarks() };
+        return withRemarks(result);
       }
       case 'check-step':
         return { kind: 'checked', ...(session!.checking ? yield* session!.checking() : { finished: true }) };
       case 'run': {
         const options = { seed: command.seed };
         const result = suite.running ? yield* suite.running(program!, options) : suite.run(program!, options);
-        return { ...result, remarks: remarks() };
+        return withRemarks(result);
       }
       case 'steer':
         return { kind: 'steered', steered: yield* suite.steering!(program!, command.game) };

@@ -10,6 +10,7 @@ import { described } from '../described.ts';
 import type { Inspector } from '../inspector.ts';
 import { Misuse } from '../misuse.ts';
 import { draw } from './draw.ts';
+import { droppedMember } from './dropped.ts';
 import type { Guard } from './guard.ts';
 import type { Protocol, Referee, WorldSchedule } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
@@ -65,6 +66,12 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     guard.inside = false;
     throw thrown;
   };
+  /** A referee's kata carries any members. */
+  const noteDropped = <T>(what: string, raw: unknown, read: T, copy: (value: T) => T): void => {
+    const { inspector } = host.realm;
+    const dropped = inspector && !referee ? droppedMember(what, raw, copy(read)) : undefined;
+    if (dropped !== undefined) inspector!.changed(dropped);
+  };
   const send = (to: unknown, raw: unknown): void => {
     guard.enter(index, 'send');
     const target = indexOf(host.schedule.ids, to);
@@ -73,6 +80,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     let message: M;
     try {
       message = protocol.readMessage(raw);
+      noteDropped('The message', raw, message, protocol.copyMessage);
     } catch (thrown) {
       return unread(thrown);
     }
@@ -128,6 +136,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     let state: D;
     try {
       state = protocol.readDisk(raw);
+      noteDropped('The saved state', raw, state, protocol.copyDisk);
     } catch (thrown) {
       return unread(thrown);
     }

@@ -9,10 +9,10 @@ import type { Misused } from './guard.ts';
 export interface Protocol<M, D> {
   /** Reads a message once. Throws `Misuse` if it is malformed. */
   readMessage(raw: unknown): M;
-  copyMessage(message: M): M;
+  copyMessage(this: void, message: M): M;
   /** Reads the state that a node saves, once. Throws `Misuse` if it is malformed. */
   readDisk(raw: unknown): D;
-  copyDisk(state: D): D;
+  copyDisk(this: void, state: D): D;
   /** Set if nodes act only when they are called or receive: they have no `start`, timers, clock or random numbers. */
   passive?: true;
   /** Set if `disk.load` also answers outside a handler, so that a node's fields may be getters that read its disk. */

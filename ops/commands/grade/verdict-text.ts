@@ -8,7 +8,13 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
 import { headwayOf, shownStages, stagesOf, stageWords } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
-import { type StageResult, type Verdict, type Violation, violationsOf } from '#contract/verdict/verdict.ts';
+import {
+  type Remark,
+  type StageResult,
+  type Verdict,
+  type Violation,
+  violationsOf,
+} from '#contract/verdict/verdict.ts';
 import { tableOf } from './counterexample-text.ts';
 import { type Paint, painter, shown } from './paint.ts';
 import { bonusLines, countOf, ruleLines } from './rules-text.ts';
@@ -110,13 +116,7 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
       ];
     }
     case 'failed':
-      return [
-        failedHeading(verdict, options, paint),
-        ...(verdict.remarks ?? []).flatMap(({ message, line }) => [
-          '',
-          `${shown(message)}${line ? ` See line ${line}.` : ''}`,
-        ]),
-      ];
+      return [failedHeading(verdict, options, paint), ...remarkLines(verdict.remarks)];
     case 'crashed':
     case 'exhausted':
     case 'rejected': {
@@ -124,6 +124,7 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
       const shrunk = verdict.kind === 'crashed' && verdict.counterexample;
       return [
         `${paint(verdict.kind === 'exhausted' ? 'yellow' : 'red', `○ ${label}`)}${rest}`,
+        ...(verdict.kind === 'crashed' ? remarkLines(verdict.remarks) : []),
         ...(shrunk ? ['', ...tableOf(shrunk, paint)] : []),
       ];
     }
@@ -136,6 +137,9 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
       return [`${paint('yellow', '○ Internal error')}: the judge failed, not your solution. Reference: ${verdict.id}.`];
   }
 }
+
+const remarkLines = (remarks: readonly Remark[] = []): string[] =>
+  remarks.flatMap(({ message, line }) => ['', `${shown(message)}${line ? ` See line ${line}.` : ''}`]);
 
 function provenance(verdict: Verdict): string {
   const work = `${counted(verdict.schedules, 'schedule')}, ${counted(verdict.events, 'event')}, ${Math.round(verdict.elapsedMs)} ms`;

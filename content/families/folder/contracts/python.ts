@@ -49,7 +49,7 @@ function method(name: string, parameters: string[], result: string, doc: string,
 }
 
 const messages =
-  'JSON is dicts with str keys, lists, str, int, float, bool and None. A tuple arrives as a list. The judge refuses a set, a dataclass or an int key, so convert them with `sorted`, `dataclasses.asdict` or `str`.';
+  'JSON is dicts with str keys, lists, str, int, float, bool and None. A tuple arrives as a list, and a subclass, such as a Counter or an IntEnum, as its base. Otherwise a message arrives as it was sent, with its keys in order. The judge refuses a set, a dataclass or an int key, so convert them with `sorted`, `dataclasses.asdict` or `str`.';
 
 const modules =
   'The only other modules are abc, bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http, itertools, json, logging, math, operator, random, re, string, sys, textwrap, types and typing. `datetime` has no clock, and `sys` little more than stdout and stderr. To debug, print or log.';

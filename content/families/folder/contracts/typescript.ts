@@ -37,6 +37,9 @@ function declared({ name, parameters }: Pick<Method, 'name' | 'parameters'>, tai
   return signature(name, typed, `: void${tail}`, columns - 2, '  ');
 }
 
+const aboutJson =
+  'Values travel as JSON, so an undefined member is left out, and in an array it becomes null. An instance of a class arrives as a plain object with its public fields. To send more, give it a toJSON() that returns those and the rest.';
+
 export function typescriptContract(description: Description): string {
   const operations = operationsOf(description, 'javascript');
   const answered = operations.filter(({ reply }) => reply);
@@ -46,7 +49,7 @@ export function typescriptContract(description: Description): string {
   const header = spaced(
     wrapped(safe(terms.introduction(description)), width),
     bulleted(terms.promises(description).map(safe), width),
-    ...terms.conditions(description).map((text) => wrapped(text, width)),
+    ...[...terms.conditions(description), aboutJson].map((text) => wrapped(text, width)),
   );
   const environment = [
     'readonly id: number;',

@@ -48,7 +48,12 @@ func Operation(name string, run func(Arguments)) {
 }
 
 // Tell hands the judge a reply or an output.
-func Tell(name string, given ...any) { remote.Tell(remote.Environment, name, given...) }
+func Tell(name string, given ...any) {
+	for at, value := range given {
+		given[at] = withUnexported(value)
+	}
+	remote.Tell(remote.Environment, name, given...)
+}
 
 // ListIfNil turns a nil slice into an empty list, which encoding/json would write as null.
 func ListIfNil(value any) any {
@@ -72,7 +77,9 @@ func (e *Env) ID() int       { return e.given.ID }
 func (e *Env) Peers() []int  { return slices.Clone(e.given.Peers) }
 func (*Env) Random() float64 { return wire.Random() }
 
-func (*Env) Send(to int, message any) { Tell("send", to, jsonOf(reflect.ValueOf(&message).Elem())) }
+func (*Env) Send(to int, message any) {
+	remote.Tell(remote.Environment, "send", to, jsonOf(reflect.ValueOf(&message).Elem()))
+}
 
 // Save writes the state without its type's name, because Load learns the type from its pointer.
 func (*Env) Save(state any) {

@@ -71,12 +71,23 @@ func fieldsOf(kind reflect.Type) []string {
 }
 
 // fieldOf reaches an unexported field too. Skipping it, as encoding/json does, would lose its value without a word.
-func fieldOf(record reflect.Value, at int) reflect.Value {
-	field := record.Field(at)
+func fieldOf(record reflect.Value, at int) reflect.Value { return exposed(record.Field(at)) }
+
+// exposed takes a field of an addressable struct.
+func exposed(field reflect.Value) reflect.Value {
 	if field.CanSet() {
 		return field
 	}
 	return reflect.NewAt(field.Type(), unsafe.Pointer(field.UnsafeAddr())).Elem()
+}
+
+func addressable(record reflect.Value) reflect.Value {
+	if record.CanAddr() {
+		return record
+	}
+	copied := reflect.New(record.Type()).Elem()
+	copied.Set(record)
+	return copied
 }
 
 func cannotCopy(kind reflect.Type) string {

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// The judge would round a larger integer, so that travels as a string.
+	// fill.go gets every number as a float64, so a larger integer travels as a string.
 	exactMax = 1<<53 - 1
 	// The judge's own limit is far lower, so only a cycle gets this deep in a program that could pass.
 	depthMax = 200
@@ -94,11 +94,7 @@ func appendTyped(text []byte, value reflect.Value, depth int) []byte {
 
 // appendFields finishes an object that text has opened.
 func appendFields(text []byte, record reflect.Value, depth int) []byte {
-	if !record.CanAddr() {
-		copied := reflect.New(record.Type()).Elem()
-		copied.Set(record)
-		record = copied
-	}
+	record = addressable(record)
 	for at, name := range fieldsOf(record.Type()) {
 		if name != "_" {
 			text = appendValue(append(appendText(separated(text), name), ':'), fieldOf(record, at), depth)

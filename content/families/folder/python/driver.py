@@ -16,10 +16,8 @@ from remote_exports import Export
 from remote_values import Values, parsed
 from values import foreign
 
-INTEGER_MAX = 2**53 - 1
-
-# Walking a value costs more than encoding it, so only JSON that may hide a converted key or a long integer gets a walk.
-DOUBTFUL = re.compile(r'\d(?:":|\d{15})|(?:true|false|null)":')
+# Walking a value costs more than encoding it, so only JSON that may hide a converted key gets a walk.
+DOUBTFUL = re.compile(r'(?:\d|true|false|null)":')
 
 
 class PlainValues(Values):
@@ -51,8 +49,6 @@ def check(value: Any) -> None:
     elif isinstance(value, (list, tuple)):
         for item in value:
             check(item)
-    elif isinstance(value, int) and abs(value) > INTEGER_MAX:
-        raise lacking(ValueError, "JSON would round an int beyond 2**53 - 1. Convert it with str")
 
 
 def advice_on(value: object) -> str:

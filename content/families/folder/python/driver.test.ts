@@ -35,7 +35,6 @@ const mistakes = [
   ['send(0, {"seen": {1}})', 'cannot hold a set. Convert it with sorted'],
   ['send(0, dataclasses.make_dataclass("Ack", [])())', 'an Ack. Convert it with dataclasses.asdict'],
   ['send(0, {}.keys())', 'Convert it with list'],
-  ['send(0, [2**53])', 'would round an int'],
   ['send(0, [float("inf")])', 'only finite numbers'],
   ['environment.new("a")', 'Environment.new() missing 3 required positional arguments'],
   ['environment.reply(1, None)', "no attribute 'reply'"],

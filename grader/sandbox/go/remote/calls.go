@@ -8,7 +8,7 @@ import (
 	"dojo/wire"
 )
 
-var call, ask = wire.NewWord("call"), wire.NewWord("ask")
+var call, ask, changed = wire.NewWord("call"), wire.NewWord("ask"), wire.NewWord("valueChanged")
 
 // A Holder is one of the judge's objects: the environment, one of its members, or a handle that a call returned.
 type Holder struct {
@@ -72,6 +72,14 @@ func Tell(holder Holder, name string, given ...any) Holder {
 	put(holder, name, given, texts)
 	wire.End()
 	return Holder{handle: number}
+}
+
+// Changed tells a watching judge, in a sentence, how a value of the next call will arrive changed.
+func Changed(sentence string) {
+	wire.Here()
+	wire.Begin(changed)
+	wire.PutText(sentence)
+	wire.End()
 }
 
 // Ask reads a property, or calls a function that answers at once.

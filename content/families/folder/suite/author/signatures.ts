@@ -40,5 +40,8 @@ export function misfitOf({ parameters }: Signature, given: readonly unknown[]): 
   return undefined;
 }
 
-export const inWords = (value: unknown): string =>
-  Array.isArray(value) ? `the list ${JSON.stringify(value).slice(0, 40)}` : described(value);
+export function inWords(value: unknown): string {
+  if (Array.isArray(value)) return `the list ${JSON.stringify(value).slice(0, 40)}`;
+  const isTooLarge = Number.isInteger(value) && !Number.isSafeInteger(value);
+  return isTooLarge ? `${described(value)}, which is too large to be exact` : described(value);
+}

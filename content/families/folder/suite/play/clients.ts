@@ -88,7 +88,7 @@ export class Clients {
     const called = (): string => `reply was called for request ${request.decision.id}`;
     if (asked !== node) throw new Misuse(`${called()}, but only node ${cluster.ids[asked]} may answer that one.`);
     if (request.state === 'answered') throw new Misuse(`${called()} a second time. Each request gets one reply.`);
-    const value = copyOf(raw, 'The reply');
+    const value = this.#read(raw, 'The reply');
     if (!hasType(value, operation.reply!))
       throw new Misuse(
         `${called()} with ${inWords(value)}, but ${operation.name} needs ${typeInWords(operation.reply!)}.`,
@@ -103,7 +103,7 @@ export class Clients {
 
   /** Like `reply`, for one of the kata's outputs. */
   output(node: number, output: Signature, raw: readonly unknown[], acts: () => boolean): void {
-    const given = output.parameters.map((_, index) => copyOf(raw[index], 'An output’s argument'));
+    const given = output.parameters.map((_, index) => this.#read(raw[index], 'An output’s argument'));
     const misfit = misfitOf(output, given);
     if (misfit !== undefined) throw new Misuse(`${output.name} was called wrongly: ${misfit}.`);
     if (!acts()) return;
@@ -129,6 +129,11 @@ export class Clients {
     return id;
   }
 
+  /** A missing value stays undefined, so that its type can be refused in plain words. */
+  #read(raw: unknown, what: string): unknown {
+    return raw === undefined ? raw : readJson(raw, what, valueUnitsMax, this.#scene.sender);
+  }
+
   #note(kind: WitnessedEvent['kind'], node: number, request?: Request, cancelled?: Request[]): Entry {
     const { cluster, world, origins } = this.#scene;
     const witnessed = { kind, node: cluster.ids[node]!, at: world.now, order: this.entries.length };
@@ -138,9 +143,6 @@ export class Clients {
     return entry;
   }
 }
-
-/** A missing value stays undefined, so that its type can be refused in plain words. */
-const copyOf = (raw: unknown, what: string): unknown => (raw === undefined ? raw : readJson(raw, what, valueUnitsMax));
 
 function withArguments(witnessed: WitnessedEvent, { parameters }: Signature, given: readonly unknown[]): void {
   for (let index = 0; index < parameters.length; index++) witnessed[parameters[index]!.name] = given[index];

@@ -1,11 +1,13 @@
 /** One execution: it carries out an adversary's decisions, and records them so that a script can repeat them. */
 import type { Origins } from '#contract/judge/judge-session.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Call, Flight } from '#grader/sim/world/schedule.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
 import type { World } from '#grader/sim/world/world.ts';
-import type { Json } from '../../kit.d.ts';
 import type { Adversary, Controls } from './adversary.ts';
+import type { Carried } from './carried.ts';
 import { Clients } from './clients.ts';
+import type { Sender } from './json.ts';
 import { Mail } from './mail.ts';
 import { Names } from './names.ts';
 import { Outages } from './outages.ts';
@@ -16,8 +18,9 @@ import { Settling } from './settling.ts';
 export class Execution implements Controls {
   readonly kata: Kata;
   readonly cluster: Cluster;
-  readonly world: World<Json, Json>;
+  readonly world: World<Carried, Carried>;
   readonly origins: Origins | null;
+  readonly sender: Sender;
   readonly faults = new FaultLog();
   readonly mail: Mail;
   readonly clients: Clients;
@@ -40,11 +43,12 @@ export class Execution implements Controls {
   /** How many entries the history had after the last event. */
   #seen = 0;
 
-  constructor(kata: Kata, world: World<Json, Json>, adversary: Adversary, origins: Origins | null) {
+  constructor(kata: Kata, world: World<Carried, Carried>, adversary: Adversary, subject: Subject) {
     this.kata = kata;
     this.cluster = adversary.cluster;
     this.world = world;
-    this.origins = origins;
+    this.origins = subject.origins;
+    this.sender = subject;
     this.#adversary = adversary;
     this.clients = new Clients(this);
     this.outages = new Outages(this);
@@ -104,7 +108,7 @@ export class Execution implements Controls {
     return false;
   }
 
-  carry(flight: Flight<Json, Json>): void {
+  carry(flight: Flight<Carried, Carried>): void {
     const name = this.#names.message(this.cluster.tags[flight.to]!);
     const { event } = this.clients;
     const { now: sentAt, step } = this.world;

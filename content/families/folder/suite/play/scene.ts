@@ -5,9 +5,10 @@ import type { FaultName } from '#contract/folder/stages.ts';
 import type { Origins } from '#contract/judge/judge-session.ts';
 import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { World } from '#grader/sim/world/world.ts';
-import type { Json } from '../../kit.d.ts';
 import type { Author } from '../author/author.ts';
 import type { Signatures } from '../author/signatures.ts';
+import type { Carried } from './carried.ts';
+import type { Sender } from './json.ts';
 import type { Cluster, Fate } from './script.ts';
 
 export interface Kata {
@@ -17,14 +18,14 @@ export interface Kata {
 }
 
 /** Messages and saved states are any JSON, and the judge sees no fields. */
-export type Turn = TurnOf<Json, Json, null>;
+export type Turn = TurnOf<Carried, Carried, null>;
 
 /** A call whose effect outlasts a crash. Replies and outputs are reports. */
 export type Action = 'send' | 'save' | 'report';
 
 /** A message, and what became of it. */
 export interface Letter {
-  readonly flight: Flight<Json, Json>;
+  readonly flight: Flight<Carried, Carried>;
   readonly name: number;
   readonly sentAt: number;
   /** The index of the event that sent it. */
@@ -56,7 +57,8 @@ export class FaultLog {
 export interface Scene {
   readonly kata: Kata;
   readonly cluster: Cluster;
-  readonly world: World<Json, Json>;
+  readonly world: World<Carried, Carried>;
   readonly faults: FaultLog;
   readonly origins: Origins | null;
+  readonly sender: Sender;
 }
