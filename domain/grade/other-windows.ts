@@ -43,5 +43,6 @@ export const learnersWindows = Prisma.sql`(
 /**
  * A learner's first window in this order applies: their own, then one for their whole cell on the roster, then the
  * latest of their sections'. An instructor can admit a learner who was made to wait, but cannot undo an early start.
+ * Homework takes each date separately, in content/course/other-dates.ts.
  */
 export const windowPrecedence = Prisma.sql`rank, opens desc nulls last, closes desc nulls last, due desc nulls last`;

@@ -86,5 +86,5 @@ function stateWords(holder: Holder, { usual }: Windows): string {
   const kind = holder.window.sitting > 1 ? 'resit' : 'own dates';
   if (!hasUnusedWindow(holder)) return `${kind}, used`;
   if (endsBefore(holder.applying, usual)) return `${kind}, earlier than usual`;
-  return hasMoved(holder) ? `${kind}, moved by later ones` : kind;
+  return hasMoved(holder) ? 'extension, postponed' : kind;
 }
