@@ -6,7 +6,7 @@ import type { RaftDisk } from './protocol.ts';
 
 /** This leaves room above every schedule of the suite, and keeps correct nodes below the world's limit on events. */
 const clusterMsMax = 20_000;
-export const countOrNone: Range = [-1, count[1]];
+const countOrNone: Range = [-1, count[1]];
 
 /** `entries` are those after the head, without the scripted peers' messages. */
 export const readWorld = (head: Entry, entries: readonly Entry[]): WorldSchedule<RaftDisk> =>

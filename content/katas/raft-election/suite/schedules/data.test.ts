@@ -85,7 +85,6 @@ test.each<[string, ScheduleEntry[], string?]>([
   ['node must be an integer from 0 to 2, but is 3', [world, { kind: 'crash', at: 1, node: 3 }]],
   ['to must be an integer from 0 to 2, but is missing', [world, { kind: 'cut', at: 1, node: 0 }]],
   ['expects no entry of that kind', [world, { kind: 'constructor' }]],
-  ['sender must be 1, but is 2', [alone, { ...request, sender: 2 }]],
   ['has 10,001 messages', [alone, ...new Array<ScheduleEntry>(10_001).fill(request)]],
   ['needs 6,000 ms without faults', [{ ...world, endAt: 100 }], 'leader-elected'],
   ['is never healed', [world, { kind: 'cut', at: 0, node: 0, to: 1 }], 'leader-stays'],
@@ -94,4 +93,9 @@ test.each<[string, ScheduleEntry[], string?]>([
   const open = () => suite.open(mended, { seed: verdictSeed, schedules: 1, replay: { seed: 1, schedule, invariant } });
   expect(open).toThrow(/^Cannot replay: /);
   expect(open).toThrow(why);
+});
+
+test('a schedule from the first release opens, although a peer’s message kept its old id', () => {
+  const replay = { seed: 1, schedule: [alone, { ...request, sender: 2 }] };
+  expect(() => suite.open(mended, { seed: verdictSeed, schedules: 1, replay })).not.toThrow();
 });

@@ -5,7 +5,7 @@ import { count, time, worldAsData } from '#content/families/cluster/world/world-
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Hints } from '#grader/kit/scenario/scenario.ts';
 import { atMost, cannotReplay, sameData, type Entry, uint32 } from '#grader/kit/world/schedule-data.ts';
-import { countOrNone, readWorld } from '../../world/read-world.ts';
+import { readWorld } from '../../world/read-world.ts';
 import { timeoutDrawnAnew } from '../rules/elections.ts';
 import { leaderElected, leaderStays, partitionMajorityElects } from '../rules/live.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
@@ -75,9 +75,8 @@ function readSchedule(head: Entry, entries: readonly Entry[]): RaftSchedule {
 function readMessage(entry: Entry, ids: readonly number[]): ScriptedMessage {
   const from = entry.integer('from', [1, ids.length - 1]);
   const type = entry.oneOf('type', ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply']);
-  const sender = entry.integer('sender', countOrNone);
-  const named = type.endsWith('Reply') ? -1 : ids[from];
-  if (sender !== named) entry.refuse(`sender must be ${named}, but is ${sender}`);
+  // The stored sender is ignored, because the first release kept a peer's old id when it shrank the cluster.
+  const sender = type.endsWith('Reply') ? -1 : ids[from]!;
   const message = {
     type,
     term: entry.integer('term', count),
