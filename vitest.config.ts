@@ -5,7 +5,7 @@ import { lightOptimising, thriftyHeap } from './ops/checks/v8-flags.ts';
 const database = '**/*.database.test.ts';
 /** Tests that start processes or keep state for their module's lifetime. */
 const judge = [
-  '{grader,worker,ops/benchmarks/judge,ops/commands/{kata,pictures}}/**/*.test.ts',
+  '{grader,worker,ops/benchmarks/judge,ops/checks/released,ops/commands/{kata,pictures}}/**/*.test.ts',
   'ops/{build/judge-example,commands/grade}.test.ts',
   'content/{katas,families}/*/**/*.test.ts',
   'content/testing/half-built/programs.test.ts',

@@ -4,7 +4,10 @@ import { withConnection } from '../connect.ts';
 import { queueSchema, queueVersionTable } from '../queue/schema.ts';
 
 /** See released/README.md. */
-export const backupOfRelease = (release: string): string => join(import.meta.dirname, `released/${release}.dojo.gz`);
+export const releasedFile = (name: string): string => join(import.meta.dirname, 'released', name);
+/** Oldest first. */
+export const releases = ['db15bef', '418128f', '0bcd02d5', '92a27e30', '987528bb4'];
+export const backupOfRelease = (release: string): string => releasedFile(`${release}.dojo.gz`);
 export const releasedBackup = backupOfRelease('db15bef');
 
 export const query = <Row extends object>(databaseUrl: string, sql: string): Promise<Row[]> =>

@@ -10,6 +10,7 @@ import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { releasedDatabase } from '#prisma/testing/released-database.ts';
+import { releases } from '#prisma/testing/tables.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { database } from '#server/database.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
@@ -19,8 +20,6 @@ import LearnerPage from './[id]/learners/[account]/page.tsx';
 import CohortPage from './[id]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
-
-const releases = ['db15bef', '418128f', '0bcd02d5', '92a27e30', '987528bb4'];
 
 async function upgrade(release: string): Promise<void> {
   const url = await releasedDatabase(release);
