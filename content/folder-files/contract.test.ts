@@ -20,6 +20,9 @@ const described = (more: object = {}) =>
 
 test.each([
   ['other words', { title: 'Shop', rules: { live: rule, right: { ...rule, title: 'Right' } } }],
+  ['another headline', { rules: { live: rule, right: { ...rule, headline: 'Wrong', explanation: 'Why not?' } } }],
+  ['another place in the catalogue', { $schema: 'a', slug: 'shop', shortTitle: 'Shop', summary: 'Sell.', minutes: 9 }],
+  ['other references', { source: 'A book', concepts: ['quorums'], sequelOf: 'raft-log' }],
   ['a comment and another order', { operations: { get: { doc: 'Reads.', reply: 'integer' }, put } }],
   ['faults in another order', { faults: ['reordering', 'loss'] }],
   ['one rule fewer', { rules: { right: rule } }],
@@ -42,4 +45,20 @@ test.each([
   ['less time to settle', { settleMs: 1_000 }],
 ])('a version with %s changes the contract', (_, more) => {
   expect(keepsContract(described(), described(more))).toBe(false);
+});
+
+const known = described({ outputs: { deliver: {} } });
+
+test.each([
+  ['the kata', (limit: object) => limit],
+  ['its nodes', (limit: object) => ({ nodes: { ...known.nodes, ...limit } })],
+  ['an operation', (limit: object) => ({ operations: { ...known.operations, put: { ...put, ...limit } } })],
+  ['an output', (limit: object) => ({ outputs: { deliver: { arguments: {}, ...limit } } })],
+  ['a rule', (limit: object) => ({ rules: { ...known.rules, live: { ...rule, ...limit } } })],
+])('a future field of %s belongs to the contract', (_, placed) => {
+  const limited = (messagesMax: number) => ({ ...known, ...placed({ messagesMax }) });
+  expect(keepsContract(limited(10), limited(10))).toBe(true);
+  expect(keepsContract(limited(10), limited(5))).toBe(false);
+  expect(keepsContract(known, limited(5))).toBe(false);
+  expect(keepsContract(limited(5), known)).toBe(false);
 });
