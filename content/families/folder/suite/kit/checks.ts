@@ -1,8 +1,8 @@
 /** The kit's small checks. */
-import { canonicalJson } from '#grader/check/canonical-json.ts';
 import type { Json, Moment, Rule } from '../../kit.d.ts';
 import { type Ended, endingKey } from './history.ts';
 import { callOf, operationOf, say } from './say.ts';
+import { keyText } from './values.ts';
 
 export const answered: Rule = ({ requests, [endingKey]: ending }: Ended) => {
   if (!ending) throw new TypeError('`answered` belongs in `eventually`');
@@ -23,7 +23,7 @@ export function findRepeat<Item extends Moment>(
 ): { first: Item; again: Item } | undefined {
   const firsts = new Map<string, Item>();
   for (const again of events) {
-    const key = canonicalJson(keyOf(again));
+    const key = keyText(keyOf(again));
     const first = firsts.get(key);
     if (first) return { first, again };
     firsts.set(key, again);

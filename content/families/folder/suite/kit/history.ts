@@ -1,4 +1,5 @@
 /** Turns what the judge witnessed into the histories that rules read. */
+import { inMilliseconds } from '#content/words/time.ts';
 import type { Witnessed, WitnessedEnding, WitnessedEvent } from '#contract/judge/suite-link.ts';
 import type { Event, History, Request } from '../../kit.d.ts';
 
@@ -30,9 +31,15 @@ export function historyOf(seen: Witnessed): Record<'always' | 'eventually', () =
   };
 }
 
-function marked<Item extends object>(moment: Item & { [momentKey]?: true }): Item {
+function marked<Item extends object>(moment: Item & { [momentKey]?: true; [Symbol.toPrimitive]?: unknown }): Item {
   moment[momentKey] = true;
+  moment[Symbol.toPrimitive] = timeInWords;
   return moment;
+}
+
+/** If an author forgets `say`, the sentence lacks its links, but learners do not read "[object Object]". */
+function timeInWords(this: { at?: number }): string {
+  return this.at === undefined ? JSON.stringify(this) : `at ${inMilliseconds(this.at)}`;
 }
 
 /** Ties each request to its reply, or to the crash that cancelled it. */

@@ -8,6 +8,7 @@ import { answered, findRepeat } from './checks.ts';
 import { historyOf } from './history.ts';
 import { linearizable } from './linearizable.ts';
 import { partsOf, say } from './say.ts';
+import { sendable } from './values.ts';
 
 const exported: typeof Declared = { defineSuite: (suite) => suite, say, linearizable, answered, findRepeat };
 
@@ -35,17 +36,20 @@ function outlineOf({ request: _, always = {}, eventually = {}, finalRequest, ...
   const [unknown] = Object.keys(rest);
   if (unknown !== undefined)
     throw new TypeError(`defineSuite takes request, finalRequest, always and eventually, but not ${unknown}`);
-  return { always: Object.keys(always), eventually: Object.keys(eventually), finalRequest };
+  return { always: Object.keys(always), eventually: Object.keys(eventually), finalRequest: sendable(finalRequest) };
 }
 
 function planned(suite: Suite, { seed, nodes, targets }: Question & { kind: 'plan' }): Planned {
   const { between, chance, pick } = randomOf(seed);
-  const random = { between, chance, pick };
+  const random = { between, chance, pick: <Item>(items: readonly Item[]): Item => pick(asList(items)) };
   const requests: Operation[] = [];
   const plan: Planned = { requests, pinned: [], namesNodes: false };
   while (requests.length < targets.length) requests.push(suite.request(new Asking(random, plan, nodes, targets)));
-  return plan;
+  return { ...plan, requests: requests.map(sendable) };
 }
+
+/** A Set or an iterator has no length, so picking from it would give `undefined`. */
+const asList = <Item>(items: readonly Item[]): readonly Item[] => (Array.isArray(items) ? items : Array.from(items));
 
 /** Notes what the suite looks at. If it never looks at an id, the judge may move requests and renumber nodes. */
 class Asking implements Client {

@@ -2,6 +2,7 @@
 import { checkLinearizability, type Operation as Interval } from '#grader/check/linearizability.ts';
 import type { Model, Operation, Reply, Request, Rule, Sentence } from '../../kit.d.ts';
 import { callOf, operationOf, say } from './say.ts';
+import { keyText } from './values.ts';
 
 /** The latest requests of a larger core are enough to start from. */
 const namedMax = 6;
@@ -9,7 +10,7 @@ const namedMax = 6;
 export function linearizable<State>(model: Model<State>): Rule {
   const checked = { initial: model.initial, step: (state: State, request: Operation) => stepOf(model, state, request) };
   return ({ requests }) => {
-    const groups = model.key ? Map.groupBy(requests, (request) => model.key!(request)).values() : [requests];
+    const groups = model.key ? Map.groupBy(requests, (request) => keyText(model.key!(request))).values() : [requests];
     for (const group of groups) {
       const result = checkLinearizability(checked, group.map(asInterval));
       if (result.kind === 'broken') return unexplained(result.core.map((index) => group[index]!.reply!));

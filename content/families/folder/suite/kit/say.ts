@@ -1,8 +1,9 @@
 /** A rule's sentence, written as one template so that its words and the events that it cites cannot drift apart. */
 import type { Breach } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
-import type { Json, Moment, Operation, Request, Sentence } from '../../kit.d.ts';
+import type { Moment, Operation, Request, Sentence } from '../../kit.d.ts';
 import { momentKey } from './history.ts';
+import { written } from './values.ts';
 
 type Parts = Breach['sentence'];
 
@@ -27,15 +28,26 @@ const clipped = (text: string): string => (text.length > partUnitsMax ? `${text.
 const isMoment = (part: unknown): part is Moment =>
   typeof part === 'object' && part !== null && momentKey in part && 'order' in part;
 
-export function say(texts: TemplateStringsArray, ...values: (Moment | Sentence | Json)[]): Sentence {
-  const parts: Parts = [texts[0]!];
-  for (const [index, value] of values.entries()) {
-    if (value instanceof Said) parts.push(...value.parts);
-    else if (isMoment(value)) parts.push(value.order);
-    else parts.push(clipped(typeof value === 'string' ? value : String(JSON.stringify(value))));
-    parts.push(texts[index + 1]!);
-  }
-  return new Said(parts);
+function partsFor(value: unknown): Parts {
+  if (value instanceof Said) return value.parts;
+  if (isMoment(value)) return [value.order];
+  if (Array.isArray(value) && value.some((item) => item instanceof Said)) return spaced(value.map(partsFor));
+  return [clipped(typeof value === 'string' ? value : written(value))];
+}
+
+const spaced = (all: readonly Parts[]): Parts => all.flatMap((parts, index) => (index > 0 ? [' ', ...parts] : parts));
+
+const isTemplate = (texts: unknown, values: readonly unknown[]): texts is TemplateStringsArray =>
+  Array.isArray(texts) &&
+  ('raw' in texts || (texts.length > values.length && texts.every((text) => typeof text === 'string')));
+
+/** If it is called with brackets, it says each of its arguments, as `console.log` would. */
+export function say(texts: unknown, ...values: unknown[]): Sentence {
+  if (!isTemplate(texts, values))
+    return new Said(spaced([texts, ...values].map((one) => (typeof one === 'string' ? [one] : partsFor(one)))));
+  // A tag gets `undefined` for a text with a stray backslash.
+  const textAt = (index: number): string => texts[index] ?? texts.raw[index]!;
+  return new Said([textAt(0), ...values.flatMap((value, index) => [...partsFor(value), textAt(index + 1)])]);
 }
 
 /** Throws unless a rule's truthy result is a sentence. */
