@@ -6,7 +6,7 @@
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import type { RunRequest } from '#contract/judge/request.ts';
+import type { OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
 import type { StaticRule } from '#contract/judge/static-checks.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
@@ -49,6 +49,7 @@ interface JobRequest extends Omit<RunRequest, 'kata'> {
   kata: JudgedKata;
   job: Job;
   onProgress?: OnProgress;
+  onSuiteReport?: OnSuiteReport | undefined;
 }
 
 /** What the judge knows about a job before it admits the source. */
@@ -152,9 +153,9 @@ async function prepare(request: JobRequest, context: JobContext): Promise<Prepar
 }
 
 async function decide(
-  { kata, language, source, job: asked, onProgress }: JobRequest,
+  { kata, language, source, job: asked, onProgress, onSuiteReport }: JobRequest,
   { script, blame, description, statics, seed }: PreparedJob,
-  { pool, engineOf, limits }: JobContext,
+  { pool, engineOf, limits, log, forAuthor }: JobContext,
 ): Promise<Ending | Broken> {
   const engine = engineOf(language);
   const admission = await engine.admit({ kata, language, source, exports: description.exports });
@@ -169,6 +170,12 @@ async function decide(
   if (outcome.kind === 'kata-error') throw blame(outcome);
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)
     throw new CannotReplay(printable(outcome.message, refusalUnitsMax));
+  if ('suiteUse' in outcome && outcome.suiteUse) {
+    const { share, failure } = outcome.suiteUse;
+    const broken = failure && blame(failure);
+    if (broken && !forAuthor) log(`judge: ${kata.slug}: ${broken.message}`);
+    onSuiteReport?.({ share, failure: broken?.failure });
+  }
   const ending = endingOf(outcome, admission.positions, stretched);
   if (ending.kind === 'rejected' && engine.explain) return engine.explain(ending, source);
   if (!statics) return ending;

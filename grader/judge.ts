@@ -4,7 +4,7 @@
  * pages. This file sets the parts up, and job.ts takes each request through them.
  */
 import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
-import type { GradeRequest, RunRequest } from '#contract/judge/request.ts';
+import type { GradeRequest, OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
 import { type Inspection, inspectionSchema } from '#contract/language/inspection.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -39,7 +39,7 @@ export interface Judge {
    * Judges a submission. Rejects with a RangeError if the kata or part is unknown, or its suite cannot read
    * `request.replay`. Every failure of ours is an `internal-error`.
    */
-  grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
+  grade(request: GradeRequest, onProgress?: OnProgress, onSuiteReport?: OnSuiteReport): Promise<Verdict>;
   /** Executes the visible scenario once. */
   run(request: RunRequest): Promise<RunReport>;
   /** Compiles and formats a source, and runs none of it. Rejects if we fail, or if the language's engine cannot. */
@@ -152,12 +152,12 @@ export function createJudge(options: JudgeOptions): Judge {
 
 function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext): KataJudge {
   return {
-    async grade(request, onProgress) {
+    async grade(request, onProgress, onSuiteReport) {
       const kata = narrowedTo(request.part, kataOf(request.kata));
       const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
       const budgeted = request.schedules === undefined;
       const job = { kind: 'grade', schedules, budgeted, replay, checksSteps: !replay } as const;
-      const verdict = await carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
+      const verdict = await carryOut({ ...request, kata, seed, job, onProgress, onSuiteReport }, asVerdict, context);
       return inLanguage(verdict, kata.wordings?.[request.language]);
     },
 

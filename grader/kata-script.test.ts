@@ -14,6 +14,11 @@ export default defineSuite({
   } },
 });`;
 
+/** No order of 14 appends explains the offset -1, but the search gives up before it knows. */
+const hardSearch = `linearizable({ initial: [], step: (log, { n }) => [[...log, n], log.length] })({
+  requests: Array.from({ length: 14 }, (_, n) => ({ n, order: n, ...(n === 0 && { reply: { order: 99, value: -1 } }) })),
+});`.replaceAll('\n', '');
+
 const broken: Record<string, [source: string, message: string | RegExp, line?: number]> = {
   throws: [suite('return history.nothing.length;'), /^The rule `fine` failed\. TypeError: Cannot read/, 5],
   'does not parse': [suite('return (;'), 'Unexpected ";".', 5],
@@ -52,6 +57,8 @@ const broken: Record<string, [source: string, message: string | RegExp, line?: n
     /memory|did not finish/,
   ],
   'backtracks for ever @full': [suite('/(a+)+$/.test(`${"a".repeat(99)}b`);'), /did not finish|too much time/, 5],
+  'searches for ever @slow': [suite(`for (;;) ${hardSearch}`), /did not finish|too much time/],
+  'searches hard in every call @full': [suite(`for (let n = 0; n < 60; n++) ${hardSearch}`), /too slow/],
   'is slow throughout @full': [suite('let n = 0; for (let i = 0; i < 3e7; i++) n += i % 7; return n < 0;'), /too slow/],
 };
 const sound = suite(
@@ -60,9 +67,11 @@ const sound = suite(
   'let calls = 0;',
 );
 
+const searching = suite(`for (let n = 0; n < 5; n++) ${hardSearch}`);
+
 const slugOf = (name: string): string => name.replace(/ @\w+/, '').replaceAll(' ', '-');
-const katas = Object.entries({ ...broken, sound: [sound] as const }).map(([name, [source]]) =>
-  judgedFolder(described({ slug: slugOf(name) }), source),
+const katas = Object.entries({ ...broken, sound: [sound] as const, searching: [searching] as const }).map(
+  ([name, [source]]) => judgedFolder(described({ slug: slugOf(name) }), source),
 );
 const judge = judgeWith({ katas, forAuthor: true });
 afterAll(() => judge.close());
@@ -94,6 +103,10 @@ test('a learner is not told how the suite failed, but the log is @slow', async (
 test('a suite keeps nothing between executions, and shares nothing with the submission', async () => {
   expect(await judge.run(request('sound'))).toMatchObject({ kind: 'ran', summary: { outcome: 'fine' }, console: '' });
   expect(await judge.grade({ ...request('sound'), schedules: 20 })).toMatchObject({ kind: 'passed' });
+});
+
+test('the kit’s search for a linearization is not charged to the suite @slow', async () => {
+  expect(await judge.grade(request('searching'))).toMatchObject({ kind: 'passed' });
 });
 
 test('a submission that throws something like a kata’s error has crashed @slow', async () => {

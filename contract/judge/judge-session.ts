@@ -257,6 +257,8 @@ export interface Exploration {
   replay?: Replay;
 }
 
+export type KeepResult = (provisional: SessionResult) => Generator<void, void>;
+
 /** The default export of a kata's `suite/index.ts`, made by the kit's `defineSuite`. */
 export interface Suite {
   /** The contract's exports by name. */
@@ -282,8 +284,14 @@ export interface Suite {
    *
    * With `replay`, the session plays that one schedule and shrinks nothing. If the suite cannot read the schedule, this
    * throws an Error whose message starts with `Cannot replay: `.
+   *
+   * Once the program has failed, the session gives `keep` a provisional result, which stands if the job ends abruptly.
+   * It gives another if an earlier stage breaks, and when it has finished exploring.
    */
-  open(program: Program, options: Exploration & { seed: number; effort?: number }): JudgeSession;
+  open(
+    program: Program,
+    options: Exploration & { seed: number; effort?: number; keep?: KeepResult | undefined },
+  ): JudgeSession;
   /** Executes the visible scenario once. Throws if the submission must be awaited. */
   run(program: Program, options: { seed: number }): RunResult;
   /** As `run`, in steps. */

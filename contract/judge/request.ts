@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
 import { replaySchema } from '../verdict/replay.ts';
+import type { KataFailure } from '../verdict/verdict.ts';
 
 /** Seeds fit into 32 bits, so that a person can type one. */
 export const seedSchema = z.number().int().min(0).max(0xffff_ffff);
@@ -28,3 +29,13 @@ export type RunRequest = Omit<GradeRequest, 'schedules' | 'replay'>;
 
 /** 64 KiB, in UTF-8. */
 export const sourceLimitBytes = 65_536;
+
+/** How a folder kata's suite fared on the way to a verdict. It depends on the machine, so it is no part of the verdict. */
+export interface SuiteReport {
+  /** How close the suite came to a limit on its time, which is 1. */
+  share: number;
+  /** Set if the suite failed after the submission had. Only the kata's author may see it. */
+  failure?: KataFailure | undefined;
+}
+
+export type OnSuiteReport = (report: SuiteReport) => void;

@@ -12,7 +12,8 @@ export type Question = { seed: number } & (
   | { kind: 'outline' }
   /** `targets` has a node's id for each request to make up. */
   | { kind: 'plan'; nodes: readonly number[]; targets: readonly number[] }
-  | ({ kind: 'judge' } & Witnessed)
+  /** If `isShrinking`, no learner reads the sentences. */
+  | ({ kind: 'judge'; isShrinking?: boolean } & Witnessed)
 );
 
 /** A `failure`'s position is in the suite's generated code. */
@@ -79,6 +80,8 @@ export interface Kit {
   exported: object;
   /** `suite` is the default export. Tells `doing` what a failure would interrupt: "The rule `answered`". */
   answer(suite: unknown, question: Question, doing: (what: string) => void): unknown;
+  /** The steps that `linearizable` has searched since the last call. Their time is not the author's. */
+  takeSearchSteps(): number;
 }
 
 /** The suite failed, which says nothing about the submission. */

@@ -135,7 +135,7 @@ describe.each(Object.entries(models))('seeded histories of a %s', (_, model) => 
   test('never get a wrong verdict or a wrong core from a tiny bound', () => {
     const kinds = new Set<string>();
     histories.forEach((history, label) => {
-      const verdict = checkLinearizability(model, history, (label % 40) ** 2);
+      const verdict = checkLinearizability(model, history, { stepsMax: (label % 40) ** 2 });
       kinds.add(verdict.kind);
       if (verdict.kind === 'undecided') return;
       const claimed = verdict.kind === 'broken' ? keepReplies(history, verdict.core) : history;

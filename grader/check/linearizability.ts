@@ -25,6 +25,16 @@ const defaultStepsMax = 50_000;
 
 /** A broken history is rare, and a learner reads its core, so the core may cost this many times as much. */
 const coreFactor = 8;
+/** For a core that nobody reads. This is usually enough to find where the history first went wrong. */
+const roughCoreFactor = 0.5;
+
+interface Effort {
+  stepsMax?: number;
+  /** Set if the core only guides the shrinking, which asks for hundreds of them. */
+  isRough?: boolean | undefined;
+  /** Hears how many steps the search and the core took. */
+  onSteps?: (steps: number) => void;
+}
 
 /**
  * Decides a history whose times are distinct, or gives `undecided` after `stepsMax` steps. The search for a core has
@@ -35,7 +45,7 @@ const coreFactor = 8;
 export function checkLinearizability<State, Input>(
   model: Model<State, Input>,
   operations: readonly Operation<Input>[],
-  stepsMax: number = defaultStepsMax,
+  { stepsMax = defaultStepsMax, isRough, onSteps }: Effort = {},
 ): Linearizability {
   const machine = new Machine(model, operations);
   const spans = operations.map(({ calledAt, returned }, index): Span => ({
@@ -48,8 +58,9 @@ export function checkLinearizability<State, Input>(
   const open = spans.filter((span) => span.returnedAt === Infinity);
 
   const outcome = searchOrders(machine, answered, open, stepsMax);
+  const coreSteps = (isRough ? roughCoreFactor : coreFactor) * Math.min(stepsMax, defaultStepsMax);
+  const core = outcome.kind === 'broken' ? findCore(machine, spans, answered, outcome.explained, coreSteps) : [];
+  onSteps?.(machine.steps);
   if (outcome.kind !== 'broken') return outcome;
-  const coreSteps = coreFactor * Math.min(stepsMax, defaultStepsMax);
-  const core = findCore(machine, spans, answered, outcome.explained, coreSteps);
   return { kind: 'broken', core: core.sort((a, b) => a.calledAt - b.calledAt).map((span) => span.index) };
 }

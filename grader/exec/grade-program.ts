@@ -20,9 +20,10 @@ import type { SourcePositions } from '../sandbox/engine.ts';
 import { sharedParser } from '../sandbox/javascript/parser.ts';
 import { defaultLimits } from '../sandbox/limits.ts';
 import type { Outcome } from '../sandbox/outcome.ts';
+import { cutShort } from '../sandbox/processes/cut-short.ts';
 import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
 import { BrokenKata, kataScriptOf } from '../kata-script.ts';
-import { defaultTimeouts } from './protocol.ts';
+import { defaultTimeouts, type Timeouts } from './protocol.ts';
 import { enterRealm } from './realm.ts';
 import { type TaskResult, type RunTask, type TaskRunnerOptions, withTaskRunner } from './task-runner.ts';
 import { loadStatics } from './statics.ts';
@@ -72,9 +73,8 @@ async function judged(request: ProgramRequest, options: Options): Promise<Progra
   const seed = request.seed ?? replay?.seed ?? seedOf(suite, command);
   const job = statics.jobFor({ kind: 'grade', schedules, budgeted: request.schedules === undefined, replay });
 
-  const finished = await withTaskRunner({ ...options, kata: kata.slug, command, timeouts }, (runTask) =>
-    judgeSteadily(runTask, { script, seed, job }),
-  );
+  const running = { ...options, kata: kata.slug, command, timeouts };
+  const finished = await withTaskRunner(running, (runTask) => judgeSteadily(runTask, { script, seed, job }, timeouts));
   let ending: Ending;
   if (finished.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(finished, timeouts) };
   else if (finished.result.kind === 'kata-error') throw blame(finished.result);
@@ -112,12 +112,23 @@ async function judged(request: ProgramRequest, options: Options): Promise<Progra
 async function judgeSteadily(
   runTask: RunTask,
   task: { script: JudgeScript; seed: number; job: Job },
+  timeouts: Timeouts,
 ): Promise<TaskResult<Outcome>> {
-  const finished = await runTask('judge', task);
+  const finished = keepingVerdict(await runTask('judge', task), timeouts);
   if (finished.kind === 'trouble' && finished.trouble.kind !== 'extra') return finished;
   if (finished.kind === 'result' && finished.result.kind === 'kata-error') return finished;
   const found = await (finished.kind === 'trouble' ? findExtra(runTask) : findUnsteadiness(runTask));
   return found ? { ...found, kind: 'trouble' } : finished;
+}
+
+/** A line too many shifts all later ones to other events, so no verdict survives that. */
+function keepingVerdict(finished: TaskResult<Outcome>, timeouts: Timeouts): TaskResult<Outcome> {
+  const { settled, exit } = finished;
+  if (!settled || (finished.kind === 'trouble' && finished.trouble.kind === 'extra')) return finished;
+  const ended: Outcome =
+    finished.kind === 'result' ? finished.result : { kind: 'crashed', error: troubleText(finished, timeouts) };
+  const kept = cutShort(settled, ended);
+  return kept ? { kind: 'result', result: kept, exit } : finished;
 }
 
 /** A line is the program's own word. A function is named after the event that stands for it: `start()` is `boot`. */

@@ -1,12 +1,14 @@
 /** Runs tasks in the judge's thread, and starts the program afresh for each. The main thread enforces the timeouts. */
 import { on } from 'node:events';
 import { Worker } from 'node:worker_threads';
+import type { Settled } from '../sandbox/processes/cut-short.ts';
 import { cells } from './link.ts';
 import { type ProcessExit, type Running, startProcess } from './process.ts';
 import type { Timeouts } from './protocol.ts';
 import type { TaskAnswer, Reply, Tasks } from './tasks.ts';
 
-export type TaskResult<Result> = TaskAnswer<Result> & { exit: ProcessExit };
+/** `settled` is the verdict that the judge had reached on its way, if any. */
+export type TaskResult<Result> = TaskAnswer<Result> & { exit: ProcessExit; settled?: Settled | undefined };
 
 export type RunTask = <Name extends keyof Tasks>(
   name: Name,
@@ -34,11 +36,13 @@ export async function withTaskRunner<T>(options: TaskRunnerOptions, use: (runTas
   const thread = new Worker(new URL('./thread/main.ts', import.meta.url));
   // Throws if the thread fails, even between two tasks.
   const replies = on(thread, 'message');
-  const answer = async (): Promise<TaskAnswer<unknown>> => {
+  const answer = async (): Promise<TaskAnswer<unknown> & { settled: Settled | undefined }> => {
+    let settled: Settled | undefined;
     for (;;) {
       const [reply] = (await replies.next()).value as [Reply];
-      if (reply.kind !== 'progress') return reply;
-      onProgress?.(reply);
+      if (reply.kind === 'progress') onProgress?.(reply);
+      else if (reply.kind === 'settled') settled = { ...settled, ...reply };
+      else return { ...reply, settled };
     }
   };
   const runTask = async (name: keyof Tasks, task: unknown): Promise<TaskResult<unknown>> => {

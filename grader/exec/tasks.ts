@@ -2,6 +2,7 @@
 import type { JudgeScript } from '../sandbox/bundle.ts';
 import type { Job } from '../sandbox/child-protocol.ts';
 import type { Outcome } from '../sandbox/outcome.ts';
+import type { Settled } from '../sandbox/processes/cut-short.ts';
 import type { Link } from './link.ts';
 import type { Trouble } from './protocol.ts';
 
@@ -35,4 +36,4 @@ export type Request = {
 
 export type TaskAnswer<Result> = { kind: 'result'; result: Result } | { kind: 'trouble'; trouble: Trouble };
 
-export type Reply = TaskAnswer<unknown> | { kind: 'progress'; schedules: number; of: number };
+export type Reply = TaskAnswer<unknown> | Settled | { kind: 'progress'; schedules: number; of: number };

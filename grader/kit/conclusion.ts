@@ -7,7 +7,16 @@ import type { RuleResult } from '#contract/verdict/verdict.ts';
 import { violationsShown, violationWithoutExecution } from '#contract/verdict/violations.ts';
 import type { Steps } from '../check/steps.ts';
 import type { Broken } from './counterexample/breaches.ts';
-import { crashOf, endOf, violationOf, located, type Shrinking, type Told } from './counterexample/counterexample.ts';
+import {
+  crashAsFound,
+  crashOf,
+  endOf,
+  violationIn,
+  violationOf,
+  located,
+  type Shrinking,
+  type Told,
+} from './counterexample/counterexample.ts';
 import { hiddenByDate, missingBehind } from './missing-facility.ts';
 import { type First, firstShown, noSample, sampleOf } from './sample.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
@@ -74,6 +83,22 @@ export function* conclusionOf(options: Concluding, found: Found): Steps<SessionR
   return { ...tally, ...result, ...(result.kind === 'explored' ? yield* evidenceOf(options) : {}) };
 }
 
+/** The result of a program that has failed, without any further execution. It shows the first breach, unshrunk. */
+export function provisionalResult(options: Concluding, found: Found): SessionResult {
+  const { tally, failures, crashed } = found;
+  if (crashed) return { kind: 'crashed', ...crashAsFound(crashed, crashed.crash), ...tally };
+  const broken = brokenRules(options, found);
+  const lead = chooseLead(broken, options.stages);
+  const violations = broken
+    .filter((rule) => rule === lead || rule.invariant === options.replay?.invariant)
+    .map((rule): LocatedViolation => {
+      const breaches = failures.get(rule.invariant)!;
+      const violation = violationIn(breaches.first, rule.invariant, breaches, rule.bonus);
+      return { ...violation, ...rule, ...(rule === lead && { lead: true }) };
+    });
+  return { ...tally, kind: 'explored', violations, sample: noSample, bonus: [] };
+}
+
 /** A rule that broke for want of a facility has had no fair test. */
 const unaccused = (tally: Found['tally']): Found['tally'] => ({
   ...tally,
@@ -97,16 +122,22 @@ function* judged(options: Concluding, found: Found, failed: boolean) {
   return { kind: 'explored' as const, violations, rules, sample, bonus };
 }
 
-/** The worst broken rules, bonuses last. The lead and every harm are among them, even from far down the list. */
-function* shownViolations(options: Concluding, { tally, failures }: Found): Steps<LocatedViolation[]> {
-  const { harms, stages, replay, effort = 1 } = options;
-  const broken = tally.rules
+/** Worst first, and bonuses last. */
+function brokenRules({ harms, stages, replay }: Concluding, { tally, failures }: Found) {
+  return tally.rules
     .filter(({ id }) => failures.has(id))
     .toSorted((a, b) => Number(a.bonus) - Number(b.bonus))
     .map(({ id, bonus }) => {
       const stage = bonus || replay ? undefined : stages[failures.get(id)!.stage]?.id;
       return { invariant: id, bonus, ...(harms.has(id) && { harm: true as const }), ...(stage && { stage }) };
     });
+}
+
+/** The worst broken rules. The lead and every harm are among them, even from far down the list. */
+function* shownViolations(options: Concluding, found: Found): Steps<LocatedViolation[]> {
+  const { stages, replay, effort = 1 } = options;
+  const { failures } = found;
+  const broken = brokenRules(options, found);
   const lead = chooseLead(broken, stages);
   const ids = broken.map(({ invariant }) => invariant);
   const worst = firstWith(replay?.invariant, ids, effort * violationsShown);

@@ -10,11 +10,13 @@ import type {
   Exploration,
   Explored,
   JudgeSession,
+  KeepResult,
   SessionResult,
+  SessionStage,
 } from '#contract/judge/judge-session.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
 import { atOnce, type Steps } from '../check/steps.ts';
-import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
+import { type Concluding, conclusionOf, type Found, provisionalResult } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { stageBehindCrash } from './crash-stage.ts';
 import { eventBudget, seededMin } from './event-limits.ts';
@@ -23,7 +25,8 @@ import { repeatSheet } from './repeats.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import type { First } from './sample.ts';
-import { playOnce } from './scenario/playing.ts';
+import { playOnce, unlessSuiteFails } from './scenario/playing.ts';
+import type { Outcome } from './scenario/scenario.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { stageOf, type StageSheet, stageSheet } from './stages.ts';
 import { checkNextStep } from './step-checks.ts';
@@ -38,6 +41,8 @@ export interface SessionOptions extends Concluding, Exploration {
   ceiling: number;
   eventsAfterFailure: number;
   isSeededOnly?: boolean | undefined;
+  /** See `Suite.open`. */
+  keep?: KeepResult | undefined;
 }
 
 /**
@@ -52,6 +57,10 @@ const schedulesAfterFailure = 100;
 const belowFailure = { playedMax: 0.5, drawnMax: 5 };
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
+
+/** A stage has not earned its points while it still has schedules to meet. */
+const unproven = (stage: SessionStage): SessionStage =>
+  stage.outcome === 'held' ? { ...stage, outcome: 'not-reached' } : stage;
 
 /** Opens a session, which does not run the program until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
@@ -134,7 +143,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       explored += 1;
       return staging.note(scheduled.play, new Map());
     }
-    const { broken, observed } = yield* playAndNote(scheduled, staging);
+    const { broken, observed, isUnjudged } = yield* playAndNote(scheduled, staging);
+    if (isUnjudged) staging.noteUnjudged(scheduled.play);
     if (broken.length > 0 && observed && !replayed) yield* tryEarlierStages(scheduled, observed, staging);
     if (broken.length === 0 || reached || replayed || stageOf(stages, scheduled.play) >= staging.firstBroken()) return;
     const plainer = yield* maskedBreach(options, scheduled, Math.min(...broken), staging);
@@ -152,10 +162,13 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   function* playAndNote(
     { play, seed }: Scheduled,
     staging: StageSheet,
-  ): Steps<{ broken: number[]; observed?: unknown }> {
+  ): Steps<{ broken: number[]; observed?: unknown; isUnjudged?: true }> {
     const before = log.events;
-    const outcome = yield* playOnce(options, play, seed, log);
+    const brokenBefore = staging.firstBroken();
+    const playing = playOnce(options, play, seed, log);
+    const outcome = yield* brokenBefore === Infinity ? playing : unlessSuiteFails(playing);
     explored += 1;
+    if (!outcome) return { broken: [], isUnjudged: true };
     const played = log.events - before;
     if (busiest === undefined || played > busiest.events) busiest = { play, seed, events: played };
     if (outcome.kind === 'crashed' && outcome.crash instanceof Overrun) {
@@ -166,15 +179,21 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (next <= compulsory && log.events > ceiling) reached = { ceiling, per: 'verdict', busiest };
     sheet.note(outcome);
     if (next <= directed) repeats.note(play, outcome);
-    const brokenBefore = staging.firstBroken();
     if (outcome.kind === 'played') staging.note(play, outcome.findings);
     else if (replayed || stageOf(stages, play) >= brokenBefore) staging.noteCrash(play);
     else staging.noteCrash(play, yield* stageBehindCrash(options, { play, seed }));
     // The verdict is about the first broken stage. Within one stage, a crash after a broken rule is probably its
     // consequence, and says less.
-    if (staging.firstBroken() < brokenBefore)
-      crashed = outcome.kind === 'crashed' ? { play, seed, crash: outcome.crash } : undefined;
+    const isNewVerdict = staging.firstBroken() < brokenBefore;
+    if (isNewVerdict) crashed = outcome.kind === 'crashed' ? { play, seed, crash: outcome.crash } : undefined;
+    if (outcome.kind === 'played') noteBreaches({ play, seed }, outcome, played);
+    if (isNewVerdict) yield* keepProvisional(staging.results().map(unproven));
     if (outcome.kind === 'crashed') return { broken: [Infinity], observed: outcome.crash.observed };
+    return { broken: staging.brokenBy(play, outcome.findings), observed: outcome.observed };
+  }
+
+  /** `played` is the execution's number of events. */
+  function noteBreaches({ play, seed }: Scheduled, outcome: Outcome & { kind: 'played' }, played: number): void {
     if (explored === 1) first = { play, seed, trace: outcome.trace() };
     for (const [id, finding] of outcome.findings) {
       const stage = stageOf(stages, play, id, finding);
@@ -187,7 +206,22 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       firstFailure = next;
       eventsAtFailure = log.events;
     }
-    return { broken: staging.brokenBy(play, outcome.findings), observed: outcome.observed };
+  }
+
+  function foundSoFar(staged: SessionStage[]): Found {
+    const logged = { events: log.events, traceHash: log.hash(), coverage: log.coverage() };
+    const tally = {
+      schedules: explored,
+      ...logged,
+      rules: sheet.results(),
+      ...(staged.length > 0 && { stages: staged }),
+    };
+    return { tally, failures, crashed, first };
+  }
+
+  /** Only counts decide when this is called, so the verdict does not depend on where a clock later stops the job. */
+  function* keepProvisional(staged: SessionStage[]): Steps<void> {
+    if (options.keep) yield* options.keep(provisionalResult(options, foundSoFar(staged)));
   }
 
   const session = {
@@ -206,17 +240,11 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     },
     *concluding(): Steps<SessionResult> {
       const staged = (yield* begun()).staging.results();
-      const logged = { events: log.events, traceHash: log.hash(), coverage: log.coverage() };
-      const tally = {
-        schedules: explored,
-        ...logged,
-        rules: sheet.results(),
-        ...(staged.length > 0 && { stages: staged }),
-      };
+      const found = foundSoFar(staged);
+      if (firstFailure !== undefined || crashed) yield* keepProvisional(staged);
       // A broken rule or a crash tells the learner more than a ceiling does.
-      if (reached && firstFailure === undefined && !crashed)
-        return { ...tally, ...(yield* tooManyEvents(options, reached)) };
-      return (concluded = yield* conclusionOf(options, { tally, failures, crashed, first }));
+      else if (reached) return { ...found.tally, ...(yield* tooManyEvents(options, reached)) };
+      return (concluded = yield* conclusionOf(options, found));
     },
     *checking(): Steps<CheckedSteps> {
       return (checked = concluded ? yield* checkNextStep(options, concluded, checked.steps) : { finished: true });

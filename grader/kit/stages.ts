@@ -77,6 +77,8 @@ export interface StageSheet {
   note(play: Play, findings: ReadonlyMap<string, Finding>): void;
   /** `stage` is an id, if the crash belongs to a later stage than its schedule. */
   noteCrash(play: Play, stage?: string): void;
+  /** Records a schedule that could not be judged, so that its stage does not hold. */
+  noteUnjudged(play: Play): void;
   /** The index of the first broken stage, or Infinity. */
   firstBroken(): number;
   results(): SessionStage[];
@@ -116,6 +118,7 @@ export function stageSheet(
       waiting.delete(play);
       broken.add(stageOf(stages, play, '', { stage }));
     },
+    noteUnjudged: (play) => void waiting.add(play),
     firstBroken: () => Math.min(...broken),
     results() {
       const untried = new Set([...waiting].map((play) => stageOf(stages, play)));

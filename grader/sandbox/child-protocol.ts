@@ -38,12 +38,18 @@ export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessReq
 
 export type ChildReply =
   | { kind: 'progress'; schedules: number; of: number }
-  /** The job has got on, so the time limit for one execution starts again. `events`: all of the job's so far. */
-  | { kind: 'pulse'; events: number }
+  /**
+   * The job has got on, so the time limit for one execution starts again. `events`: all of the job's so far.
+   * `suiteMs`: the CPU time so far in a folder kata's suite, which does not count against the submission's total.
+   */
+  | { kind: 'pulse'; events: number; suiteMs: number }
   /** A folder kata's suite begins or ends a call. */
   | { kind: 'turn'; isSuites: boolean }
-  /** The verdict is settled, and a step's check begins. Only the first such reply has the `outcome`. */
-  | { kind: 'settled'; steps: LocatedSteps; outcome?: Outcome }
+  /**
+   * The verdict if the job ends abruptly from here on: see cut-short.ts. With `steps` it is final, and a step's check
+   * begins. Only the first of those replies has the `outcome`.
+   */
+  | { kind: 'settled'; steps?: LocatedSteps; outcome?: Outcome }
   | { kind: 'loaded'; description: SuiteDescription }
   | { kind: 'judged'; outcome: Outcome }
   | WarmReply

@@ -31,6 +31,8 @@ export type Ending = Without<Verdict | RunReport, keyof Provenance | keyof Stage
 export const tooDeep = 'Your code is nested too deeply or is too complex to parse.';
 
 const errorUnitsMax = 500;
+/** A remark may quote an error. */
+const remarkUnitsMax = 1_000;
 /** The realm has already cut each event's output to half of this. */
 const eventConsoleUnitsMax = 4_000;
 
@@ -38,7 +40,17 @@ const eventConsoleUnitsMax = 4_000;
 export function endingOf(outcome: Outcome, positions: SourcePositions, limits: Limits): Ending {
   switch (outcome.kind) {
     case 'explored': {
-      const { kind: _, remarks, texts: __, sample, bonus, violations: located, steps, ...counts } = outcome;
+      const {
+        kind: _,
+        remarks,
+        texts: __,
+        suiteUse: ___,
+        sample,
+        bonus,
+        violations: located,
+        steps,
+        ...counts
+      } = outcome;
       const tally = { ...counts, ...stepsIn(steps, positions) };
       const violations = located.map((violation) => inOwnLines(violation, positions));
       return violations.some((violation) => !violation.bonus)
@@ -87,7 +99,12 @@ function lineOf(position: Partial<Position>, positions: SourcePositions): { line
 
 function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: SourcePositions): { remarks?: Remark[] } {
   if (!remarks?.length) return {};
-  return { remarks: remarks.map((remark) => ({ message: remark.message, ...lineOf(remark, positions) })) };
+  return {
+    remarks: remarks.map((remark) => ({
+      message: printable(positions.rewrite(remark.message), remarkUnitsMax),
+      ...lineOf(remark, positions),
+    })),
+  };
 }
 
 function stepsIn(steps: LocatedSteps | undefined, positions: SourcePositions): { steps?: StepChecks } {

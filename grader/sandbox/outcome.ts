@@ -38,6 +38,16 @@ interface Observations {
   texts?: Record<string, string>;
   /** What the submission printed. Added by the sandbox process after a run. */
   console?: string;
+  /** Added by the sandbox process to the outcome of a folder kata's session. */
+  suiteUse?: SuiteUse | undefined;
+}
+
+/** How a folder kata's suite fared in a job that has a verdict. */
+export interface SuiteUse {
+  /** How close it came to a limit on its time, which is 1. */
+  share: number;
+  /** Its first failure, after the submission had failed. The position is in the suite's generated code. */
+  failure?: CrashSite | undefined;
 }
 
 /** A submission exceeded a limit. Every layer reports it in this shape. */

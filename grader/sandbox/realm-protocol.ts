@@ -33,6 +33,8 @@ export type RealmCommand =
   /** Explores `count` more of the session's `schedules`. */
   | ({ kind: 'explore'; seed: number; count: number } & Exploration)
   | { kind: 'conclude' }
+  /** Goes on with the command that the realm interrupted with `provisional`. */
+  | { kind: 'resume' }
   | { kind: 'check-step' }
   | { kind: 'run'; seed: number }
   /** Only in a browser. */
@@ -55,6 +57,8 @@ export type RealmReply =
   /** `texts`: the values of the string exports, for static checks. */
   | { kind: 'opened'; texts: Record<string, string> }
   | { kind: 'advanced'; schedules: number; finished: boolean }
+  /** See `Suite.open`. */
+  | { kind: 'provisional'; outcome: Outcome }
   | ({ kind: 'checked' } & CheckedSteps)
   | { kind: 'missed'; missed: Missed[] }
   | { kind: 'printed'; text: string }

@@ -5,7 +5,7 @@ import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import type { ReportLine } from '#contract/folder/task.ts';
-import type { GradeRequest } from '#contract/judge/request.ts';
+import type { GradeRequest, OnSuiteReport } from '#contract/judge/request.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { addVersion } from '#domain/kata/add-version.ts';
@@ -57,13 +57,13 @@ async function judgePrograms(
   let stepsDone = 0;
   let usedMs = 0;
 
-  async function grade(request: GradeRequest): Promise<Verdict> {
+  async function grade(request: GradeRequest, _: undefined, onSuiteReport: OnSuiteReport): Promise<Verdict> {
     if (usedMs > cpuMsMax)
       throw new FolderError(
         `The check has used its ${cpuMsMax / minuteMs} minutes of CPU time. Keep fewer solutions and mutants, or make them faster.`,
       );
     await takeTurn({ stepsDone, steps, lines });
-    const { result, cpuMs } = await billed(() => ofKata.grade(request));
+    const { result, cpuMs } = await billed(() => ofKata.grade(request, undefined, onSuiteReport));
     usedMs += cpuMs;
     if (result.kind === 'internal-error' && !result.kataError) throw new Error(`the judge failed with ${result.id}`);
     return result;

@@ -3,7 +3,7 @@ import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { judgedFolder } from '#content/kata-files/judged-folder.ts';
 import { type Job, jobChannel } from '#contract/job/queue.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { KataFailure, Verdict } from '#contract/verdict/verdict.ts';
 import { versionFor } from '#domain/kata/own-rows.ts';
 import { oncePerVersion } from '#domain/kata/read-version.ts';
 import { neutralFailure } from '#grader/job.ts';
@@ -52,18 +52,27 @@ const readJudged = oncePerVersion((files, slug) => {
 export async function judgeOfVersion(kata: string, version: number, { database, judge }: Judging): Promise<KataJudge> {
   const { grade, run, inspect } = judge.on(await readJudged(database, kata, version));
 
-  async function forLearners<Result extends Verdict | RunReport>(result: Result): Promise<Result> {
-    const failure = result.kind === 'internal-error' && result.kataError;
-    if (!failure) return result;
+  async function warnStaff(failure: KataFailure): Promise<void> {
     await database.$executeRaw`
       update "KataVersion" v set failure = ${JSON.stringify(failure)}::jsonb from "OwnKata" k
       where v.kata = ${kata} and v.number = ${version}::int and v.failure is null and k.slug = v.kata
       returning pg_notify(${jobChannel}, json_build_object('kind', 'cohort', 'id', k."cohortId")::text)::text`;
+  }
+
+  async function forLearners<Result extends Verdict | RunReport>(result: Result): Promise<Result> {
+    const failure = result.kind === 'internal-error' && result.kataError;
+    if (!failure) return result;
+    await warnStaff(failure);
     return { ...result, kataError: neutralFailure };
   }
 
   return {
-    grade: async (request, onProgress) => forLearners({ ...(await grade(request, onProgress)), version }),
+    async grade(request, onProgress) {
+      let lateFailure: KataFailure | undefined;
+      const verdict = await grade(request, onProgress, ({ failure }) => (lateFailure = failure));
+      if (lateFailure) await warnStaff(lateFailure);
+      return forLearners({ ...verdict, version });
+    },
     run: async (request) => forLearners(await run(request)),
     inspect,
   };

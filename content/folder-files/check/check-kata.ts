@@ -1,6 +1,6 @@
 /** Finds out whether a kata is fit to set, by judging its solutions, its starter and its mutants. */
 import { checksPart, schedulesPerCheck } from '#contract/folder/steps.ts';
-import type { GradeRequest } from '#contract/judge/request.ts';
+import type { GradeRequest, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
 import { rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
@@ -9,7 +9,7 @@ import type { WholeKata } from '../parse-folder.ts';
 import type { Mutant, Program } from '../parse-mutants.ts';
 
 interface Grading {
-  grade(request: GradeRequest): Promise<Verdict>;
+  grade(request: GradeRequest, onProgress: undefined, onSuiteReport: OnSuiteReport): Promise<Verdict>;
 }
 
 /** How many seeds a check plays, unless its author asks for another number. */
@@ -25,6 +25,8 @@ export interface Finding {
   verdicts: Verdict[];
   /** The verdicts that this program should not have got. */
   wrong: Verdict[];
+  /** One for each verdict that a session reached. */
+  suiteReports: SuiteReport[];
   /** Set if a solution passes the kata, and its wrong verdict is about the checks of the steps. */
   part?: typeof checksPart;
 }
@@ -73,11 +75,12 @@ export async function tryProgram(
   judge: Grading,
   { seeds, onTrial }: CheckOptions,
 ): Promise<Finding> {
-  const finding: Finding = { role, program, verdicts: [], wrong: [] };
+  const finding: Finding = { role, program, verdicts: [], wrong: [], suiteReports: [] };
+  const grade = (asked: GradeRequest) => judge.grade(asked, undefined, (one) => finding.suiteReports.push(one));
   const request = { kata: description.slug, language: program.language, source: program.source };
   for (let seed = 1; seed <= (role === 'starter' ? 1 : seeds); seed++) {
     onTrial?.(program, seed);
-    const verdict = await judge.grade({ ...request, seed });
+    const verdict = await grade({ ...request, seed });
     finding.verdicts.push(verdict);
     if (isRight(finding, verdict)) continue;
     finding.wrong.push(verdict);
@@ -86,7 +89,7 @@ export async function tryProgram(
   }
   if (role !== 'solution' || finding.wrong.length > 0 || checks.length === 0) return finding;
   const schedules = checks.length * schedulesPerCheck;
-  const verdict = await judge.grade({ ...request, part: checksPart, seed: 1, schedules });
+  const verdict = await grade({ ...request, part: checksPart, seed: 1, schedules });
   return verdict.kind === 'passed' ? finding : { ...finding, wrong: [verdict], part: checksPart };
 }
 

@@ -5,7 +5,7 @@ import { printableLine } from '#contract/text/sanitise.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { KataFailure, Verdict } from '#contract/verdict/verdict.ts';
 import { mishapWords } from '../../words/mishap.ts';
 import { brokenRules, earnsStage, type Finding, type Report, type Role } from './check-kata.ts';
 
@@ -35,8 +35,11 @@ function success({ role, program, verdicts }: Finding): string {
 
 function errorLines(name: string, { kataError, id }: Extract<Verdict, { kind: 'internal-error' }>): string[] {
   if (!kataError) return [`${name} has no verdict, because the judge failed. Reference: ${id}.`];
-  return [`suite.ts fails${kataError.line ? ` at line ${kataError.line}` : ''}: ${printableLine(kataError.message)}`];
+  return [suiteFailure(kataError)];
 }
+
+const suiteFailure = ({ line, message }: KataFailure): string =>
+  `suite.ts fails${line ? ` at line ${line}` : ''}: ${printableLine(message)}`;
 
 function failureLines(name: string, { role, program, verdicts, wrong, part }: Finding, verdict: Verdict): string[] {
   if (part) {
@@ -82,8 +85,34 @@ function whatHappened(verdict: Verdict): string {
 export const noteLine = (text: string): ReportLine => ({ mark: 'note', text, details: [] });
 
 /** What follows the findings. */
-export const closingNotes = ({ unbrokenRules }: Report): ReportLine[] =>
-  unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`));
+export const closingNotes = ({ findings, unbrokenRules }: Report): ReportLine[] => [
+  ...unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`)),
+  ...slownessNotes(findings),
+  ...lateFailureNotes(findings),
+];
+
+/** The machine that judges learners may be twice as slow as the one that checks. */
+const warningShare = 0.5;
+
+/** Only the solutions count, because the suite gets more time once a program has failed. */
+function slownessNotes(findings: readonly Finding[]): ReportLine[] {
+  const reports = findings.flatMap(({ role, wrong, suiteReports }) =>
+    role === 'solution' && wrong.length === 0 ? suiteReports : [],
+  );
+  const share = Math.max(0, ...reports.map((report) => report.share));
+  if (share < warningShare) return [];
+  const text = `The suite is slow: it used ${Math.min(100, Math.round(100 * share))}% of its allowance of CPU time.`;
+  const advice = 'On a slower machine it may run out, and learners would get no verdict. Make its rules faster.';
+  return [{ ...noteLine(text), details: [advice] }];
+}
+
+function lateFailureNotes(findings: readonly Finding[]): ReportLine[] {
+  const failure = findings.flatMap(({ suiteReports }) => suiteReports).find((report) => report.failure)?.failure;
+  if (!failure) return [];
+  const advice =
+    'The program had already failed, so its verdict stands. Mend the suite, or it may fail on a learner’s right program.';
+  return [{ ...noteLine(suiteFailure(failure)), details: [advice] }];
+}
 
 export const uncheckedLine = (files: readonly string[], why: string): ReportLine =>
   noteLine(`Not checked: ${printableLine(files.join(', '))}. ${why}`);

@@ -30,7 +30,8 @@ async function carryOut({ name, task, kata, link }: Request): Promise<unknown> {
     async (command: RealmCommand, submission?: Transport) => realm(command, submission),
     transport,
     { ...task, limits: defaultLimits },
-    (progress) => progress.kind === 'progress' && reply(progress),
+    (news) => (news.kind === 'progress' || news.kind === 'settled') && reply(news),
+    isolate,
   ).finally(() => isolate?.dispose());
   transport.finish();
   return outcome;

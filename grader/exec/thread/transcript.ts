@@ -34,6 +34,11 @@ export class Transcript {
     this.#size += text.length + lineOverhead;
   }
 
+  /** Leaves out the current execution, which the program did not finish and a replay would not finish either. */
+  dropPage(): void {
+    this.#lines.length = 0;
+  }
+
   /** Another execution begins. */
   turnPage(): void {
     if (this.#lines.length === 0) return;

@@ -76,6 +76,7 @@ export function createTransport(wire: Wire, transcript: Transcript): LineTranspo
             error ??= exchange(life, event, listener);
           } catch (thrown) {
             error = failure = { thrown };
+            if (!(thrown instanceof Troubled && thrown.trouble.kind === 'extra')) transcript.dropPage();
           }
           if (error) throw error.thrown;
         },

@@ -5,8 +5,9 @@ import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import { type Failing, shrink } from '#grader/check/shrink.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { mayBeObserved, playedClosely, playOnce } from '../scenario/playing.ts';
+import { mayBeObserved, playedClosely, playOnce, unlessSuiteFails } from '../scenario/playing.ts';
 import type { Play, Shown } from '../scenario/scenario.ts';
+import type { Scheduled } from '../scenario/schedules.ts';
 import { tallyLog } from '../world/log.ts';
 import type { Crash, Subject } from '../world/subject.ts';
 import { extents } from '../world/variables.ts';
@@ -51,9 +52,9 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
   function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
     if (shrinking.stageOf(play) > broken.stage) return undefined;
     const before = budget.log.events;
-    const outcome = yield* playOnce(shrinking, play, seed, budget.log, rule);
-    const finding = outcome.kind === 'played' ? outcome.findings.get(rule) : undefined;
-    if (outcome.kind !== 'played' || finding === undefined) return undefined;
+    const outcome = yield* unlessSuiteFails(playOnce(shrinking, play, seed, budget.log, rule));
+    const finding = outcome?.kind === 'played' ? outcome.findings.get(rule) : undefined;
+    if (outcome?.kind !== 'played' || finding === undefined) return undefined;
     if (shrinking.stageOf(play, rule, finding) > broken.stage) return undefined;
     const events = outcome.told(finding)?.length ?? budget.log.events - before;
     return { schedule: play, seed, shows: finding, observed: outcome.observed, events };
@@ -78,7 +79,12 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
   // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an
   // unknown source of randomness, such as the stack's depth. In that case, show the breach as it was found.
   const last = (best && (yield* again(shrinking, rule, best))) ?? null;
-  const { seed, play, ...seen } = last ?? broken.first;
+  return { violation: violationIn(last ?? broken.first, rule, broken, bonus), last };
+}
+
+/** Reports one execution's breach as it is, and plays nothing. */
+export function violationIn(shown: Broken['first'], rule: string, broken: Broken, bonus: boolean): Violation {
+  const { seed, play, ...seen } = shown;
   const { picture, cause } = pictureOf(seen);
   const { headline, message } = seen.finding;
   const counterexample = {
@@ -87,7 +93,7 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
     ...picture,
     shrunkFrom: broken.first.trace.events.length,
   };
-  return { violation: { invariant: rule, bonus, headline, message, ...(cause && { cause }), counterexample }, last };
+  return { invariant: rule, bonus, headline, message, ...(cause && { cause }), counterexample };
 }
 
 /**
@@ -140,8 +146,8 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   function* attempt(candidate: Play): Steps<Smaller<Crash> | undefined> {
     if (shrinking.stageOf(candidate) > stage) return undefined;
     const before = budget.log.events;
-    const outcome = yield* playOnce(shrinking, candidate, seed, budget.log);
-    if (outcome.kind !== 'crashed') return undefined;
+    const outcome = yield* unlessSuiteFails(playOnce(shrinking, candidate, seed, budget.log));
+    if (outcome?.kind !== 'crashed') return undefined;
     const shows = outcome.crash;
     if (shows.message !== crash.message || shows.line !== crash.line) return undefined;
     return { schedule: candidate, seed, shows, observed: shows.observed, events: budget.log.events - before };
@@ -162,10 +168,19 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   const trace = withDetails(shown, again?.trace && endOf(again.trace), shrinking.program, extents.full);
   // Behind the program protocol, a call has a line only while it is observed.
   const at = line === undefined && again?.message === error ? again : smallest.shows;
+  return { error, line: at.line, column: at.column, counterexample: endingIn(crash, scheduled, trace) };
+}
+
+/** Reports a crash as it was found, and plays nothing. */
+export function crashAsFound(scheduled: Scheduled, crash: Crash): CrashedAs {
+  const { message: error, line, column, trace } = crash;
+  if (!trace || trace.events.length === 0) return { error, line, column };
+  return { error, line, column, counterexample: endingIn(crash, scheduled, endOf(trace)) };
+}
+
+function endingIn(crash: Crash, { play, seed }: Scheduled, trace: Trace): Counterexample {
   const last = trace.events.length - 1;
-  const schedule = smallest.schedule.asData();
-  const counterexample = { seed, schedule, violatedAt: last, causes: [last], shrunkFrom: lengthOf(crash), trace };
-  return { error, line: at.line, column: at.column, counterexample };
+  return { seed, schedule: play.asData(), violatedAt: last, causes: [last], shrunkFrom: lengthOf(crash), trace };
 }
 
 /** The last events of a trace, as many as a verdict has room for, without the timers that changed nothing. */

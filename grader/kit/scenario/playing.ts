@@ -1,5 +1,6 @@
 /** Plays one schedule, normally or under observation. */
 import type { Origins } from '#contract/judge/judge-session.ts';
+import { KataError } from '#contract/judge/suite-link.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { inspecting, type Played } from '../world/inspecting.ts';
@@ -21,6 +22,16 @@ export function playOnce(
   program.reseed(play.programSeed ?? seed);
   subject.meter.begin();
   return play.attempt(subject, log, only);
+}
+
+/** Undefined if a folder kata's own suite fails on this execution. Use it only once the program has failed. */
+export function* unlessSuiteFails(playing: Steps<Outcome>): Steps<Outcome | undefined> {
+  try {
+    return yield* playing;
+  } catch (thrown) {
+    if (KataError.is(thrown)) return undefined;
+    throw thrown;
+  }
 }
 
 /**

@@ -57,9 +57,10 @@ export interface Plan<Schedule, Observed> {
   programSeed?(schedule: Schedule): number | undefined;
   /**
    * Plays one schedule. It must touch the program only through the subject, and throw nothing but a `Crash`. For an
-   * asynchronous program it is a generator that yields whenever the program's microtasks must run.
+   * asynchronous program it is a generator that yields whenever the program's microtasks must run. `only` is the
+   * rule whose counterexample is being shrunk, if any.
    */
-  play(schedule: Schedule, subject: Subject, log: Log): Observed | Steps<Observed>;
+  play(schedule: Schedule, subject: Subject, log: Log, only?: string): Observed | Steps<Observed>;
   rules: readonly Rule<Observed>[];
   /**
    * If the scenario observes the answer of only one of the program's functions, returns that function. It is blamed for
@@ -208,7 +209,7 @@ function* attempt<Schedule, Observed>(
 ): Steps<Outcome> {
   let observed: Observed;
   try {
-    const played = plan.play(schedule, subject, log);
+    const played = plan.play(schedule, subject, log, only);
     observed = isSteps(played) ? yield* played : played;
   } catch (error) {
     if (error instanceof Crash) return { kind: 'crashed', crash: error };

@@ -5,6 +5,7 @@ import type { ChildReply, Job, JudgeRequest } from '../child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
 import { withoutVariables } from '../own-variables.ts';
 import type { RealmCommand, RealmReply } from '../realm-protocol.ts';
+import type { SuiteIsolate } from './suite-isolate.ts';
 import { describeThrownOut } from './thrown-out.ts';
 
 /** Sends the realm a command, with the submission if the command is `open`. */
@@ -17,17 +18,29 @@ const slices = 40;
 /** More UTF-16 units than variables add to any reply: see `extents` in the kit. */
 const variablesUnitsMax = 1_000_000;
 
-/** Takes one submission from `open` to its outcome. Throws if the isolate is gone. */
+/** Takes one submission from `open` to its outcome. Throws if the isolate is gone. `suite` is a folder kata's. */
 export async function driveRealm<Submission>(
   isolate: { readonly isDisposed: boolean },
   ask: Ask<Submission>,
   module: Submission,
   { seed, limits, job }: Pick<JudgeRequest, 'seed' | 'limits' | 'job'>,
   report: (progress: ChildReply) => void,
+  suite?: SuiteIsolate,
 ): Promise<Outcome> {
   const progress = { schedules: 0 };
   const consoleUnits = job.kind === 'run' ? limits.consoleKib * 1024 : 0;
-  const play = () => (job.kind === 'run' ? ask({ kind: 'run', seed }) : grade(ask, seed, job, progress, report));
+  /** Tells the parent of each provisional verdict on the way, because only the parent outlives a limit. */
+  const askThrough: Ask<never> = async (command) => {
+    let reply = await ask(command);
+    while (reply.kind === 'provisional') {
+      suite?.allowance.extend();
+      const { outcome } = reply;
+      if (fitting(outcome, limits.answerKib * 1024)) report({ kind: 'settled', outcome });
+      reply = await ask({ kind: 'resume' });
+    }
+    return reply;
+  };
+  const play = () => (job.kind === 'run' ? ask({ kind: 'run', seed }) : grade(askThrough, seed, job, progress, report));
   const output = async () => (job.kind === 'run' ? { console: await printed(ask) } : {});
   const tooLong: Outcome = { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
   try {
@@ -37,7 +50,11 @@ export async function driveRealm<Submission>(
     const outcome = asOutcome(last);
     // Only a session that concluded has a whole tally.
     if ('traceHash' in outcome && opened.kind === 'opened') {
-      const settled = { ...outcome, texts: { ...outcome.texts, ...opened.texts } };
+      const settled = {
+        ...outcome,
+        texts: { ...outcome.texts, ...opened.texts },
+        ...(suite && { suiteUse: suite.use() }),
+      };
       if (job.kind !== 'grade' || !job.checksSteps) return settled;
       return asOutcome(fitting(await withSteps(ask, settled, report), limits.answerKib * 1024) ?? tooLong);
     }
@@ -105,6 +122,7 @@ function asOutcome(reply: RealmReply): Outcome {
     kind === 'described' ||
     kind === 'opened' ||
     kind === 'advanced' ||
+    kind === 'provisional' ||
     kind === 'checked' ||
     kind === 'missed' ||
     kind === 'printed' ||

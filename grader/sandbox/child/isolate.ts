@@ -60,8 +60,8 @@ export async function judgeInIsolate(
   report: (progress: ChildReply) => void,
 ): Promise<Outcome> {
   const isolate = isolateFor(script, request);
-  const pulse = startPulse(report);
   const suite = script.suite && openSuiteIsolate(script.suite, request.tellsTurns && turnTeller(request, report));
+  const pulse = startPulse(report, suite?.allowance);
   try {
     const { entry, compiled } = await enterWith(isolate, script, request, suite);
     if (compiled.kind === 'uncompilable') return compiled;
@@ -71,6 +71,7 @@ export async function judgeInIsolate(
       compiled.module,
       request,
       report,
+      suite,
     );
   } catch (error) {
     if (isolate.isDisposed) return { kind: 'exhausted', resource: 'memory', limit: request.limits.memoryMib };

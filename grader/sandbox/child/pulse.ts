@@ -18,7 +18,7 @@ export interface Pulse {
   stop(): void;
 }
 
-export function startPulse(report: (reply: ChildReply) => void): Pulse {
+export function startPulse(report: (reply: ChildReply) => void, suite?: { totalMs: number }): Pulse {
   const buffer = new SharedArrayBuffer(Object.keys(pulsePlaces).length * Float64Array.BYTES_PER_ELEMENT);
   const counts = new Float64Array(buffer);
   let reported = { sum: 0, at: performance.now() };
@@ -27,7 +27,7 @@ export function startPulse(report: (reply: ChildReply) => void): Pulse {
     const sum = counts[pulsePlaces.executions]! + events;
     if (sum === reported.sum || performance.now() - reported.at < pauseMs) return;
     reported = { sum, at: performance.now() };
-    report({ kind: 'pulse', events });
+    report({ kind: 'pulse', events, suiteMs: suite?.totalMs ?? 0 });
   };
   const timer = setInterval(check, pauseMs);
   return { counter: new ivm.ExternalCopy(buffer).copyInto({ release: true }), check, stop: () => clearInterval(timer) };

@@ -6,22 +6,22 @@ import ivm from 'isolated-vm';
 import type { AskSuite, SuiteReply } from '#contract/judge/suite-link.ts';
 import type { CrashSite } from '#contract/judge/judge-session.ts';
 import type { AdmittedSuite } from '../bundle.ts';
+import type { SuiteUse } from '../outcome.ts';
+import { callMs, SuiteAllowance, tooSlow } from './suite-allowance.ts';
 import { describeThrownOut } from './thrown-out.ts';
 import { programFile } from '../module-wrapper.ts';
 
 export interface SuiteIsolate {
   ask: AskSuite;
+  allowance: SuiteAllowance;
+  use(): SuiteUse;
   dispose(): void;
 }
 
 const memoryMib = 64;
-/** CPU time for one question. */
-const callMs = 1_000;
-/** CPU time for all questions. Each earns more, and so does each 1,000 characters that it has to read. */
-const allowance = { firstMs: 2_000, perCallMs: 1, perThousandUnitsMs: 0.5 };
 const answerUnitsMax = 1_000_000;
-/** A starved call gets twice the wall-clock time at each try, up to this. */
-const wallMsMax = 16_000;
+/** A call's wall-clock time at its first try. A starved call gets twice as much at each further try. */
+const wall = { firstMs: 1.25 * callMs, maxMs: 16_000 };
 
 type Entry = ivm.Reference<(question: string, module?: unknown) => string>;
 
@@ -30,51 +30,66 @@ export function openSuiteIsolate({ kit, code }: AdmittedSuite, onTurn?: (isSuite
   const isolate = new ivm.Isolate({ memoryLimit: memoryMib });
   const context = isolate.createContextSync();
   const entry = context.evalSync(kit, { filename: 'judge', reference: true }) as Entry;
+  const allowance = new SuiteAllowance();
   let isLoaded = false;
-  let leftMs = allowance.firstMs;
+  /** Once the suite has exceeded a limit, this answers every question. */
+  let lastWords: string | undefined;
+  let firstFailure: CrashSite | undefined;
 
-  function call(question: string, timeout: number): string {
+  function call(question: string, timeout: number): { searchSteps: number; text: string } {
     const module = isLoaded ? undefined : context.evalSync(code, { filename: programFile, reference: true, timeout });
     isLoaded = true;
-    return entry.applySync(undefined, [question, module?.derefInto()], { timeout }) as unknown as string;
+    const both = entry.applySync(undefined, [question, module?.derefInto()], { timeout }) as unknown as string;
+    const space = both.indexOf(' ');
+    return { searchSteps: Number(both.slice(0, space)), text: both.slice(space + 1) };
   }
+
+  const stopped = (failure: CrashSite): string => (lastWords = failed(failure));
 
   /** The isolate's timeout reads the wall clock, so on a busy machine it may stop a call that is not at fault. */
   function answer(question: string, wallMs: number): string {
     const before = threadCpuMs();
     try {
-      const reply = call(question, wallMs);
-      leftMs -= threadCpuMs() - before;
-      if (leftMs < 0) return failed({ error: 'The suite is too slow. It may take about 1 ms for each execution.' });
-      return reply.length > answerUnitsMax ? failed({ error: 'The suite’s answer is too long.' }) : reply;
+      const { searchSteps, text } = call(question, wallMs);
+      allowance.charge(threadCpuMs() - before, searchSteps);
+      if (allowance.isSpent) return stopped({ error: tooSlow });
+      return text.length > answerUnitsMax ? failed({ error: 'The suite’s answer is too long.' }) : text;
     } catch (thrown) {
-      if (isolate.isDisposed) return failed({ error: `The suite used more than ${memoryMib} MiB of memory.` });
+      const cpuMs = threadCpuMs() - before;
+      if (isolate.isDisposed) return stopped({ error: `The suite used more than ${memoryMib} MiB of memory.` });
       const site = describeThrownOut(thrown);
-      if (!site.error.includes('Script execution timed out')) return failed(site);
-      if (threadCpuMs() - before < callMs / 2 && wallMs < wallMsMax) return answer(question, 2 * wallMs);
-      return failed({ ...site, error: `${interrupted()} did not finish within ${callMs / 1_000} s.` });
+      if (!site.error.includes('Script execution timed out')) return stopped(site);
+      const { searchSteps, text: doing } = interrupted();
+      if (allowance.allowsCall(cpuMs, searchSteps) && wallMs < wall.maxMs) return answer(question, 2 * wallMs);
+      return stopped({ ...site, error: `${doing} did not finish within ${callMs / 1_000} s.` });
     }
   }
 
-  function interrupted(): string {
+  function interrupted(): ReturnType<typeof call> {
     try {
-      return call('', callMs);
+      return isLoaded ? call('', callMs) : unknownWork;
     } catch {
-      return 'The suite';
+      return unknownWork;
     }
   }
 
   return {
     ask(question) {
-      leftMs += allowance.perCallMs + (allowance.perThousandUnitsMs * question.length) / 1_000;
+      if (lastWords !== undefined) return lastWords;
+      allowance.earn(question.length);
       onTurn?.(true);
-      const reply = answer(question, callMs);
+      const reply = answer(question, wall.firstMs);
       onTurn?.(false);
+      if (reply.startsWith('{"failure"')) firstFailure ??= (JSON.parse(reply) as SuiteReply).failure;
       return reply;
     },
+    allowance,
+    use: () => ({ share: allowance.peakShare, failure: firstFailure }),
     dispose: () => void (isolate.isDisposed || isolate.dispose()),
   };
 }
+
+const unknownWork = { searchSteps: 0, text: 'The suite' };
 
 const failed = (failure: CrashSite): string => JSON.stringify({ failure } satisfies SuiteReply);
 

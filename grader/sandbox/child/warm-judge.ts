@@ -14,7 +14,7 @@ import type ivm from 'isolated-vm';
 import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
 import { goOn, type RealmReply, waiting } from '../realm-protocol.ts';
-import { openSuiteIsolate } from './suite-isolate.ts';
+import { openSuiteIsolate, type SuiteIsolate } from './suite-isolate.ts';
 import { warmModuleOf } from '../warm/warm-module.ts';
 import { type Ask, driveRealm } from './drive-realm.ts';
 import { compileProgram, enter, type Entry, link, type LoadedScript } from './isolate.ts';
@@ -48,7 +48,7 @@ export function createWarmJudge(script: LoadedScript, ownRealm: string): WarmJud
     const suite = script.suite && openSuiteIsolate(script.suite);
     try {
       if (suite) link(warm.entry, suite);
-      const outcome = await judgeInOwnRealm(warm, module.code, request, report);
+      const outcome = await judgeInOwnRealm(warm, module.code, request, report, suite);
       if (outcome.kind !== 'explored') return { kind: 'declined', reason: 'void' };
       if (warm.submissions < request.submissionsMax && isUnworn(warm)) kept = warm;
       return { kind: 'judged-warm', outcome, nth: warm.submissions, shared: module.shared };
@@ -82,6 +82,7 @@ async function judgeInOwnRealm(
   code: string,
   request: WarmRequest,
   report: Report,
+  suite: SuiteIsolate | undefined,
 ): Promise<Outcome> {
   const context = isolate.createContextSync();
   const takeIn = ownRealm.runSync(context, { reference: true }) as ivm.Reference<(module: unknown) => object>;
@@ -95,7 +96,7 @@ async function judgeInOwnRealm(
     while (text === waiting) text = entry.applySync(undefined, [goOn]) as unknown as string;
     return JSON.parse(text) as RealmReply;
   };
-  const outcome = await driveRealm(isolate, ask, realm, request, report);
+  const outcome = await driveRealm(isolate, ask, realm, request, report, suite);
   for (const handle of [realm, compiled.module, takeIn, context]) handle.release();
   return outcome;
 }

@@ -1,28 +1,45 @@
-/** Keeps a settled verdict although a step's check then ended its job. A check plays what the verdict may never have. */
-import type { LocatedShortfall } from '#contract/judge/judge-session.ts';
+/**
+ * Keeps a verdict although its job then ended abruptly. After the first failure the judge explores further, shrinks,
+ * replays and checks steps, and the program or a folder kata's suite may exceed a limit in any of those executions.
+ */
+import type { LocatedRemark, LocatedShortfall } from '#contract/judge/judge-session.ts';
 import type { ChildReply } from '../child-protocol.ts';
 import type { Exhausted, Outcome } from '../outcome.ts';
 
 /** All that a job's `settled` replies have said. */
 export type Settled = Extract<ChildReply, { kind: 'settled' }>;
 
-const excesses: Record<Exhausted['resource'], string> = {
-  time: 'Your code ran too long when the judge tried this step. Check for an infinite loop.',
-  memory: 'Your code used too much memory when the judge tried this step. Check for a list that keeps growing.',
-  output: 'Your code’s messages and state grew too large when the judge tried this step.',
+const excesses: Record<Exhausted['resource'], (when: string) => string> = {
+  time: (when) => `Your code ran too long ${when}. Check for an infinite loop.`,
+  memory: (when) => `Your code used too much memory ${when}. Check for a list that keeps growing.`,
+  output: (when) => `Your code’s messages and state grew too large ${when}.`,
 };
 
-/** Undefined if the checks came to their own end. */
+/** Undefined if the job came to its own end, or had no verdict yet. */
 export function cutShort({ outcome, steps }: Settled, ended: Outcome): Outcome | undefined {
   if ('traceHash' in ended || (outcome?.kind !== 'explored' && outcome?.kind !== 'crashed')) return undefined;
+  const kept = ended.kind === 'kata-error' ? { ...outcome, suiteUse: { share: 0, failure: ended } } : outcome;
+  if (!steps) return { ...kept, remarks: [...(outcome.remarks ?? []), stoppedEarly(ended)] };
   const shortfall = shortfallOf(ended);
-  return { ...outcome, steps: { ...steps, within: { ...steps.within!, ...(shortfall && { shortfall }) } } };
+  return { ...kept, steps: { ...steps, within: { ...steps.within!, ...(shortfall && { shortfall }) } } };
 }
 
 /** A failure of the kata's own suite is none of the learner's. */
 function shortfallOf(ended: Outcome): LocatedShortfall | undefined {
-  if (ended.kind === 'exhausted') return { kind: 'crash', error: excesses[ended.resource] };
+  if (ended.kind === 'exhausted')
+    return { kind: 'crash', error: excesses[ended.resource]('when the judge tried this step') };
   return ended.kind === 'crashed'
     ? { kind: 'crash', error: ended.error, line: ended.line, column: ended.column }
     : undefined;
+}
+
+function stoppedEarly(ended: Outcome): LocatedRemark {
+  const opening = 'The judge stopped early, so it could not shorten this counterexample.';
+  if (ended.kind === 'exhausted') return { message: `${opening} ${excesses[ended.resource]('in a later execution')}` };
+  if (ended.kind !== 'crashed') return { message: `${opening} This kata’s own suite failed in a later execution.` };
+  return {
+    message: `${opening} A later execution ended in an error. ${ended.error}`,
+    line: ended.line,
+    column: ended.column,
+  };
 }

@@ -21,7 +21,7 @@ import { within, type Excess, type GetsOn } from './watch-process.ts';
 export type Exchange =
   /**
    * `swollen`: the process holds much more memory than before. The next submission's limit would then count from too
-   * high a baseline. It is also set if a step's check ended the process.
+   * high a baseline. It is also set if the job was cut short, which ends the process.
    */
   | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'turn' | 'settled' }>; swollen?: true }
   | Excess
@@ -71,7 +71,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       const reply = parseReply(line);
       if (!reply)
         end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
-      else if (reply.kind === 'pulse') getsOn(reply.events);
+      else if (reply.kind === 'pulse') getsOn(reply.events, reply.suiteMs);
       else if (reply.kind === 'turn') isSuitesTurn = reply.isSuites;
       else if (reply.kind === 'settled') settled = { ...settled, ...reply };
       else if (reply.kind === 'progress') {

@@ -46,6 +46,22 @@ test.each([
   },
 );
 
+test('time in a folder kata’s suite does not count against the submission’s total', async () => {
+  let cpuMs = 0;
+  let getsOn = (): void => undefined;
+  onTestFinished(() => void vi.mocked(readUsage).mockReset());
+  vi.mocked(readUsage).mockImplementation(() => {
+    getsOn();
+    return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
+  });
+  const outcome = await within(0, { cpuMs: 100, idleMs: 60_000, memoryMib: 1024 }, (report) => {
+    getsOn = () => report(0, Math.min(cpuMs, 600));
+    return new Promise(() => {});
+  });
+  expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 300 });
+  expect(cpuMs).toBeGreaterThan(900);
+});
+
 test('events earn nothing for an endless loop', async () => {
   let cpuMs = 0;
   onTestFinished(() => void vi.mocked(readUsage).mockReset());

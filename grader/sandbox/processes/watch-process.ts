@@ -23,8 +23,8 @@ export type Excess =
   /** The process neither answered nor used CPU time. A submission cannot cause this. */
   | { kind: 'stalled'; note: string };
 
-/** Reports progress, and perhaps how many events the job has had in all. */
-export type GetsOn = (events?: number) => void;
+/** Reports progress, and perhaps how many events the job has had in all, and how much CPU time was its suite's. */
+export type GetsOn = (events?: number, suiteMs?: number) => void;
 
 /** CPU time that a process may spend on housekeeping and still count as idle. */
 const idleCpuMs = 20;
@@ -53,10 +53,11 @@ export async function within<T>(
   allowance: Allowance,
   action: (getsOn: GetsOn) => Promise<T>,
 ): Promise<T | Excess> {
-  const seen: Seen = { over: false, gotOnAtMs: 0, events: 0 };
+  const seen: Seen = { over: false, gotOnAtMs: 0, events: 0, suiteMs: 0 };
   const watching = watch(pid, allowance, seen);
-  const acting = action((events = seen.events) => {
+  const acting = action((events = seen.events, suiteMs = seen.suiteMs) => {
     seen.events = events;
+    seen.suiteMs = suiteMs;
     if (seen.first && seen.last) seen.gotOnAtMs = seen.last.cpuMs - seen.first.cpuMs;
   });
   try {
@@ -74,6 +75,7 @@ interface Seen {
   /** CPU time used at the last progress report, as of the poll before it. */
   gotOnAtMs: number;
   events: number;
+  suiteMs: number;
   first?: Usage;
   last?: Usage;
 }
@@ -101,8 +103,8 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     if (cpuMs - seen.gotOnAtMs > allowance.cpuMs)
       return { kind: 'exhausted', resource: 'time', limit: allowance.cpuMs };
     const totalMs = totalCpuMsOf(allowance, seen.events);
-    if (cpuMs > totalMs) return { kind: 'exhausted', resource: 'time', limit: totalMs };
-    const cpuMsMax = Math.min(seen.gotOnAtMs + allowance.cpuMs, totalMs);
+    if (cpuMs - seen.suiteMs > totalMs) return { kind: 'exhausted', resource: 'time', limit: totalMs };
+    const cpuMsMax = Math.min(seen.gotOnAtMs + allowance.cpuMs, totalMs + seen.suiteMs);
     left = { cpuMs: cpuMsMax - cpuMs, residentMib: allowance.memoryMib - grownMib };
 
     const now = performance.now();

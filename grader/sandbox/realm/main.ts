@@ -117,8 +117,19 @@ export function openRealm(
     },
   });
 
-  /** Yields whenever the program's microtasks must run. */
-  function* answer(command: RealmCommand, submission: Submission | undefined): Generator<void, RealmReply> {
+  /** Waits for the entry function to pass it on. */
+  let provisional: RealmReply | undefined;
+
+  function* keep(result: SessionResult): Generator<void, void> {
+    provisional = { kind: 'provisional', outcome: { ...result, remarks: remarks() } };
+    yield;
+  }
+
+  /** Yields whenever the program's microtasks must run, or a provisional verdict must get out. */
+  function* answer(
+    command: Exclude<RealmCommand, { kind: 'resume' }>,
+    submission: Submission | undefined,
+  ): Generator<void, RealmReply> {
     switch (command.kind) {
       case 'link':
         suite.link!(submission as unknown as AskSuite);
@@ -162,7 +173,8 @@ export function openRealm(
       case 'explore': {
         const { seed, schedules, budgeted, replay, count } = command;
         try {
-          session ??= suite.open!(program!, { seed, schedules, budgeted, replay });
+          // If a job in a warm isolate ends abruptly, a fresh one starts it again.
+          session ??= suite.open!(program!, { seed, schedules, budgeted, replay, keep: alarm ? undefined : keep });
         } catch (thrown) {
           // `open` runs none of the program's code, so a submission cannot forge this refusal.
           if (replay && isRefusal(thrown)) return { kind: 'unplayable', message: thrown.message };
@@ -209,11 +221,13 @@ export function openRealm(
     if (counter) pulse = new Float64Array(counter);
     let reply: RealmReply;
     try {
-      if (!goesOn) answering = answer(JSON.parse(command) as RealmCommand, submission);
+      const asked = goesOn ? undefined : (JSON.parse(command) as RealmCommand);
+      if (asked && asked.kind !== 'resume') answering = answer(asked, submission);
       const step = answering!.next();
-      isWaiting = !step.done && !allocation.failed() && !transport?.collapse();
+      isWaiting = !step.done && !provisional && !allocation.failed() && !transport?.collapse();
       if (isWaiting) return waiting;
-      reply = step.done ? step.value : outOfMemory();
+      reply = step.done ? step.value : (provisional ?? outOfMemory());
+      provisional = undefined;
     } catch (thrown) {
       isWaiting = false;
       if (KataError.is(thrown)) return JSON.stringify({ kind: 'kata-error', ...thrown.site } satisfies RealmReply);

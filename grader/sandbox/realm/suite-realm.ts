@@ -11,7 +11,8 @@ const kitSpecifier = 'quorum-dojo/kit';
 
 /**
  * Hardens this realm permanently, and returns the entry function. The suite's module comes with the first question.
- * The empty question asks what the last one was doing when it was stopped.
+ * The empty question asks what the last one was doing when it was stopped. Every reply begins with the number of the
+ * kit's search steps and a space.
  */
 export function openSuiteRealm(kit: Kit): (question: string, module?: SuiteModule) => string {
   const { errors, world } = installGlobals();
@@ -25,7 +26,7 @@ export function openSuiteRealm(kit: Kit): (question: string, module?: SuiteModul
     throw new Error(`A suite may import only "${kitSpecifier}", not ${JSON.stringify(specifier)}`);
   };
 
-  return (text, module) => {
+  const reply = (text: string, module?: SuiteModule): string => {
     if (text === '') return doing;
     evaluate = module ?? evaluate;
     const question = JSON.parse(text) as Question;
@@ -41,5 +42,9 @@ export function openSuiteRealm(kit: Kit): (question: string, module?: SuiteModul
       const site = errors.describe(thrown);
       return JSON.stringify({ failure: { ...site, error: `${doing} failed. ${site.error}` } } satisfies SuiteReply);
     }
+  };
+  return (text, module) => {
+    const replied = reply(text, module);
+    return `${kit.takeSearchSteps()} ${replied}`;
   };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
-import type { GradeRequest } from '#contract/judge/request.ts';
+import type { GradeRequest, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { painter } from '../grade/paint.ts';
@@ -18,10 +18,15 @@ const failed = (invariant: string) => ({ kind: 'failed', violations: [{ invarian
 const stage = { id: 'calm', title: 'No faults', outcome: 'held' };
 
 /** The check's text, if the solutions pass, and the mutant gets these verdicts, one per seed. */
-async function checked(ofMutant: object[], ofStarter: object = failed('answered')): Promise<string> {
-  const grade = async ({ source, seed }: GradeRequest) => {
+async function checked(
+  ofMutant: object[],
+  ofStarter: object = failed('answered'),
+  reports: Partial<Record<'solution' | 'other', SuiteReport>> = {},
+): Promise<string> {
+  const grade = async ({ source, seed }: GradeRequest, _: undefined, onSuiteReport: OnSuiteReport) => {
     const isSolution = kata.solutions.some((solution) => solution.source === source);
     const verdict = isSolution ? passed : source === kata.mutants[0]!.source ? ofMutant[seed! - 1] : ofStarter;
+    onSuiteReport(reports[isSolution ? 'solution' : 'other'] ?? { share: 0 });
     return { seed, ...verdict } as Verdict;
   };
   const report = await checkKata(kata, { grade }, { seeds: ofMutant.length });
@@ -33,6 +38,20 @@ async function checked(ofMutant: object[], ofStarter: object = failed('answered'
 test('a kata is fit although nothing has broken a rule, and what the starter breaks does not count', async () => {
   expect(await checked([failed('never-too-high')])).toMatch(
     /rule all-counted\..*\n.*rule answered\..*\n\nFit to set\.$/,
+  );
+});
+
+test('the check warns if a solution’s verdict takes half of the suite’s allowance', async () => {
+  const text = (solution: number, other: number) =>
+    checked([failed('never-too-high')], undefined, { solution: { share: solution }, other: { share: other } });
+  expect(await text(0.62, 0)).toMatch(/◌ The suite is slow: it used 62% of its allowance[^]*Fit to set\.$/);
+  expect(await text(0.4, 3)).not.toContain('slow');
+});
+
+test('the check says if the suite failed after a program had', async () => {
+  const other = { share: 0, failure: { message: 'It threw.', line: 5 } };
+  expect(await checked([failed('never-too-high')], undefined, { other })).toMatch(
+    /◌ suite\.ts fails at line 5: It threw\.[^]*Fit to set\.$/,
   );
 });
 

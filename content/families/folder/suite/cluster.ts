@@ -42,7 +42,8 @@ export function clusterOf(description: Description): PlayedCluster {
   let coverage = new Coverage(description);
   let usual = new Player(kata, null);
 
-  function* play(schedule: Schedule, subject: Subject, log: Log): Steps<Played> {
+  function* play(schedule: Schedule, subject: Subject, log: Log, only?: string): Steps<Played> {
+    kata.author.isShrinking = only !== undefined;
     // After a yield, the isolate runs on the thread that also serves the suite, which makes each question far cheaper.
     if (!subject.microtasks.run()) yield;
     const adversary = adversaryOf(kata, schedule);

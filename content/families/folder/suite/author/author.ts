@@ -31,6 +31,8 @@ const listOf = (value: unknown): unknown[] =>
   Array.isArray(value) ? value : refuse('The suite’s answer is malformed.');
 
 export class Author {
+  /** Whether the current execution is a candidate for a smaller counterexample. */
+  isShrinking = false;
   readonly #description: Description;
   readonly #signatures: Signatures;
   #ask: AskSuite | undefined;
@@ -65,7 +67,7 @@ export class Author {
     const citable = seen.events.length + (seen.ending?.lateMessage ? 1 : 0);
     const isPart = (part: unknown): part is string | number =>
       typeof part === 'string' || (Number.isInteger(part) && (part as number) >= 0 && (part as number) < citable);
-    return listOf(this.#answer({ kind: 'judge', seed: 0, ...seen })).map((breach) => {
+    return listOf(this.#answer({ kind: 'judge', seed: 0, isShrinking: this.isShrinking, ...seen })).map((breach) => {
       const { rule, sentence } = fieldsOf(breach);
       if (typeof rule !== 'string' || !Object.hasOwn(this.#description.rules, rule))
         return refuse(`The suite reported the rule ${described(rule)}, which kata.json does not have.`);

@@ -6,7 +6,7 @@ import type * as Declared from '../../kit.d.ts';
 import type { Client, History, Operation, Random, Rule, Suite } from '../../kit.d.ts';
 import { answered, findRepeat } from './checks.ts';
 import { historyOf } from './history.ts';
-import { linearizable } from './linearizable.ts';
+import { linearizable, searching } from './linearizable.ts';
 import { partsOf, say } from './say.ts';
 import { sendable } from './values.ts';
 
@@ -16,6 +16,11 @@ type Doing = (what: string) => void;
 
 const kit: Kit = {
   exported,
+  takeSearchSteps() {
+    const { steps } = searching;
+    searching.steps = 0;
+    return steps;
+  },
   answer(suite, question, doing) {
     if (typeof (suite as Partial<Suite> | undefined)?.request !== 'function')
       throw new TypeError('Its default export must be defineSuite({ request, … }), with a function as `request`');
@@ -26,6 +31,7 @@ const kit: Kit = {
         doing('The suite’s `request`');
         return planned(suite as Suite, question);
       case 'judge':
+        searching.isRough = question.isShrinking === true;
         return judged(suite as Suite, question, doing);
     }
   },

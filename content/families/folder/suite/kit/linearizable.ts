@@ -7,12 +7,17 @@ import { keyText } from './values.ts';
 /** The latest requests of a larger core are enough to start from. */
 const namedMax = 6;
 
+/** The kit sets `isRough` for each question, and collects the `steps`. */
+export const searching = { isRough: false, steps: 0 };
+
+const onSteps = (steps: number): void => void (searching.steps += steps);
+
 export function linearizable<State>(model: Model<State>): Rule {
   const checked = { initial: model.initial, step: (state: State, request: Operation) => stepOf(model, state, request) };
   return ({ requests }) => {
     const groups = model.key ? Map.groupBy(requests, (request) => keyText(model.key!(request))).values() : [requests];
     for (const group of groups) {
-      const result = checkLinearizability(checked, group.map(asInterval));
+      const result = checkLinearizability(checked, group.map(asInterval), { isRough: searching.isRough, onSteps });
       if (result.kind === 'broken') return unexplained(result.core.map((index) => group[index]!.reply!));
     }
     return undefined;
