@@ -73,7 +73,7 @@ async function judged(request: ProgramRequest, options: Options): Promise<Progra
   const seed = request.seed ?? replay?.seed ?? seedOf(suite, command);
   const job = statics.jobFor({ kind: 'grade', schedules, budgeted: request.schedules === undefined, replay });
 
-  const running = { ...options, kata: kata.slug, command, timeouts };
+  const running = { ...options, kata: kata.slug, command, timeouts, hostsIsolate: script.suite !== undefined };
   const finished = await withTaskRunner(running, (runTask) => judgeSteadily(runTask, { script, seed, job }, timeouts));
   let ending: Ending;
   if (finished.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(finished, timeouts) };

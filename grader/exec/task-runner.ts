@@ -1,5 +1,6 @@
 /** Runs tasks in the judge's thread, and starts the program afresh for each. The main thread enforces the timeouts. */
 import { on } from 'node:events';
+import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import type { Settled } from '../sandbox/processes/cut-short.ts';
 import { cells } from './link.ts';
@@ -25,6 +26,8 @@ export interface TaskRunnerOptions {
   kata: string;
   command: string;
   timeouts: Timeouts;
+  /** Whether the thread will load isolated-vm, for a folder kata's suite. */
+  hostsIsolate: boolean;
   /** Ends the program, and then rejects the task. */
   signal?: AbortSignal | undefined;
   onProgress?: ((progress: Progress) => void) | undefined;
@@ -33,6 +36,7 @@ export interface TaskRunnerOptions {
 /** Lends `use` a thread for its tasks, which must come one after another. */
 export async function withTaskRunner<T>(options: TaskRunnerOptions, use: (runTask: RunTask) => Promise<T>): Promise<T> {
   const { kata, command, signal, onProgress } = options;
+  if (options.hostsIsolate) collectGarbageAtOnce();
   const thread = new Worker(new URL('./thread/main.ts', import.meta.url));
   // Throws if the thread fails, even between two tasks.
   const replies = on(thread, 'message');
@@ -64,6 +68,13 @@ export async function withTaskRunner<T>(options: TaskRunnerOptions, use: (runTas
     await thread.terminate();
   }
 }
+
+/**
+ * When a thread ends, isolated-vm forgets it first, and V8 then finishes any garbage collection that is under way. That
+ * calls isolated-vm's finalisers, which abort the process. Without incremental marking, no collection is ever left
+ * half done, however the thread ends. The flag applies to the whole process, and stays set.
+ */
+const collectGarbageAtOnce = (): void => setFlagsFromString('--no-incremental-marking');
 
 const tickMs = 100;
 const slowStartMs = 5_000;
