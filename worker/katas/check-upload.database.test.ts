@@ -7,7 +7,7 @@ import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { checkUpload } from './check-upload.ts';
 import { regradeKata } from './regrade-kata.ts';
-import { judged, ownCourse, queued, sent, taskWorker, withRule } from './testing/own-course.ts';
+import { briefly, judged, ownCourse, queued, sent, taskWorker, withRule } from './testing/own-course.ts';
 
 withServerDatabase();
 beforeEach(() => database().kataTask.deleteMany());
@@ -60,6 +60,17 @@ test('a check ends when it has used its CPU time', async () => {
   const { kata } = await ownCourse();
   const { outcome, lines } = await checked(kata, zebraFolder(), {}, { check: checkUpload(-1), regrade: regradeKata() });
   expect([outcome, lines.at(-1)!.text]).toEqual(['unfit', expect.stringContaining('minutes of CPU time')]);
+});
+
+test('the report warns of a suite that comes near its allowance', async () => {
+  const { kata } = await ownCourse();
+  const slowly: typeof judge.on = (judgedKata) => {
+    const own = briefly().on(judgedKata);
+    return { ...own, grade: (request, _, report) => own.grade(request, _, () => report!({ share: 0.8 })) };
+  };
+  const { outcome, lines } = await checked(kata, withOneSolution(zebraFolder()), { judge: { ...judge, on: slowly } });
+  expect(outcome).toBe('fit');
+  expect(lines.at(-1)).toMatchObject({ mark: 'note', text: expect.stringContaining('80% of its allowance') });
 });
 
 test('a version that would move points is unfit', async () => {

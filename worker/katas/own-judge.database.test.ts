@@ -80,6 +80,17 @@ test('only staff learn how a suite failed, and a mended version judges that work
   expect(await points()).toBe(10);
 });
 
+test('staff also learn of a suite that fails after a rule has broken, and the learner keeps that verdict', async () => {
+  const { kata, learner } = await ownCourse(
+    withRule('if (requests.length < 2) throw new Error("The secret rule"); return "No.";'),
+  );
+  const verdict = await judged(await sent((await learner()).attempt));
+  expect(verdict).toMatchObject({ kind: 'failed' });
+  expect(JSON.stringify(verdict)).not.toContain('secret');
+  const { failure } = await database().kataVersion.findFirstOrThrow({ where: { kata } });
+  expect(failure).toEqual({ message: expect.stringContaining('The secret rule'), line: 12 });
+});
+
 test('a version that arrives during a submission’s last try judges it again', async () => {
   const { kata, learner } = await ownCourse(broken);
   const job = await sent((await learner()).attempt);
