@@ -15,7 +15,7 @@ import type {
   Suite,
 } from '#contract/judge/judge-session.ts';
 import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
-import type { Exhausted } from '../outcome.ts';
+import type { Exhausted, Outcome } from '../outcome.ts';
 import { goOn, pulsePlaces, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { installGlobals } from './install-globals.ts';
 import { harden } from './harden.ts';
@@ -81,7 +81,7 @@ export function openRealm(
   ];
 
   /** A crash's own text explains a missing facility, so its verdict lists only the changes. */
-  const withRemarks = (result: SessionResult | RunResult): RealmReply => ({
+  const withRemarks = (result: SessionResult | RunResult): Outcome => ({
     ...result,
     ...(result.kind === 'crashed' && changes.length > 0 && { changes }),
     remarks: remarks(),
@@ -121,7 +121,7 @@ export function openRealm(
   let provisional: RealmReply | undefined;
 
   function* keep(result: SessionResult): Generator<void, void> {
-    provisional = { kind: 'provisional', outcome: { ...result, remarks: remarks() } };
+    provisional = { kind: 'provisional', outcome: withRemarks(result) };
     yield;
   }
 
