@@ -85,7 +85,10 @@ test.each([
 });
 
 test('a crash stands if the suite throws on a shrunk history @slow', async () => {
-  const { verdict } = await grade(kataWith('throw new Error("Always");'), program('throw new Error("Mine");'));
+  const second = program(
+    'if (this.hasAnswered) throw new Error("Mine"); this.hasAnswered = true; env.reply(request, 0)',
+  );
+  const { verdict } = await grade(kataWith(whenShrunk('throw new Error();')), second);
   expect(verdict).toMatchObject({ kind: 'crashed', error: 'Error: Mine', line: 3 });
 });
 
