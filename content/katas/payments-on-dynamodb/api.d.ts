@@ -9,6 +9,7 @@ export interface Request {
 
 export interface Response {
   status: number;
+  /** Arrives as `JSON.stringify` writes it. */
   body: unknown;
 }
 

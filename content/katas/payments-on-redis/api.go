@@ -76,7 +76,7 @@ type Response struct {
 	Status int `json:"status"`
 
 	// Body is anything that encoding/json can marshal, such as a [Charge], a map
-	// or a json.RawMessage.
+	// or a json.RawMessage. Unexported fields are left out.
 	Body any `json:"body"`
 }
 
