@@ -73,6 +73,12 @@ export class Node {
     expect(await judge.run({ kata: 'values', language: 'javascript', source, seed: 1 })).toMatchObject(crashed);
   });
 
+  test('a counterexample that is too long to observe names the change too', async () => {
+    const flood = 'const tick = () => env.setTimer(0.05, tick); if (!this.ticks) this.ticks = tick();';
+    const verdict = await grade('javascript', node(`env.send(env.id, new Sum()); ${flood}`), 1);
+    expect(verdict).toMatchObject({ kind: 'failed', remarks: [remark('an instance of Sum', 4)] });
+  });
+
   test('a verdict says nothing of values that arrive whole', async () => {
     const verdict = await grade('javascript', node('env.send(env.id, { a: [1, { b: null }], c: undefined })'));
     expect(verdict.kind).toBe('failed');

@@ -5,7 +5,7 @@ import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import { type Failing, shrink } from '#grader/check/shrink.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { mayBeObserved, playedClosely, playOnce, unlessSuiteFails } from '../scenario/playing.ts';
+import { mayBeObserved, noteChanges, playedClosely, playOnce, unlessSuiteFails } from '../scenario/playing.ts';
 import type { Play, Shown } from '../scenario/scenario.ts';
 import type { Scheduled } from '../scenario/schedules.ts';
 import { tallyLog } from '../world/log.ts';
@@ -111,7 +111,10 @@ export function* located(
   const { by } = last.finding;
   // A function's answer broke the rule, and no event took place.
   if (typeof by === 'function') return placed(violation, program.locate(by), program.locate(by));
-  if (by === undefined && !mayBeObserved(last.trace)) return violation;
+  if (by === undefined && !mayBeObserved(last.trace)) {
+    yield* noteChanges(shrinking, last);
+    return violation;
+  }
   const withBlocked = followWaits(program, last);
   const { counterexample } = violation;
   const { outcome, origins } = yield* playedClosely(shrinking, last, counterexample.trace, extent);
@@ -164,6 +167,7 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   const shown = endOf(whole);
   const scheduled = { play: smallest.schedule, seed };
   const closer = mayBeObserved(whole) ? yield* playedClosely(shrinking, scheduled, shown, extents.full) : null;
+  if (!closer) yield* noteChanges(shrinking, scheduled);
   const again = closer?.outcome.kind === 'crashed' ? closer.outcome.crash : undefined;
   const trace = withDetails(shown, again?.trace && endOf(again.trace), shrinking.program, extents.full);
   // Behind the program protocol, a call has a line only while it is observed.

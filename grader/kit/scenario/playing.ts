@@ -5,7 +5,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { inspecting, type Played } from '../world/inspecting.ts';
 import { type Log, tallyLog } from '../world/log.ts';
-import type { Extent } from '../world/variables.ts';
+import { type Extent, extents } from '../world/variables.ts';
 import type { Outcome, Play } from './scenario.ts';
 
 /**
@@ -39,6 +39,12 @@ export function* unlessSuiteFails(playing: Steps<Outcome>): Steps<Outcome | unde
  * justify.
  */
 export const mayBeObserved = ({ events }: Trace): boolean => events.length <= 5_000;
+
+/** Plays a schedule that is too long to observe, only to note the values that arrive changed. */
+export function* noteChanges(played: Played, { play, seed }: { play: Play; seed: number }): Steps<void> {
+  const playing = unlessSuiteFails(playOnce(played, play, seed, tallyLog(played.subject.meter)));
+  yield* inspecting(played, { events: [] }, extents.brief, playing);
+}
 
 /**
  * Plays a schedule and records which code did what, when timers are due, console output, and the variables at the last
