@@ -1,9 +1,9 @@
 /** The property that a value arrives equal, or as the contract says, or else with its change named. */
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
+import { Unread } from '#contract/judge/packed.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { jsonOf } from '#grader/facade/json.ts';
-import { Unread } from '#grader/facade/packed.ts';
+import { jsonIn, jsonOf } from '#grader/facade/json.ts';
 import { Crash } from '#grader/kit/world/subject.ts';
 import { Inspector } from '#grader/sim/inspector.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
@@ -118,6 +118,7 @@ test('an instance that holds itself is refused without trying every reading', ()
   expect(() => carry(Object.assign(loop, { loop }))).toThrow(/holds itself|more than 262,144 characters/);
 });
 
+const unread = (text: string) => new Unread(text, jsonIn);
 const scalars = ['null', 'true', '0', '-0', '-12', '2.0', '2.8e+16', '-0.0', '9007199254740993', '"a b"', '"é\\n"'];
 const keys = ['"10"', '"9"', '"a"', '"__proto__"', '"\\""'];
 
@@ -133,7 +134,7 @@ test('another language’s JSON keeps its numbers and the order of its keys, and
   for (let count = 0; count < cases; count++) {
     const text = textFrom(random, 3);
     const written = random.chance(0.5) ? text : ` ${text.replaceAll(/[,:]/g, '$& ').replaceAll('é', '\\u00e9')}\n`;
-    expect(jsonOf(carry(new Unread(written)).arrived)).toBe(text);
+    expect(jsonOf(carry(unread(written)).arrived)).toBe(text);
   }
 });
 
@@ -154,7 +155,7 @@ test('the judge carries another language’s text exactly if it is JSON', () => 
       text.slice(0, at) + random.pick(['', ...',:"[]{}-0n\\\t'.split('')]) + text.slice(at + random.between(0, 1));
     const parse = () => JSON.parse(damaged, (_, value) => (Math.abs(value) === Infinity ? JSON.parse('') : value));
     expect(
-      succeeds(() => carry(new Unread(damaged))),
+      succeeds(() => carry(unread(damaged))),
       damaged,
     ).toBe(succeeds(parse));
   }
@@ -165,10 +166,10 @@ test.each([
   [`["${'x'.repeat(262_141)}"]`, 'more than 262,144 characters'],
   ['[1e999]', 'holds Infinity'],
 ])('the limits hold for another language’s text too (%#)', (text, error) => {
-  expect(() => carry(new Unread(text))).toThrow(error);
+  expect(() => carry(unread(text))).toThrow(error);
 });
 
 test('a trace shows a long integer with all its digits', () => {
-  const { arrived } = carry(new Unread('[9007199254740993,9007199254740991,2.8e+16,"12345678901234567890"]'));
+  const { arrived } = carry(unread('[9007199254740993,9007199254740991,2.8e+16,"12345678901234567890"]'));
   expect(unpacked(arrived)).toEqual(['9007199254740993', 9007199254740991, 2.8e16, '12345678901234567890']);
 });

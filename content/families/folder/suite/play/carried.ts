@@ -1,7 +1,7 @@
 /** Messages and saved states. The judge only carries them, so those of a hosted program stay its own text. */
 import { depthMax, messageUnitsMax } from '#contract/folder/limits.ts';
-import { jsonIn, parsedExactly } from '#grader/facade/json.ts';
-import { compacted, isPlain, Packed, Unread } from '#grader/facade/packed.ts';
+import { parsedExactly } from '#contract/judge/long-integers.ts';
+import { compacted, isPlain, Packed, Unread } from '#contract/judge/packed.ts';
 import type { Json } from '../../kit.d.ts';
 import { copyJson, readJson, type Sender } from './json.ts';
 
@@ -17,7 +17,7 @@ export function readCarried(raw: unknown, name: string, sender: Sender): Carried
   const isNested = text[0] === '{' || text[0] === '[';
   if (text === lastPlain) return new Packed(lastPlain);
   if (isNested && text.length <= messageUnitsMax && isPlain(text, depthMax)) return new Packed((lastPlain = text));
-  const value = readJson(jsonIn(text), name, messageUnitsMax, sender);
+  const value = readJson(raw.parse(text), name, messageUnitsMax, sender);
   // A scalar stays a value if that loses nothing, so that a trace can tell when a save repeats the last one.
   const isKept = typeof value === 'number' ? `${value}` === text.trim() : value === null || typeof value !== 'object';
   return isKept ? value : new Packed(compacted(text));

@@ -6,9 +6,12 @@
 /** JSON as the program wrote it, and so hostile. */
 export class Unread {
   readonly text: string;
+  /** Throws the facade's own error unless the text is JSON. */
+  readonly parse: (text: string) => unknown;
 
-  constructor(text: string) {
+  constructor(text: string, parse: (text: string) => unknown) {
     this.text = text;
+    this.parse = parse;
   }
 }
 
