@@ -1,29 +1,19 @@
 /**
- * Decides whose job is judged next. Everyone gets one submission and one run going before anyone gets a second. Within
- * a turn, each job is due some time after its arrival, and the one that is due first goes first. So an exam's jobs and
- * runs overtake other work, but only work that is not much older.
+ * Describes waiting jobs, and takes turns among learners. shares.ts builds the queue's order on this.
  *
- * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
- * even after one dies. A worker that lacks a job's language orders the queue as if that job were not there.
+ * Each job belongs to a *group*: its exam, or else a cohort. Within a group, everyone gets one submission and one run
+ * going before anyone gets a second. Within a turn, each job is due some time after its arrival, and the one that is
+ * due first goes first. So runs and timed submissions overtake other work, but only work that is not much older.
  */
 import { graceMs } from '../attempt/attempt.ts';
 import { optionalLanguages } from '../language/languages.ts';
 import { minuteMs } from '../time-units.ts';
 
-/** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */
+/** CPU time per person and minute. Beyond it, their jobs go last in their group. No job is refused. */
 export const budgetMs = 20_000;
 
-/**
- * How long after its arrival a job is due. A run takes a tenth of a verdict's time, so letting it pass costs the others
- * little. Within a turn, other work gives way to an exam for five minutes, in which a hall's last verdicts come.
- */
-export const dueAfterMs = {
-  examRun: 0,
-  examSubmission: 2 * minuteMs,
-  run: 7 * minuteMs,
-  timedSubmission: 9 * minuteMs,
-  submission: 11 * minuteMs,
-} as const;
+/** How long after its arrival a job is due. A run takes a tenth of a verdict's time, so letting it pass costs little. */
+export const dueAfterMs = { run: 0, timedSubmission: 2 * minuteMs, submission: 4 * minuteMs } as const;
 
 /**
  * After a job begins, its account's next one gives way to all that arrive within this time. Without a limit, a learner
@@ -32,19 +22,37 @@ export const dueAfterMs = {
 const afterTurnMs = 30_000;
 
 /** Overtime has no clock. The deadline's own submission is dated at the deadline, so it has. */
-const isTimed = `coalesce(submission."createdAt" <= submission."deadlineAt" + interval '${graceMs} ms', false)`;
-
-/** Only a sitting counts, which nobody can start at will, unlike a timed attempt or an instructor's trial. */
-const isExamRun = `(
-  select true from "Attempt"
-  where "accountId" = run."accountId" and kata = run.kata and sitting is not null and "endedAt" is null
-    and "startedAt" <= run."createdAt" limit 1)`;
+const isTimed = `submission."createdAt" <= submission."deadlineAt" + interval '${graceMs} ms'`;
 
 const dueAfter = `interval '1 ms' * case
-  when submission."accountId" is null then case when ${isExamRun} then ${dueAfterMs.examRun} else ${dueAfterMs.run} end
-  when submission.sitting is not null then ${dueAfterMs.examSubmission}
+  when submission."accountId" is null then ${dueAfterMs.run}
   when ${isTimed} then ${dueAfterMs.timedSubmission}
   else ${dueAfterMs.submission} end`;
+
+/** How the name of an exam's group begins. */
+export const examPrefix = 'exam/';
+
+/** An attempt's group, if it is a sitting. Nobody can start one at will, unlike a timed attempt or an instructor's trial. */
+const examGroup = `case when sitting is not null then concat('${examPrefix}', "examCohortId", '/', assignment) end`;
+
+const runExamGroup = `(
+  select ${examGroup} from "Attempt"
+  where "accountId" = own."accountId" and kata = own.kata and sitting is not null
+    and "startedAt" <= own."createdAt" and ("endedAt" is null or "endedAt" > own."createdAt") limit 1)`;
+
+/**
+ * The cohort that uploaded the kata, or else one of the learner's, preferably one that sets the kata. Learners without
+ * a cohort form one group, because a share each would let a few new accounts crowd out a class.
+ */
+const cohortGroup = `'cohort/' || coalesce(
+  (select "cohortId"::text from "OwnKata" where slug = own.kata),
+  (select "cohortId"::text from "Membership" as member
+    where "accountId" = own."accountId" and "leftAt" is null
+    order by (select "closedAt" is not null from "Cohort" where id = member."cohortId"),
+      (select true from "Assignment" where "cohortId" = member."cohortId" and kata = own.kata and "isSet" limit 1),
+      "joinedAt" desc
+    limit 1),
+  'none')`;
 
 /** An SQL array of the optional languages that a worker with these lacks. */
 export const lackedWith = (own: readonly string[]): string =>
@@ -61,6 +69,7 @@ export const lackedByAll = `array(
  *
  * - `language`, and the `account` that owns the job;
  * - `isRun`, which a replay is too;
+ * - its `group`, and whether that `isExam`;
  * - `overBudget`, and `begunAt`: when its account's last turn began;
  * - `ownDueAt`, which orders one account's jobs, and `dueAt`, which orders those of a turn.
  *
@@ -68,19 +77,21 @@ export const lackedByAll = `array(
  * `offset 0` keeps it from repeating a lookup at each mention.
  */
 export const describedSql = (jobs: string): string => `
-  select job.*, "begunAt", coalesce("overBudget", false) as "overBudget", "queuedAt" + "dueAfter" as "ownDueAt",
+  select job.*, starts_with("group", '${examPrefix}') as "isExam", "begunAt",
+    coalesce("overBudget", false) as "overBudget", "queuedAt" + "dueAfter" as "ownDueAt",
     greatest("queuedAt", "begunAt" + interval '${afterTurnMs} ms') + "dueAfter" as "dueAt"
   from (
     select job.*, submission."accountId" is null as "isRun", coalesce(submission.language, run.language) as language,
-      coalesce(submission."accountId", run."accountId", job.id) as account, ${dueAfter} as "dueAfter"
+      coalesce(submission."accountId", run."accountId", job.id) as account, ${dueAfter} as "dueAfter",
+      coalesce(submission."group", run."group", 'cohort/none') as "group"
     from (${jobs}) as job
     left join lateral (
-      select own."accountId", language, "createdAt", "deadlineAt", sitting
+      select own."accountId", language, "createdAt", "deadlineAt", coalesce(exam, ${cohortGroup}) as "group"
       from "Submission" as own,
-        lateral (select "deadlineAt", sitting from "Attempt" where id = "attemptId" limit 1) as attempt
+        lateral (select "deadlineAt", ${examGroup} as exam from "Attempt" where id = "attemptId" limit 1) as attempt
       where own.id = job.id limit 1) submission on true
     left join lateral (
-      select "accountId", kata, language, "createdAt" from "Run"
+      select "accountId", language, coalesce(${runExamGroup}, ${cohortGroup}) as "group" from "Run" as own
       where id = job.id and submission."accountId" is null limit 1) run on true
     offset 0
   ) as job
@@ -91,18 +102,15 @@ export const describedSql = (jobs: string): string => `
     from "JudgingShare" where "accountId" >= account order by "accountId" limit 1) share on share."accountId" = account`;
 
 /**
- * Orders the jobs of the same query. `lacked` is one of the two arrays above. It adds to `describedSql`:
+ * Numbers the turns of the query `described`, which returns rows of `describedSql`. `lacked` is one of the two arrays
+ * above. It adds these columns:
  *
  * - `lacks`: its language if it waits and that is `lacked`, otherwise null. Such jobs come last, and hold nobody up;
- * - `turn`: 1 for the first unfinished job of its account and kind, 2 for the second, and so on;
- * - `ahead`: how many jobs are running or come before it.
+ * - `turn`: 1 for the first unfinished job of its account and kind, 2 for the second, and so on. An exam's jobs count
+ *   apart, so that they do not wait for their learner's own homework.
  */
-export const turnsSql = (jobs: string, lacked: string): string => `
+export const turnsSql = (described: string, lacked: string): string => `
   select *, (row_number() over (
-    order by "inHand" desc, lacks is not null, "overBudget", turn, "dueAt", "queuedAt", id) - 1)::int as ahead
-  from (
-    select *, (row_number() over (
-      partition by account, "isRun" order by "inHand" desc, lacks is not null, "ownDueAt", id))::int as turn
-    from (${describedSql(jobs)}) as job,
-      lateral (select case when not "inHand" and language = any(${lacked}) then language end as lacks) as lacking
-  ) turns`;
+    partition by account, "isRun", "isExam" order by "inHand" desc, lacks is not null, "ownDueAt", id))::int as turn
+  from (${described}) as job,
+    lateral (select case when not "inHand" and language = any(${lacked}) then language end as lacks) as lacking`;

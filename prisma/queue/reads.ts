@@ -3,22 +3,24 @@
  * process, and from another snapshot than their rows.
  */
 import { deadJobQueue, jobQueue } from '#contract/job/queue.ts';
+import { orderedSql } from '#contract/job/shares.ts';
 import { describedSql, lackedByAll, turnsSql } from '#contract/job/turns.ts';
 
 /** Only a list of states matches pg-boss's index of unfinished jobs. */
 const isUnfinished = `state in ('created', 'retry', 'active')`;
 
-/** `queuedAt` is not the row's own time, or practice that is retried hours later would overtake an exam. */
+/** `queuedAt` is not the row's own time, or practice that is retried hours later would overtake timed work. */
 export const unfinishedJobs = `
-  select id, state = 'active' as "inHand", created_on as "queuedAt"
+  select id, state = 'active' as "inHand", created_on as "queuedAt", started_on as "startedAt"
   from pgboss.job where name = '${jobQueue}' and ${isUnfinished}`;
 
 /** The queue, in the order in which workers take from it. */
-export const lineSql = (lacked: string): string => turnsSql(unfinishedJobs, lacked);
+export const lineSql = (lacked: string): string =>
+  `with turns as materialized (${turnsSql(describedSql(unfinishedJobs), lacked)}) ${orderedSql('turns')}`;
 
 /** The unfinished jobs, in no order, without those that wait for a language that no live worker has. */
 export const servedJobs = `
-  select "inHand" from (${describedSql(unfinishedJobs)}) as job
+  select "inHand", "isExam" from (${describedSql(unfinishedJobs)}) as job
   where "inHand" or (language = any(${lackedByAll})) is not true`;
 
 /** The jobs and dead letters whose worker has stopped renewing their heartbeat. */

@@ -8,7 +8,8 @@ import type { PrismaClient } from '../generated/client.ts';
 export async function analyseOutgrown(database: PrismaClient): Promise<void> {
   const tables = await database.$queryRaw<{ name: string }[]>`
     select oid::regclass::text as name from pg_class
-    where oid = any(array['pgboss.job_common', '"Submission"', '"Run"', '"Attempt"', '"Account"', '"JudgingShare"']::regclass[])
+    where oid = any(array['pgboss.job_common', '"Submission"', '"Run"', '"Attempt"', '"Account"', '"Membership"',
+        '"JudgingShare"', '"JudgingGroup"']::regclass[])
       and pg_relation_size(oid) / current_setting('block_size')::int > 2 * relpages + 2`;
   for (const { name } of tables) await database.$executeRawUnsafe(`analyze (skip_locked) ${name}`);
 }

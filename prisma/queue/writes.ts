@@ -37,10 +37,11 @@ export const startingJob = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`
   where name = ${queue} and id = ${id}
   returning id, retry_count as "retryCount"`;
 
-/** As `complete`. */
+/** As `complete`. Returns the job's `id`, `queuedAt` and `startedAt`. */
 export const completingJob = (id: string): Prisma.Sql => Prisma.sql`
   update pgboss.job set state = 'completed', completed_on = now()
-  where name = ${queue} and id = ${id}::uuid and state = 'active'`;
+  where name = ${queue} and id = ${id}::uuid and state = 'active'
+  returning id, created_on as "queuedAt", started_on as "startedAt"`;
 
 /**
  * Returns a job to the queue as if it had never been taken. `fail` and `resume` would use up a retry, so four restarts

@@ -3,7 +3,19 @@ import { jobQueue } from '#contract/job/queue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { boss, database, flood, learner, owners, send, take, withTestQueue, workerId } from '../testing/queue.ts';
+import {
+  boss,
+  cohort,
+  database,
+  examinee,
+  flood,
+  learner,
+  owners,
+  send,
+  take,
+  withTestQueue,
+  workerId,
+} from '../testing/queue.ts';
 import { startSlots, type SlotContext } from './job-slots.ts';
 import { createJobStore } from './job-store.ts';
 
@@ -90,6 +102,25 @@ describe('a worker’s slots', () => {
     await send(x, 'run');
     slots.lookNow('run');
     await eventually(() => expect(begun).toEqual(['x', 'x', 'y', 'run', 'run']));
+    await slots.stop(0);
+  });
+
+  it('an exam’s submission starts while homework fills every other slot', async () => {
+    const x = await learner('x');
+    await flood(x, 3);
+    await send(await learner('y'));
+    const { begun, judge } = held();
+    vi.useFakeTimers({ toFake: ['performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const slots = slotsOf(1, judge);
+    await eventually(() => expect(begun).toEqual(['x']));
+    vi.advanceTimersByTime(1001);
+    await send(x, 'run');
+    slots.lookNow('run');
+    await eventually(() => expect(begun.toSorted()).toEqual(['x', 'x', 'y']));
+    await send(await examinee('exam', await cohort()));
+    slots.lookNow('submission');
+    await eventually(() => expect(begun.slice(3)).toEqual(['exam']));
     await slots.stop(0);
   });
 

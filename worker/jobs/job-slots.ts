@@ -1,15 +1,19 @@
 /**
  * A worker's slots. While one is free and a job may be waiting, the worker takes the job whose turn it is.
  *
- * Two extra slots open only when those are busy. One serves runs, which therefore wait for no verdict. The other serves
- * newcomers, if one learner holds two slots or all are slow: an endless loop, for example, runs for five seconds. Both
- * judge alongside the others, because a busy machine makes a job slower but never changes a verdict.
+ * Three extra slots open only when those are busy. They judge alongside the others, because a busy machine makes a job
+ * slower but never changes a verdict:
+ *
+ * - one for exams, while a slot holds other work, so that an exam need not wait for that to end;
+ * - one for runs, which therefore wait for no verdict;
+ * - one for newcomers, if one learner holds two slots or all are slow: an endless loop runs for five seconds.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
 import { jobQueue, type Job } from '#contract/job/queue.ts';
 import { puttingBack } from '#prisma/queue/writes.ts';
-import { takeTurn, type JobInput, type Taking, type TakenJob, type Whose } from './job-store.ts';
+import type { JobInput } from './job-store.ts';
+import { takeTurn, type Taking, type TakenJob, type Whose } from './take-turn.ts';
 
 export interface SlotContext extends Taking {
   boss: Pick<PgBoss, 'complete' | 'fail' | 'touch'>;
@@ -29,8 +33,8 @@ export interface JobSlots {
   stop(graceMs: number): Promise<void>;
 }
 
-/** For runners and for newcomers. */
-export const extraSlots = 2;
+/** For examinees, runners and newcomers. */
+export const extraSlots = 3;
 
 /** How often a worker with a free slot polls for jobs that it was not notified of. */
 const lookMs = 2000;
@@ -51,18 +55,22 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   let handedBack = false;
   let isTaking = false;
   /** False while the queue is known to hold nothing for such a slot, which spares asking it. */
-  const mayWait: Record<Whose, boolean> = { anybody: true, runners: true, newcomers: true };
+  const mayWait: Record<Whose, boolean> = { anybody: true, examinees: true, runners: true, newcomers: true };
   let wake = (): void => undefined;
 
-  const lookNow: JobSlots['lookNow'] = (kind) => {
-    mayWait.runners ||= kind !== 'submission';
+  const expectJobs = ({ moreRuns, moreExams }: Pick<TakenJob, 'moreRuns' | 'moreExams'>): void => {
+    mayWait.runners ||= moreRuns;
+    mayWait.examinees ||= moreExams;
     mayWait.anybody = mayWait.newcomers = true;
     wake();
   };
+  const lookNow: JobSlots['lookNow'] = (kind) => expectJobs({ moreRuns: kind !== 'submission', moreExams: true });
   const isFree = (extra: Whose): boolean => [...inHand.values()].every(({ whose }) => whose !== extra);
   const freeSlot = (): Whose | null => {
     const others = [...inHand].filter(([, { whose }]) => whose === 'anybody');
     if (others.length < slots) return 'anybody';
+    const holdsOtherWork = [...inHand.keys()].some(({ isExam }) => !isExam);
+    if (mayWait.examinees && holdsOtherWork && isFree('examinees')) return 'examinees';
     if (mayWait.runners && isFree('runners')) return 'runners';
     if (!isFree('newcomers')) return null;
     const people = new Set(others.map(([{ account }]) => account));
@@ -95,11 +103,11 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   async function fill(whose: Whose): Promise<void> {
     // Before the statement, because news that arrives during it may be of a job that it cannot see.
     mayWait[whose] = false;
-    if (whose === 'anybody') mayWait.runners = mayWait.newcomers = false;
+    if (whose === 'anybody') mayWait.examinees = mayWait.runners = mayWait.newcomers = false;
     isTaking = true;
     const job = await takeTurn(whose, context).finally(() => (isTaking = false));
     if (job === null) return;
-    if (job.more) lookNow(job.moreRuns ? 'run' : 'submission');
+    if (job.more) expectJobs(job);
     inHand.set(job, { whose, since: performance.now() });
     const work = seeThrough(job)
       .catch(note)
@@ -108,6 +116,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
         working.delete(work);
         // Its owner's next job may now suit an extra slot.
         mayWait.runners ||= mayWait.anybody && job.input?.kind !== 'submission';
+        mayWait.examinees ||= mayWait.anybody && job.isExam;
         mayWait.newcomers ||= mayWait.anybody;
         wake();
       });

@@ -3,8 +3,7 @@
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
 import { pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews } from '#contract/job/queue.ts';
-import { lackedWith, turnsSql } from '#contract/job/turns.ts';
-import type { Language } from '#contract/language/languages.ts';
+import { describedSql } from '#contract/job/turns.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { hourMs } from '#contract/time-units.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
@@ -14,10 +13,8 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import { tell } from '#domain/queue.ts';
 import type { Database } from '#prisma/client.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { frontJobs, isBeforeEdge, ownLane, releasingNext, sortingJobs } from '#prisma/queue/lanes.ts';
 import { unfinishedJobs } from '#prisma/queue/reads.ts';
-import { analyseOutgrown } from '#prisma/queue/statistics.ts';
-import { completingJob, lockingJob, startingJob } from '#prisma/queue/writes.ts';
+import { completingJob } from '#prisma/queue/writes.ts';
 import { unlessMended } from '../katas/unless-mended.ts';
 
 export interface JobInput extends Job {
@@ -64,9 +61,9 @@ const telling = (news: PieceOfNews): Prisma.Sql =>
  * Lets a statement commit without waiting for the disk, so that it holds NOTIFY's server-wide lock only for an instant.
  * If the database crashes and forgets a start, a note of progress or a run's report, the queue delivers the job again.
  */
-const withoutFlush = Prisma.sql`set_config('synchronous_commit', 'off', true)`;
+export const withoutFlush = Prisma.sql`set_config('synchronous_commit', 'off', true)`;
 
-type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
+export type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
 
 /** The mode of a row's attempt. For a run, that is the attempt that was open or in overtime when it was sent. */
 const attemptMode = {
@@ -78,7 +75,7 @@ const attemptMode = {
 };
 
 /** A statement that gives the unfinished row `id` to a worker, and returns a `TakenRow`. */
-const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
+export const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
   update ${tables[kind]} set state = 'running', "workerId" = ${workerId}::uuid
     ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
   where id = ${id} and state <> 'done'
@@ -88,7 +85,7 @@ const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.
     pg_notify(${pagesChannel}, json_build_object(
       'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
 
-function inputOf(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
+export function takenInput(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
   const part = fromMemory ? publicKatas.find(kata)?.fromMemory?.part : undefined;
   return {
     kind,
@@ -98,119 +95,6 @@ function inputOf(id: string, { kind, kata, language, source, fromMemory, order }
     source: decodeText(source),
     ...(part !== undefined && { part }),
     ...(order !== null && { order }),
-  };
-}
-
-export interface Taking {
-  database: Database;
-  workerId: string;
-  /** The optional languages that this worker has now. Default: none. */
-  languages?(): readonly Language[];
-}
-
-/**
- * The last two serve only learners within their budget. `runners`: a run, if its learner has no other in progress.
- * `newcomers`: any job, if its learner has none in progress.
- */
-export type Whose = 'anybody' | 'runners' | 'newcomers';
-
-/** A job in progress. */
-export interface TakenJob {
-  id: string;
-  /** Tells this try from others, as pg-boss counts them. */
-  retryCount: number;
-  /** The job's owner. */
-  account: string;
-  /** Null if its row is already done or was swept. */
-  input: JobInput | null;
-  /** Whether other jobs were waiting. */
-  more: boolean;
-  /** Whether a run was among them. */
-  moreRuns: boolean;
-}
-
-const isFirstTurn = Prisma.sql`line.turn = 1 and not line."overBudget"`;
-const admits: Record<Whose, Prisma.Sql> = {
-  anybody: Prisma.sql`true`,
-  runners: Prisma.sql`${isFirstTurn} and line."isRun"`,
-  newcomers: Prisma.sql`${isFirstTurn} and line.account not in (select account from unfinished where "inHand")`,
-};
-const fetchedId = Prisma.sql`(select id from fetched)`;
-
-/**
- * Two workers that choose at once see the same order. The second skips the row that the first has locked, and gets the
- * next learner. An `edge` is the last job read from a lane that suits this slot, and a job is taken only if none behind
- * an edge could come first.
- */
-const takingTurn = (whose: Whose, workerId: string, lacked: string, depth: number): Prisma.Sql => Prisma.sql`
-  with front as materialized (${frontJobs(depth)}),
-  edge as (
-    select key, "queuedAt" from front where "hidesMore" and (language = any(${Prisma.raw(lacked)})) is not true
-      ${whose === 'runners' ? Prisma.sql`and "isRun" is not false` : Prisma.empty}
-  ), unfinished as materialized (${Prisma.raw(turnsSql('select id, "inHand", "queuedAt" from front', lacked))}),
-  line as (select * from unfinished where not "inHand" and lacks is null),
-  chosen as materialized (
-    select job.id, line.account, case when "wasSorted" then ${Prisma.raw(ownLane)} end as "ownLane"
-    from (
-      select * from line
-      where ${admits[whose]} and not exists (select from edge where not (${isFirstTurn} and ${isBeforeEdge}))
-      order by ahead
-    ) as line, lateral (${lockingJob(Prisma.sql`line.id`)}) as job
-    -- An attempt's end locks its waiting submissions, and its process may stall.
-    where line."isRun" or exists (select from "Submission" where id = job.id for no key update skip locked)
-    order by line.ahead limit 1
-  ), fetched as (${startingJob(Prisma.sql`(select id from chosen)`)}
-  ), submission as (${takingRow('submission', fetchedId, workerId)}
-  ), run as (${takingRow('run', fetchedId, workerId)}
-  ), begun as (
-    insert into "JudgingShare" as share ("accountId", "begunAt", "submissionBegunAt")
-    select id, clock_timestamp(), (select clock_timestamp() from submission)
-    from "Account" where id = (select account from chosen)
-    on conflict ("accountId") do update set "begunAt" = excluded."begunAt",
-      "submissionBegunAt" = coalesce(excluded."submissionBegunAt", share."submissionBegunAt")
-  )
-  select id, "retryCount", account, "ownLane", "sawAll", (select count(*) > 1 from line) as more,
-    exists (select from line where "isRun" and line.id <> fetched.id) as "moreRuns",
-    kind, kata, language, source, "fromMemory", "order", ${withoutFlush}
-  from (select not exists (select from edge) as "sawAll") as always
-    left join (fetched join chosen using (id)) on true
-    left join (select * from submission union all select * from run) as taken on true`;
-
-type StartedRow = Omit<TakenJob, 'input'> & { ownLane: string | null } & (TakenRow | { kind: null });
-type Row = StartedRow | { id: null; sawAll: boolean };
-
-/** How many jobs of each lane a worker reads at first. A shorter queue is never sorted into lanes. */
-const firstDepth = 16;
-
-/**
- * Starts the job whose turn it is (contract/job/turns.ts), which this worker must then finish or fail. Returns null if
- * there is none that it can judge.
- */
-export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<TakenJob | null> {
-  const lacked = lackedWith(languages?.() ?? []);
-  for (let depth = firstDepth; ; depth *= 2) {
-    const [row] = await database.$select<[Row]>`${takingTurn(whose, workerId, lacked, depth)}`;
-    if (row.id !== null) return withNextReleased(database, row);
-    if (row.sawAll) return null;
-    await analyseOutgrown(database);
-    await database.$executeRaw(sortingJobs(2 * depth));
-  }
-}
-
-/** A statement of its own, because the one that took the job cannot see what another worker parked meanwhile. */
-async function withNextReleased(database: Database, row: StartedRow): Promise<TakenJob> {
-  const { id, retryCount, account } = row;
-  // A hall's first turns fill "JudgingShare" while the queue drains.
-  // The job's heartbeat begins only after this, so upkeep may neither delay nor fail it. Later rounds make up for both.
-  if (row.ownLane !== null) void analyseOutgrown(database).catch(() => {});
-  const released = row.ownLane !== null && (await database.$executeRaw(releasingNext(row.ownLane)).catch(() => 0)) > 0;
-  return {
-    id,
-    retryCount,
-    account,
-    more: row.more || released,
-    moreRuns: row.moreRuns || (released && row.kind !== 'submission'),
-    input: row.kind === null ? null : inputOf(id, row),
   };
 }
 
@@ -232,7 +116,11 @@ const replacesOurError = (finished: Finished): Prisma.Sql =>
     ? Prisma.sql`report->>'kind' = 'internal-error' and ${finished.report.kind}::text <> 'internal-error'`
     : Prisma.sql`outcome = 'internal-error' and ${finished.verdict.kind}::text <> 'internal-error'`;
 
-/** `charged` adds to the owner's CPU time for the current minute, or starts a new minute. */
+/**
+ * `charged` adds to the owner's CPU time for the current minute, or starts a new minute. `served` moves the group's
+ * clock by the time for which the job held its slot, or by its CPU time if several threads made that longer. Its
+ * counts lock the job and the owner's row before the group's, as a start does.
+ */
 const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
   with done as (
     update ${tables[finished.kind]} set state = 'done', "workerId" = null, ${outcomeColumns(finished)}
@@ -243,7 +131,16 @@ const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
     on conflict ("accountId") do update set
       "usedMs" = excluded."usedMs" + case when share."minuteFrom" > now() - interval '1 minute' then share."usedMs" else 0 end,
       "minuteFrom" = case when share."minuteFrom" > now() - interval '1 minute' then share."minuteFrom" else now() end
-  ), completed as (${completingJob(finished.id)})
+    returning 1
+  ), completed as (${completingJob(finished.id)}
+  ), served as (
+    update "JudgingGroup" set "servedMs" = "servedMs" + "tookMs", "jobMs" = coalesce((3 * "jobMs" + "tookMs") / 4, "tookMs")
+    from (
+      select "group", greatest(1000 * extract(epoch from now() - "startedAt"), ${cpuMs}::int)::float8 as "tookMs"
+      from (${Prisma.raw(describedSql('select * from completed'))}) as job
+    ) as job
+    where name = "group" and (select count(*) from completed) + (select count(*) from charged) > 0
+  )
   select ${telling({ kind: finished.kind, id: finished.id })}, ${finished.kind === 'run' ? withoutFlush : Prisma.sql`null`}
   from done`;
 
@@ -251,7 +148,7 @@ export function createJobStore(database: Database, ownId: string): JobStore {
   return {
     async take({ kind, id }) {
       const [row] = await database.$queryRaw<TakenRow[]>(takingRow(kind, Prisma.sql`${id}::uuid`, ownId));
-      return row === undefined ? null : inputOf(id, row);
+      return row === undefined ? null : takenInput(id, row);
     },
 
     async progress({ kind, id }, schedules, of) {

@@ -9,9 +9,10 @@ import { lapseHeartbeat } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { createHeartbeat } from '../status/heartbeat.ts';
-import { createJobStore, takeTurn, type JobStore } from './job-store.ts';
+import { createJobStore, type JobStore } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
 import { bury, retryLapsed, sendLost } from './lost-jobs.ts';
+import { takeTurn } from './take-turn.ts';
 
 let database: Database;
 let boss: PgBoss;

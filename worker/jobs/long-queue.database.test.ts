@@ -1,42 +1,62 @@
 import { expect, it } from 'vitest';
 import { jobQueue } from '#contract/job/queue.ts';
+import { groupRank, tiers } from '#contract/job/shares.ts';
 import { budgetMs, lackedWith } from '#contract/job/turns.ts';
-import { minuteMs } from '#contract/time-units.ts';
+import { hourMs, minuteMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { type Burst, sendBurst, withQueue } from '#ops/benchmarks/turns/queue.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { lineSql } from '#prisma/queue/reads.ts';
-import { backdateJob, markCompleted } from '#prisma/queue/testing/jobs.ts';
+import { backdateJob, backdateStart, markCompleted } from '#prisma/queue/testing/jobs.ts';
 import { completingJob } from '#prisma/queue/writes.ts';
 import { scratchDatabase } from '#prisma/testing/scratch.ts';
-import { boss, database, flood, learner, send, take, withTestQueue, workerId } from '../testing/queue.ts';
-import { type TakenJob, takeTurn, type Whose } from './job-store.ts';
+import {
+  boss,
+  cohort,
+  database,
+  examinee,
+  flood,
+  learner,
+  member,
+  send,
+  take,
+  withTestQueue,
+  workerId,
+} from '../testing/queue.ts';
+import { type TakenJob, takeTurn, type Whose } from './take-turn.ts';
 import { sendLost } from './lost-jobs.ts';
 
 withTestQueue();
 
-const slots: Whose[] = ['anybody', 'runners', 'newcomers'];
+const slots: Whose[] = ['anybody', 'examinees', 'runners', 'newcomers'];
 
 /** The job that a sort of the whole queue gives such a slot. */
 async function firstInLine(whose: Whose): Promise<string | undefined> {
+  const mayJump = `turn = 1 and not "overBudget"
+    and ("isExam" or not exists (select from line where tier = ${tiers.exam} and not "inHand"))`;
   const suits = {
     anybody: 'true',
-    runners: 'turn = 1 and not "overBudget" and "isRun"',
-    newcomers: 'turn = 1 and not "overBudget" and account not in (select account from line where "inHand")',
+    examinees: `tier = ${tiers.exam}`,
+    runners: `${mayJump} and "isRun"`,
+    newcomers: `${mayJump} and account not in (select account from line where "inHand")`,
   };
   const [first] = await database.$queryRawUnsafe<{ id: string }[]>(`
     with line as (${lineSql(lackedWith([]))})
-    select id from line where not "inHand" and lacks is null and ${suits[whose]} order by ahead limit 1`);
+    select id from line where not "inHand" and lacks is null and ${suits[whose]}
+    order by ${whose === 'anybody' ? 'ahead' : `tier, ${groupRank('line')}, place`} limit 1`);
   return first?.id;
 }
 
 it('workers take a long queue in the order that its learners are shown @slow', async () => {
   const random = randomOf(1);
-  const learners = await Promise.all(Array.from({ length: 40 }, () => learner('somebody')));
+  const cohorts = await Promise.all([1, 2, 3].map(cohort));
+  const someone = (index: number) =>
+    index % 2 === 0 ? learner('alone') : (index % 4 === 1 ? member : examinee)('joined', cohorts[index % 3]!);
+  const learners = await Promise.all(Array.from({ length: 60 }, (_, index) => someone(index)));
   const sendAny = () => send(random.pick(learners), random.pick(['run', 'submission', 'submission'] as const));
   await sendBurst({ database, boss }, { learners: 20, language: 'go' });
-  for (let age = 80; age > 0; age -= 1) await backdateJob(database, await sendAny(), (age * minuteMs) / 10);
+  for (let age = 120; age > 0; age -= 1) await backdateJob(database, await sendAny(), (age * minuteMs) / 10);
   const spent = { begunAt: new Date(0), usedMs: budgetMs + 1, minuteFrom: new Date('2100-01-01') };
   await database.jobShare.createMany({ data: learners.slice(0, 20).map(({ accountId }) => ({ accountId, ...spent })) });
 
@@ -47,6 +67,8 @@ it('workers take a long queue in the order that its learners are shown @slow', a
     const job = await take(whose);
     expect(job?.id).toBe(expected);
     if (job !== null) inHand.push(job);
+    // Otherwise the clocks would move between the two reads.
+    if (job !== null) await backdateStart(database, job.id, -hourMs);
     if (inHand.length > 3) await boss[step % 9 === 0 ? 'fail' : 'complete'](jobQueue, inHand.shift()!);
     if (step < 20) await sendAny();
   }
@@ -95,8 +117,13 @@ it('ten times the queue costs each slot at most twice the rows, even with plans 
     if (job !== null) await client.$executeRaw(completingJob(job.id));
     return (await rowsRead(client)) - before;
   }
+  const { id: cohortId } = await client.cohort.create({ data: { name: 'Autumn', joinCode: 'autumn' } });
   async function rowsAfter(size: number): Promise<number[]> {
-    const bursts: Burst[] = [{ learners: size, language: 'go' }, { learners: 1, jobsEach: size }, { learners: size }];
+    const bursts: Burst[] = [
+      { learners: size, language: 'go' },
+      { learners: 1, jobsEach: size },
+      { learners: size, cohortId },
+    ];
     await withQueue({ database: client, databaseUrl }, async (queue) => {
       for (const burst of bursts) await sendBurst(queue, burst);
     });

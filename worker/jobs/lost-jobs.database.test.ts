@@ -7,9 +7,10 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createPrisma, type Database } from '#prisma/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { createJobStore, takeTurn } from './job-store.ts';
+import { createJobStore } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
 import { sendLost } from './lost-jobs.ts';
+import { takeTurn } from './take-turn.ts';
 
 let database: Database;
 let boss: PgBoss;

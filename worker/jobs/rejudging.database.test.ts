@@ -21,8 +21,9 @@ import {
   submit,
   timed,
 } from '../testing/timed-attempts.ts';
-import { createJobStore, takeTurn } from './job-store.ts';
+import { createJobStore } from './job-store.ts';
 import { bury, rejudgeDue } from './lost-jobs.ts';
+import { takeTurn } from './take-turn.ts';
 
 withServerDatabase();
 beforeEach(() => database().submission.deleteMany());

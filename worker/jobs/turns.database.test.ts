@@ -3,31 +3,24 @@ import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { budgetMs, dueAfterMs } from '#contract/job/turns.ts';
-import { internalErrorReport } from '#contract/verdict/internal-error.ts';
 import { backdateJob } from '#prisma/queue/testing/jobs.ts';
-import { boss, database, flood, type Learner, learner, owners, send, take, withTestQueue } from '../testing/queue.ts';
-import { createJobStore } from './job-store.ts';
+import {
+  boss,
+  cohort,
+  database,
+  examinee,
+  flood,
+  learner,
+  next,
+  owners,
+  send,
+  spend,
+  take,
+  timed,
+  withTestQueue,
+} from '../testing/queue.ts';
 
 withTestQueue();
-
-/** Returns the owners of the next jobs. Each job finishes before the next starts, unless it is `kept`. */
-async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
-  const names = [];
-  for (let turn = 0; turn < count; turn += 1) {
-    const job = await take();
-    names.push(job === null ? undefined : owners.get(job.id));
-    if (job !== null && !kept) await boss.complete(jobQueue, job);
-  }
-  return names;
-}
-/** Charges a learner as if one of their jobs had taken this long. */
-async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
-  const run = await database.run.create({
-    data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() },
-  });
-  const report = internalErrorReport({ id: run.id, kata: run.kata });
-  await createJobStore(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
-}
 
 describe('a learner who sends a lot', () => {
   it('a busy learner starts only one job before everybody else has one', async () => {
@@ -108,38 +101,20 @@ it('a worker takes a job from the queue even if its run is gone', async () => {
 });
 
 describe('urgent jobs', () => {
-  /** `leftMs` is the time until the deadline. */
-  async function timed(name: string, over = {}, leftMs = 600_000): Promise<Learner> {
-    const one = await learner(name);
-    const data = { mode: 'timed' as const, limitSeconds: 1200, deadlineAt: new Date(Date.now() + leftMs), ...over };
-    await database.attempt.update({ where: { id: one.attemptId }, data });
-    return one;
-  }
-  async function examinee(name: string, over = {}): Promise<Learner> {
-    const cohort = await database.cohort.create({ data: { name, joinCode: randomUUID() } });
-    return timed(name, {
-      examCohortId: cohort.id,
-      assignment: 'logical-clocks',
-      sitting: 1,
-      sessionId: randomUUID(),
-      ...over,
-    });
-  }
-  const wait = (id: string, ms: number) => backdateJob(database, id, ms);
-
   it('an exam’s jobs go first, then runs, then timed submissions, and then the rest', async () => {
+    const hall = await cohort();
     await send(await learner('practice'));
     await send(await timed('overtime', {}, -graceMs - 1000));
     await send(await timed('memory', { mode: 'from_memory' }));
-    await send(await examinee('trial', { sitting: null, sessionId: null }));
+    await send(await examinee('trial', hall, { sitting: null, sessionId: null }));
     await send(await learner('run'), 'run');
-    await send(await examinee('exam'));
-    await send(await examinee('exam’s run'), 'run');
+    await send(await examinee('exam', hall));
+    await send(await examinee('exam’s run', hall), 'run');
     expect(await next(7)).toEqual(['exam’s run', 'exam', 'run', 'memory', 'trial', 'practice', 'overtime']);
   });
 
   it('an ended exam’s submission goes first on every try, but its learner’s later runs do not', async () => {
-    const exam = await examinee('exam', { endedAt: new Date(), end: 'expired' });
+    const exam = await examinee('exam', await cohort(), { endedAt: new Date(Date.now() - 1000), end: 'expired' });
     await send(await learner('run'), 'run');
     await send({ ...exam, name: 'later run' }, 'run');
     await send(exam);
@@ -147,11 +122,11 @@ describe('urgent jobs', () => {
     expect(await next(3)).toEqual(['exam', 'run', 'later run']);
   });
 
-  it('old practice that is judged again does not overtake an exam', async () => {
+  it('old practice that is judged again does not overtake a timed submission', async () => {
     const id = await send(await learner('practice'));
     await database.submission.update({ where: { id }, data: { createdAt: new Date(0) } });
-    await send(await examinee('exam'));
-    expect(await next(2)).toEqual(['exam', 'practice']);
+    await send(await timed('timed'));
+    expect(await next(2)).toEqual(['timed', 'practice']);
   });
 
   it('a run does not wait for its learner’s own verdict, and costs that no place', async () => {
@@ -162,29 +137,12 @@ describe('urgent jobs', () => {
     expect(await next(3, { kept: true })).toEqual(['run', 'x', 'y']);
   });
 
-  it.each(['run', 'submission'] as const)(
-    'even an exam’s %s has no priority if its owner has another going or is over budget',
-    async (kind) => {
-      const exam = await examinee('exam');
-      const greedy = await examinee('greedy');
-      await spend(greedy, budgetMs + 1);
-      for (const who of [greedy, exam, exam]) await send(who, kind);
-      await send(await learner('practice'));
-      expect(await next(4, { kept: true })).toEqual(['exam', 'practice', 'exam', 'greedy']);
-      await send(greedy, 'run');
-      expect(await take('runners')).toBeNull();
-    },
-  );
-
-  it.each(['run', 'submission'] as const)(
-    'an exam overtakes another learner’s %s only until that has waited long enough',
-    async (kind) => {
-      await send(await examinee('exam'), 'run');
-      await wait(await send(await learner('short'), kind), dueAfterMs[kind] / 2);
-      await wait(await send(await learner('long'), kind), dueAfterMs[kind] + 60_000);
-      expect(await next(3)).toEqual(['long', 'exam', 'short']);
-    },
-  );
+  it('a run overtakes practice only until that has waited long enough', async () => {
+    await send(await learner('run'), 'run');
+    await backdateJob(database, await send(await learner('short')), dueAfterMs.submission / 2);
+    await backdateJob(database, await send(await learner('long')), dueAfterMs.submission + 60_000);
+    expect(await next(3)).toEqual(['long', 'run', 'short']);
+  });
 });
 
 it('a failing job is tried four times, and each retry is counted', async () => {

@@ -33,16 +33,26 @@ const fromNow = (ms: number): Prisma.Sql => Prisma.sql`now() + ${ms}::int * inte
 const isHeld = ({ id, tries }: Task): Prisma.Sql =>
   Prisma.sql`id = ${id}::uuid and tries = ${tries}::int and state = 'running'`;
 
+/** Whether the task `t` checks a kata on which someone is sitting an exam. The upload may mend that exam's suite. */
+const isForExam = Prisma.sql`(t.kind = 'check' and t.kata in (
+  select kata from "Attempt" where sitting is not null and "endedAt" is null))`;
+
+export async function isUrgent(database: PrismaClient, { id }: Task): Promise<boolean> {
+  const rows = await database.$queryRaw<unknown[]>`select 1 from "KataTask" t where id = ${id}::uuid and ${isForExam}`;
+  return rows.length > 0;
+}
+
 /**
- * The cohort that has waited longest goes first. A task that has been worked on keeps that time in `heldUntil`, which
- * sends all of its cohort's tasks to the back.
+ * A check for a running exam goes first, and then the cohort that has waited longest. A task that has been worked on
+ * keeps that time in `heldUntil`, which sends all of its cohort's tasks to the back.
  */
-export async function takeTask(database: PrismaClient): Promise<Task | undefined> {
+export async function takeTask(database: PrismaClient, which: 'any' | 'urgent' = 'any'): Promise<Task | undefined> {
   const [task] = await database.$queryRaw<Task[]>`
     with chosen as materialized (
       select t.id from "KataTask" t join "OwnKata" k on k.slug = t.kata
       where t.state <> 'done' and (t."heldUntil" is null or t."heldUntil" <= ${fromNow(1)})
-      order by greatest(t."createdAt", (
+        ${which === 'urgent' ? Prisma.sql`and ${isForExam}` : Prisma.empty}
+      order by ${isForExam} desc, greatest(t."createdAt", (
         select max(other."heldUntil") from "KataTask" other join "OwnKata" own on own.slug = other.kata
         where own."cohortId" = k."cohortId")), t."heldUntil" nulls first, t."createdAt"
       limit 1 for update of t skip locked)

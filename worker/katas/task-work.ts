@@ -13,7 +13,7 @@ export interface TaskContext {
 }
 
 export interface Working extends TaskContext {
-  /** Call it before each judgement. It waits until no learner's job does, and rejects if the task is no longer ours. */
+  /** Call it before each judgement. It gives way to more urgent work, and rejects if the task is no longer ours. */
   takeTurn(progress: Progress): Promise<void>;
 }
 

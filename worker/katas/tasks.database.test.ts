@@ -1,34 +1,52 @@
 /** Who gets a task, and when. The work itself is scripted. */
-import { beforeEach, expect, test, vi } from 'vitest';
+import { randomUUID } from 'node:crypto';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { jobQueue } from '#contract/job/queue.ts';
 import { queueJob } from '#domain/queue.ts';
 import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { emptyQueue } from '#prisma/queue/testing/jobs.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { queue } from '../testing/timed-attempts.ts';
 import { finishTask, holdTask, takeTask } from './task-store.ts';
 import type { TaskWork } from './task-work.ts';
+import { patienceMs } from './tasks.ts';
 import { ownCourse, queued, sent, taskWorker } from './testing/own-course.ts';
 
 withServerDatabase();
-beforeEach(() => database().kataTask.deleteMany());
+beforeEach(async () => {
+  await database().kataTask.deleteMany();
+  await emptyQueue(database());
+});
 
 const progress = { stepsDone: 1, steps: 2, lines: [] };
 const ending = () => ({ outcome: 'judged', lines: [] }) as const;
 const working = (work: TaskWork) => taskWorker({}, { check: work, regrade: work });
 const endLeases = () => database().kataTask.updateMany({ data: { heldUntil: new Date(0) } });
 
-test('a task waits until no learner’s job does', async () => {
+/** Resolves once a waiting task has looked at the queue twice more. */
+async function twoLooks(): Promise<void> {
+  const asking = vi.spyOn(database(), '$queryRaw');
+  const looks = () => asking.mock.calls.filter(([query]) => String(query).includes('as waits'));
+  await eventually(() => expect(looks().length).toBeGreaterThan(1)).finally(() => asking.mockRestore());
+}
+
+/** A course in which one learner is sitting an exam on the kata. */
+async function runningExam() {
+  const { cohort, kata, learner } = await ownCourse();
+  const data = { examCohortId: cohort, assignment: kata, sitting: 1, sessionId: randomUUID() };
+  return { kata, attempt: await database().attempt.update({ where: { id: (await learner()).attempt.id }, data }) };
+}
+
+test('a task gives way to a learner’s job', async () => {
   const { kata, learner } = await ownCourse();
   const job = await sent((await learner()).attempt);
   await queueJob(database(), job);
   const task = await queued(kata);
   const judgement = vi.fn();
-  const asking = vi.spyOn(database(), '$queryRaw');
   working(async (_, { takeTurn }) => (await takeTurn(progress), judgement(), ending));
-  // It takes the task, looks at the queue, and looks again.
-  await eventually(() => expect(asking.mock.calls.length).toBeGreaterThan(2)).finally(() => asking.mockRestore());
+  await twoLooks();
   expect(judgement).not.toHaveBeenCalled();
   await (await queue()).deleteJob(jobQueue, job.id);
   expect(await task.reaches('done')).toMatchObject({ outcome: 'judged', stepsDone: 2 });
@@ -90,4 +108,58 @@ test('cohorts take turns', async () => {
   const order: string[] = [];
   working(async ({ kata }) => (order.push(kata), ending));
   await eventually(() => expect(order).toEqual([busy.kata, other.kata, busy.kata]));
+});
+
+test('a task gives way to homework for a limited time, but to an exam for as long as that waits', async () => {
+  const { kata, learner } = await ownCourse();
+  const examJob = await sent((await runningExam()).attempt);
+  for (const job of [examJob, await sent((await learner()).attempt)]) await queueJob(database(), job);
+  const task = await queued(kata);
+  const judgement = vi.fn();
+  const clock = vi.spyOn(performance, 'now');
+  onTestFinished(() => clock.mockRestore());
+  working(async (_, { takeTurn }) => {
+    const turn = takeTurn(progress);
+    clock.mockImplementation(() => clock.mock.calls.length * patienceMs);
+    await turn;
+    judgement();
+    return ending;
+  });
+  await twoLooks();
+  expect(judgement).not.toHaveBeenCalled();
+  await (await queue()).deleteJob(jobQueue, examJob.id);
+  expect(await task.reaches('done')).toMatchObject({ outcome: 'judged' });
+});
+
+test('a check of a running exam’s kata goes before older checks, and waits for no job', async () => {
+  await queued((await ownCourse()).kata, zebraFolder());
+  const { kata, attempt } = await runningExam();
+  await queueJob(database(), await sent(attempt));
+  await queued(kata, zebraFolder());
+  const started: string[] = [];
+  const judged = Promise.withResolvers<string>();
+  working(async (task, { takeTurn }) => {
+    started.push(task.kata);
+    await takeTurn(progress);
+    judged.resolve(task.kata);
+    return ending;
+  });
+  expect(await judged.promise).toBe(kata);
+  expect(started).toEqual([kata]);
+});
+
+test('a check of a running exam’s kata interrupts another check, which then goes on', async () => {
+  const exam = await runningExam();
+  const long = await queued((await ownCourse()).kata, zebraFolder());
+  const order: string[] = [];
+  working(async ({ id }, { takeTurn }) => {
+    for (const step of [1, 2]) {
+      await takeTurn(progress);
+      order.push(`${id === long.id ? 'long' : 'exam'} ${step}`);
+      if (order.length === 1) await queued(exam.kata, zebraFolder());
+    }
+    return ending;
+  });
+  expect(await long.reaches('done')).toMatchObject({ tries: 1 });
+  expect(order).toEqual(['long 1', 'exam 1', 'exam 2', 'long 2']);
 });

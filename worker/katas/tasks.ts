@@ -1,4 +1,7 @@
-/** Checks and regrades cohorts' own katas, one task at a time, and behind learners' jobs. */
+/**
+ * Checks and regrades cohorts' own katas, one judgement at a time, in a sandbox process that no job needs. Tasks give
+ * way to learners' jobs, except a check for a running exam, which also interrupts another task.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { servedJobs } from '#prisma/queue/reads.ts';
@@ -9,6 +12,7 @@ import {
   finishTask,
   handBackTask,
   holdTask,
+  isUrgent,
   leaseMs,
   type Progress,
   takeTask,
@@ -19,13 +23,15 @@ import type { TaskContext, TaskWork, Working } from './task-work.ts';
 export interface Tasks {
   /** Says that a task may be waiting. */
   lookNow(): void;
-  /** Takes no more, and hands back the one in hand without waiting for its judgement. Never rejects. */
+  /** Takes no more, and hands back those in hand without waiting for a judgement. Never rejects. */
   stop(): Promise<void>;
 }
 
 const triesMax = 3;
 /** How often to look at the queue while it holds learners' jobs. */
 const lookMs = 500;
+/** How long a judgement gives way to cohorts' jobs. Without a limit, one cohort's backlog would stop all checks. */
+export const patienceMs = 10_000;
 
 const usualWork: Record<Task['kind'], TaskWork> = { check: checkUpload(), regrade: regradeKata() };
 
@@ -37,17 +43,26 @@ export function startTasks(context: TaskContext, work = usualWork): Tasks {
     context.log(`worker: kata task: ${error instanceof Error ? error.message : String(error)}`);
   let mayWait = false;
   let isBusy = false;
-  let inHand: Promise<Task | undefined> | undefined;
+  const inHand = new Set<Promise<Task | undefined>>();
+
+  /** Returns false if there was no such task. */
+  async function doNext(which: 'any' | 'urgent'): Promise<boolean> {
+    const taking = takeTask(database, which);
+    inHand.add(taking);
+    try {
+      const task = await taking;
+      if (task) await seeThrough(task, work[task.kind], context, stopping.signal, () => doNext('urgent')).catch(note);
+      return task !== undefined;
+    } finally {
+      inHand.delete(taking);
+    }
+  }
 
   async function run(): Promise<void> {
     while (mayWait && !stopping.signal.aborted) {
       // Before the statement, because news that arrives during it may be of a row that it cannot see.
       mayWait = false;
-      const task = await (inHand = takeTask(database));
-      if (task === undefined) continue;
-      mayWait = true;
-      await seeThrough(task, work[task.kind], context, stopping.signal).catch(note);
-      inHand = undefined;
+      if (await doNext('any')) mayWait = true;
     }
   }
 
@@ -64,12 +79,20 @@ export function startTasks(context: TaskContext, work = usualWork): Tasks {
     lookNow,
     async stop() {
       stopping.abort();
-      await inHand?.then((task) => task && handBackTask(database, task)).catch(note);
+      const handBack = (task: Task | undefined) => task && handBackTask(database, task);
+      await Promise.all([...inHand].map((taking) => taking.then(handBack).catch(note)));
     },
   };
 }
 
-async function seeThrough(task: Task, work: TaskWork, context: TaskContext, stopping: AbortSignal): Promise<void> {
+/** `doUrgent` sees an urgent task through, if one waits. This task keeps its lease and its progress meanwhile. */
+async function seeThrough(
+  task: Task,
+  work: TaskWork,
+  context: TaskContext,
+  stopping: AbortSignal,
+  doUrgent: () => Promise<boolean>,
+): Promise<void> {
   const { database } = context;
   const giveUp = (): Promise<void> => finishTask(database, task, () => ({ outcome: 'judge-failed', lines: [] }));
   // Its last worker died.
@@ -82,7 +105,12 @@ async function seeThrough(task: Task, work: TaskWork, context: TaskContext, stop
   };
   const takeTurn: Working['takeTurn'] = async (progress) => {
     await hold(progress);
-    while (!signal.aborted && (await learnerWaits(database))) await pause(lookMs);
+    const patientUntil = performance.now() + patienceMs;
+    while (!signal.aborted && !(await isUrgent(database, task))) {
+      if (signal.aborted || (await doUrgent())) continue;
+      if (!(await jobWaits(database, performance.now() < patientUntil ? 'any' : 'exam'))) break;
+      await pause(lookMs);
+    }
     signal.throwIfAborted();
   };
   const renewing = setInterval(() => void hold().catch(() => undefined), leaseMs / 6).unref();
@@ -100,8 +128,10 @@ async function seeThrough(task: Task, work: TaskWork, context: TaskContext, stop
 }
 
 /** Jobs that are being judged do not count, or a large site would never find a moment. Nor do those that no worker can take. */
-async function learnerWaits(database: PrismaClient): Promise<boolean> {
+async function jobWaits(database: PrismaClient, which: 'any' | 'exam'): Promise<boolean> {
   const [row] = await database.$queryRaw<{ waits: boolean }[]>`
-    select exists (select from (${Prisma.raw(servedJobs)}) as job where not "inHand") as waits`;
+    select exists (
+      select from (${Prisma.raw(servedJobs)}) as job
+      where not "inHand" ${which === 'exam' ? Prisma.sql`and "isExam"` : Prisma.empty}) as waits`;
   return row!.waits;
 }

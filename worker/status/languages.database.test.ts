@@ -10,7 +10,7 @@ import { database } from '#server/database.ts';
 import { readQueue } from '#server/summaries/installation/queue-figures.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { placeOf } from '#server/work/submission/line.ts';
-import { takeTurn, type Whose } from '../jobs/job-store.ts';
+import { takeTurn, type Whose } from '../jobs/take-turn.ts';
 import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
 import { watchLanguages } from './languages.ts';
 

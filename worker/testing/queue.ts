@@ -3,10 +3,12 @@ import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach } from 'vitest';
 import { jobQueue, type Job } from '#contract/job/queue.ts';
+import { internalErrorReport } from '#contract/verdict/internal-error.ts';
 import { createPrisma, type Database } from '#prisma/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { takeTurn, type Whose } from '../jobs/job-store.ts';
+import { createJobStore } from '../jobs/job-store.ts';
+import { takeTurn, type Whose } from '../jobs/take-turn.ts';
 
 export let database: Database;
 export let boss: PgBoss;
@@ -27,6 +29,8 @@ export function withTestQueue(): void {
 
   beforeEach(async () => {
     await boss.deleteAllJobs(jobQueue);
+    await database.judgingClock.deleteMany();
+    await database.judgingGroup.deleteMany();
   });
 }
 
@@ -44,6 +48,26 @@ export async function learner(name: string): Promise<Learner> {
   return { name, accountId, attemptId: (await someAttempt(database, accountId)).id };
 }
 
+export const cohort = async (): Promise<string> =>
+  (await database.cohort.create({ data: { name: 'Autumn', joinCode: randomUUID() } })).id;
+
+export async function member(name: string, cohortId: string): Promise<Learner> {
+  const one = await learner(name);
+  await database.membership.create({ data: { cohortId, accountId: one.accountId, role: 'learner' } });
+  return one;
+}
+
+/** A learner in a timed attempt. `leftMs` is the time until the deadline. */
+export async function timed(name: string, over = {}, leftMs = 600_000): Promise<Learner> {
+  const one = await learner(name);
+  const data = { mode: 'timed' as const, limitSeconds: 1200, deadlineAt: new Date(Date.now() + leftMs), ...over };
+  await database.attempt.update({ where: { id: one.attemptId }, data });
+  return one;
+}
+
+export const examinee = (name: string, examCohortId: string, over = {}): Promise<Learner> =>
+  timed(name, { examCohortId, assignment: 'logical-clocks', sitting: 1, sessionId: randomUUID(), ...over });
+
 export async function send({ name, accountId, attemptId }: Learner, kind: Job['kind'] = 'submission'): Promise<string> {
   const data = { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
   const { id } = await (kind === 'submission'
@@ -60,3 +84,23 @@ export async function flood(who: Learner, jobs: number): Promise<void> {
 
 export const workerId = randomUUID();
 export const take = (whose: Whose = 'anybody') => takeTurn(whose, { database, workerId });
+
+/** Returns the owners of the next jobs. Each job finishes before the next starts, unless it is `kept`. */
+export async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
+  const names = [];
+  for (let turn = 0; turn < count; turn += 1) {
+    const job = await take();
+    names.push(job === null ? undefined : owners.get(job.id));
+    if (job !== null && !kept) await boss.complete(jobQueue, job);
+  }
+  return names;
+}
+
+/** Charges a learner as if one of their jobs had taken this long. */
+export async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
+  const run = await database.run.create({
+    data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() },
+  });
+  const report = internalErrorReport({ id: run.id, kata: run.kata });
+  await createJobStore(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
+}

@@ -2,7 +2,16 @@
 import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /** A running site writes these itself. */
-const ownTables = ['_prisma_migrations', 'Worker', 'Secret', 'SetUpLink', 'AddedLanguage', 'RateLimit'];
+const ownTables = [
+  '_prisma_migrations',
+  'Worker',
+  'Secret',
+  'SetUpLink',
+  'AddedLanguage',
+  'JudgingClock',
+  'JudgingGroup',
+  'RateLimit',
+];
 const rowsAtOnce = 1000;
 
 export async function copyRows(from: PrismaClient, to: PrismaClient): Promise<void> {

@@ -22,16 +22,21 @@ export interface Burst {
   learners: number;
   jobsEach?: number;
   language?: Language;
+  /** The cohort that the learners join. Default: none. */
+  cohortId?: string;
 }
 
 /** Queues empty submissions from new learners, all at once, as a deadline does. */
 export async function sendBurst({ database, boss }: Queue, burst: Burst): Promise<void> {
-  const { learners, jobsEach = 1, language = 'typescript' } = burst;
+  const { learners, jobsEach = 1, language = 'typescript', cohortId = null } = burst;
   const submissions = await database.$queryRaw<{ id: string }[]>`
     with account as (
       insert into "Account" (id, name, email)
       select gen_random_uuid(), 'Somebody', gen_random_uuid() || '@example.test' from generate_series(1, ${learners}::int)
       returning id
+    ), membership as (
+      insert into "Membership" ("cohortId", "accountId", role)
+      select cohort.id, account.id, 'learner' from account, "Cohort" as cohort where cohort.id = ${cohortId}::uuid
     ), attempt as (
       insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "contentHash")
       select gen_random_uuid(), id, 'logical-clocks', 'practice', 1, now(), '' from account returning *

@@ -4,7 +4,7 @@ import { createPrisma } from '#prisma/client.ts';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { completingJob } from '#prisma/queue/writes.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
-import { takeTurn } from '#worker/jobs/job-store.ts';
+import { takeTurn } from '#worker/jobs/take-turn.ts';
 import { type Queue, sendBurst, withQueue } from './queue.ts';
 
 export interface Drain {
@@ -14,6 +14,9 @@ export interface Drain {
   /** Over all takes until the queue is empty, the first included. */
   meanMs: number;
 }
+
+/** The waiting learners are spread over this many. */
+const cohorts = 10;
 
 export async function measureTaking(): Promise<{ short: Drain; long: Drain; ratio: number }> {
   const short = await withEmptyQueue((queue) => drain(queue, 600));
@@ -25,7 +28,10 @@ async function drain(queue: Queue, waiting: number): Promise<Drain> {
   const taking = { database: queue.database, workerId: randomUUID() };
   // An idle worker has made its plans for an empty queue.
   await takeTurn('anybody', taking);
-  await sendBurst(queue, { learners: waiting });
+  for (let count = 0; count < cohorts; count += 1) {
+    const cohort = await queue.database.cohort.create({ data: { name: 'Some class', joinCode: randomUUID() } });
+    await sendBurst(queue, { learners: waiting / cohorts, cohortId: cohort.id });
+  }
   const timesMs: number[] = [];
   while (timesMs.length < waiting) {
     const startedAt = performance.now();

@@ -1,6 +1,6 @@
 /** Looks at the queue, and tampers with it, for tests that need more than pg-boss's API. */
 import { jobQueue } from '#contract/job/queue.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 
 /** Moves a job's last heartbeat a minute into the past, and makes pg-boss's next look at the heartbeats due. */
 export async function lapseHeartbeat(database: PrismaClient, id: string): Promise<void> {
@@ -27,6 +27,21 @@ export async function whileRefusingJobs(database: PrismaClient, work: () => Prom
 
 export const backdateJob = (database: PrismaClient, id: string, ms: number): Promise<number> =>
   database.$executeRaw`update pgboss.job set created_on = now() - ${ms}::int * interval '1 ms' where id = ${id}::uuid`;
+
+/** A negative `ms` stops the job's time from counting for that long. */
+export const backdateStart = (database: PrismaClient, id: string, ms: number): Promise<number> =>
+  database.$executeRaw`update pgboss.job set started_on = now() - ${ms}::int * interval '1 ms' where id = ${id}::uuid`;
+
+/** Gives submissions the priorities and keys of a worker of 987528bb4, whose lanes had no groups. */
+export async function sortAsEarlierRelease(
+  database: PrismaClient,
+  ids: { inLane: string[]; parked: string[] },
+): Promise<void> {
+  const key = Prisma.sql`'submission:common:' || (extract(epoch from created_on) * 1000000)::bigint`;
+  await database.$executeRaw`update pgboss.job set priority = -1, singleton_key = ${key} where id = any(${ids.inLane}::uuid[])`;
+  await database.$executeRaw`
+    update pgboss.job set priority = -2, singleton_key = gen_random_uuid() || ':' || ${key} where id = any(${ids.parked}::uuid[])`;
+}
 
 export const markCompleted = (database: PrismaClient, id: string): Promise<number> =>
   database.$executeRaw`update pgboss.job set state = 'completed', completed_on = now() where id = ${id}::uuid`;

@@ -1,6 +1,6 @@
 /** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
 import { ownPrefix } from '#contract/folder/own-slug.ts';
-import { lackedByAll, turnsSql } from '#contract/job/turns.ts';
+import { describedSql, lackedByAll, turnsSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { finishedJobs } from '#prisma/queue/reads.ts';
@@ -33,7 +33,7 @@ export async function readQueue(): Promise<Queue> {
       union all
       select id, state = 'running', "workerId", "createdAt" from "Run" where state in ('queued', 'running')
     ), waiting as (
-      select * from (${Prisma.raw(turnsSql('select * from own', lackedByAll))}) as line where not "inHand"
+      select * from (${Prisma.raw(turnsSql(describedSql('select * from own'), lackedByAll))}) as line where not "inHand"
     )
     select count(*) filter (where not "isRun")::int as submissions, count(*) filter (where "isRun")::int as runs,
       count(distinct account)::int as people,

@@ -10,7 +10,8 @@ import type { Session } from '#server/requests/session/session-token.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
-import { createJobStore, takeTurn } from '#worker/jobs/job-store.ts';
+import { createJobStore } from '#worker/jobs/job-store.ts';
+import { takeTurn } from '#worker/jobs/take-turn.ts';
 import { jobEvents } from './events.ts';
 import { submitJob } from './submit.ts';
 

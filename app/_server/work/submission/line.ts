@@ -1,6 +1,7 @@
 /** Places in the queue. Each read sorts the whole queue, so all pages that wait in this process share one. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SubmissionState } from '#contract/job/progress.ts';
+import { tiers } from '#contract/job/shares.ts';
 import { lackedByAll } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { lineSql } from '#prisma/queue/reads.ts';
@@ -11,7 +12,10 @@ export type Queued = Extract<SubmissionState, { kind: 'queued' }>;
 interface Line {
   /** How many jobs are ahead of each, by id. */
   ahead: Map<string, number>;
-  /** How many runs are ahead of each run within its budget. Those have a slot of their own, and wait for no verdict. */
+  /**
+   * How many runs are ahead of each run within its budget. Those have a slot of their own, and wait for no verdict.
+   * While an exam's job waits, that slot serves only exams.
+   */
   runsAhead: Map<string, number>;
   overBudget: Set<string>;
   /** The language of each job that no running worker can judge, by id. */
@@ -32,10 +36,13 @@ const placesIn = (ids: string | null): Map<string, number> => new Map(ids?.split
 async function readLine(): Promise<Line> {
   const [row] = await database().$queryRawUnsafe<Row[]>(`
     select string_agg(id::text, ' ' order by ahead) as ahead,
-      string_agg(id::text, ' ' order by ahead) filter (where "isRun" and not "overBudget") as runs,
+      string_agg(id::text, ' ' order by ahead) filter (where "isRun" and not "overBudget" and ("isExam" or not "examWaits")) as runs,
       string_agg(id::text, ' ') filter (where "overBudget") as "overBudget",
       json_object_agg(id, lacks) filter (where lacks is not null) as lacks
-    from (${lineSql(lackedByAll)}) as line`);
+    from (
+      select *, bool_or(tier = ${tiers.exam} and not "inHand" and lacks is null) over () as "examWaits"
+      from (${lineSql(lackedByAll)}) as line
+    ) as line`);
   return {
     ahead: placesIn(row!.ahead),
     runsAhead: placesIn(row!.runs),

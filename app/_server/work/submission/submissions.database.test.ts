@@ -10,6 +10,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { queuedJobs } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { placeOf } from './line.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { submissionState } from './state.ts';
 import { submitJob } from './submit.ts';
@@ -141,6 +142,21 @@ describe('a submission', () => {
     const share = { accountId: actor.id, begunAt: new Date(), usedMs: budgetMs + 1 };
     await database().jobShare.create({ data: share });
     expect(await stateOf(ids[2]!)).toEqual({ kind: 'queued', ahead: 4, overBudget: true });
+  });
+
+  it('a run’s place counts an exam’s submissions while they wait', async () => {
+    await emptyQueue(database());
+    const run = await submitJob('run', await someActor(), solution);
+    const { attemptId } = await database().submission.findUniqueOrThrow({
+      where: { id: await submit(await someActor()) },
+    });
+    const place = () => placeOf((run as { id: string }).id);
+    expect(await place()).toEqual({ kind: 'queued', ahead: 0 });
+    const { id: examCohortId } = await database().cohort.create({ data: { name: 'Autumn', joinCode: randomUUID() } });
+    const clock = { mode: 'timed', limitSeconds: 1200, deadlineAt: new Date('2100-01-01') } as const;
+    const exam = { examCohortId, assignment: solution.kata, sitting: 1, sessionId: randomUUID() };
+    await database().attempt.update({ where: { id: attemptId }, data: { ...clock, ...exam } });
+    expect(await place()).toEqual({ kind: 'queued', ahead: 1 });
   });
 
   it('a submission that has lost its job waits behind all others until it gets another', async () => {
