@@ -24,6 +24,7 @@ import { tryWalls } from './sandbox/trials/try-walls.ts';
 import { describeWalls, type Wall } from './sandbox/trials/walls.ts';
 
 export { billed } from './sandbox/processes/processor-time.ts';
+export { supply } from './sandbox/processes/supply.ts';
 export type { Wall } from './sandbox/trials/walls.ts';
 
 /** What the judge does for any kata. */

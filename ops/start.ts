@@ -40,7 +40,7 @@ async function main(): Promise<void> {
     log,
     builds: buildsFor(parts, settings),
     signal: stopping,
-    onProcess: siteFirst(parts),
+    onProcess: siteFirst(parts, settings.judgePriority),
   });
   if (parts.includes('web')) {
     log(`\nQuorum Dojo is at ${settings.publicUrl}`);

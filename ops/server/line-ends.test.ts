@@ -29,6 +29,7 @@ const everySetting: Record<keyof typeof environment.shape, string> = {
   TRUST_PROXY: '1',
   AUTH_SECRET: ` ${'s'.repeat(32)} `,
   JUDGE_CHILDREN: '3',
+  JUDGE_PRIORITY: 'normal',
   ADDED_LANGUAGES: 'go',
   BACKUP_DIR: '/dojo/backups',
   DAILY_BACKUPS: '3',

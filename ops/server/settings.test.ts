@@ -51,6 +51,7 @@ describe('settings', () => {
     [{ TRUST_PROXY: 'yes' }, 'TRUST_PROXY must be 0 or 1.'],
     [{ AUTH_SECRET: 'short' }, 'AUTH_SECRET must be at least 32 characters.'],
     [{ JUDGE_CHILDREN: '0' }, 'JUDGE_CHILDREN must be between 1 and 64.'],
+    [{ JUDGE_PRIORITY: 'high' }, 'JUDGE_PRIORITY must be low or normal.'],
   ])('a start refuses %j in one line that names the variable', (env, message) => {
     expect(refusal(env)).toBe(message);
   });
@@ -91,6 +92,7 @@ describe('settings', () => {
       SIGN_UP: 'closed',
       TRUST_PROXY: '1',
       JUDGE_CHILDREN: '3',
+      JUDGE_PRIORITY: 'normal',
       DATA_DIR: '/data',
     });
     const databaseUrl = 'postgresql://127.0.0.1/dojo';

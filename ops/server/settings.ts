@@ -35,6 +35,8 @@ export interface Settings {
   authSecret: string | undefined;
   /** Sandbox children kept warm by one worker: one per core unless set. */
   judgeChildren: number;
+  /** `low`: a worker beside the site gives way to it, and so to every other program. */
+  judgePriority: 'low' | 'normal';
   /** The optional languages, if the environment names them. `undefined`: those that `add-language` has recorded. */
   addedLanguages: string | undefined;
   /** Where automatic backups go. Absolute. */
@@ -119,6 +121,7 @@ export const environment = z.object({
   TRUST_PROXY: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
   AUTH_SECRET: z.string().min(32, 'must be at least 32 characters').optional(),
   JUDGE_CHILDREN: oneTo(64).default(() => Math.min(availableParallelism(), 64)),
+  JUDGE_PRIORITY: z.enum(['low', 'normal'], 'must be low or normal').default('low'),
   ADDED_LANGUAGES: z.enum([...optionalLanguages, 'none'], `must be ${optionalLanguages.join(', ')} or none`).optional(),
   BACKUP_DIR: z.string().optional(),
   DAILY_BACKUPS: lenient.DAILY_BACKUPS.schema.catch(Infinity).default(7),
@@ -153,6 +156,7 @@ export function readSettings(env: Record<string, string | undefined> = process.e
     trustProxy: value.TRUST_PROXY === '1',
     authSecret: value.AUTH_SECRET,
     judgeChildren: value.JUDGE_CHILDREN,
+    judgePriority: value.JUDGE_PRIORITY,
     addedLanguages: value.ADDED_LANGUAGES,
     backupDir: value.BACKUP_DIR === undefined ? join(dataDir, 'backups') : absolute(value.BACKUP_DIR),
     dailyBackups: value.DAILY_BACKUPS,
@@ -199,6 +203,7 @@ export function processEnvironment(
     NEXTAUTH_SECRET: resolved.authSecret,
     NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionKey(resolved.authSecret),
     JUDGE_CHILDREN: String(settings.judgeChildren),
+    JUDGE_PRIORITY: settings.judgePriority,
     ADDED_LANGUAGES: settings.addedLanguages ?? '',
     BACKUP_DIR: settings.backupDir,
     DAILY_BACKUPS: String(settings.dailyBackups),

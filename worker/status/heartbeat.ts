@@ -1,12 +1,13 @@
 /**
- * The worker's row, which shows an operator that it is alive, the state of its sandbox and its optional languages.
+ * The worker's row, which shows an operator that it is alive, the state of its sandbox, its optional languages and
+ * how much of the machine it gets.
  * Whether another worker takes over its jobs does not depend on it: each job has a heartbeat of its own.
  *
  * Each beat also keeps the table of languages that the site offers. A language outlives its worker's row, so that a
  * restart changes no page. Only a running worker that lacks the language withdraws it.
  */
 import type { Language } from '#contract/language/languages.ts';
-import type { Wall } from '#grader/judge.ts';
+import { supply, type Wall } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 
 export interface Heartbeat {
@@ -39,10 +40,12 @@ export function createHeartbeat(database: PrismaClient, id: string, { languages,
       // Uses the database's clock, which is the same for all machines.
       await database.$executeRaw`
         with beaten as (
-          insert into "Worker" (id, "startedAt", "seenAt", warm, walls, languages)
-          values (${id}::uuid, now(), now(), ${state.warm}, ${JSON.stringify(state.walls)}::jsonb, ${own}::text[])
+          insert into "Worker" (id, "startedAt", "seenAt", warm, walls, languages, cores)
+          values (${id}::uuid, now(), now(), ${state.warm}, ${JSON.stringify(state.walls)}::jsonb, ${own}::text[],
+            ${supply.cores(performance.now())}::float8)
           on conflict (id) do update
-            set "seenAt" = now(), warm = excluded.warm, walls = excluded.walls, languages = excluded.languages
+            set "seenAt" = now(), warm = excluded.warm, walls = excluded.walls, languages = excluded.languages,
+              cores = excluded.cores
           returning "startedAt"
         ), offered as (
           insert into "AddedLanguage" (language, "seenAt") select unnest(${own}::text[]), now()

@@ -11,7 +11,9 @@ export const well: Figures = {
   site: { version: '1.0.0', upSeconds: 60, cores: 2, load: 1 },
   database: { version: '18.0', builtIn: true, bytes: 2e7, writable: true },
   migrations: { applied: 12, missing: 0, unknown: 0 },
-  workers: [{ id: 'one', warm: true, walls: [{ name: 'No network', holds: true, note: '' }], languages: [] }],
+  workers: [
+    { id: 'one', warm: true, walls: [{ name: 'No network', holds: true, note: '' }], languages: [], cores: null },
+  ],
   chosenLanguages: [],
   lostWorkers: 0,
   queue: {

@@ -3,6 +3,7 @@ import { totalCpuMsOf } from '../limits.ts';
 import type { Exhausted } from '../outcome.ts';
 import { readUsage, usageSource, type Usage } from './process-usage.ts';
 import { putOnBill } from './processor-time.ts';
+import { supply } from './supply.ts';
 
 /** What a process may use, on top of what it had used when the request began. */
 export interface Allowance {
@@ -87,6 +88,7 @@ interface Seen {
 async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Excess | undefined> {
   seen.first = seen.last = await readUsage(pid);
   let busyCpuMs = 0;
+  let notedCpuMs = 0;
   let idleMs = 0;
   let lookedAt = performance.now();
   let left: Usage = { cpuMs: allowance.cpuMs, residentMib: allowance.memoryMib };
@@ -108,7 +110,10 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     left = { cpuMs: cpuMsMax - cpuMs, residentMib: allowance.memoryMib - grownMib };
 
     const now = performance.now();
-    idleMs += Math.min(now - lookedAt, glanceMsMax);
+    const glanceMs = Math.min(now - lookedAt, glanceMsMax);
+    supply.note(cpuMs - notedCpuMs, now - glanceMs, now);
+    notedCpuMs = cpuMs;
+    idleMs += glanceMs;
     lookedAt = now;
     if (cpuMs - busyCpuMs > idleCpuMs) {
       busyCpuMs = cpuMs;

@@ -19,14 +19,20 @@ function someProcess(): number {
 
 it('a worker gets a lower CPU priority than a site on the same machine', () => {
   const pid = someProcess();
-  siteFirst(['web', 'worker'])('worker', pid);
+  siteFirst(['web', 'worker'], 'low')('worker', pid);
   expect(getPriority(pid)).toBe(lowered);
 });
 
 it('the site, and a worker on its own, keep their priority', () => {
   const pid = someProcess();
-  siteFirst(['web', 'worker'])('web', pid);
-  siteFirst(['worker'])('worker', pid);
+  siteFirst(['web', 'worker'], 'low')('web', pid);
+  siteFirst(['worker'], 'low')('worker', pid);
+  expect(getPriority(pid)).toBe(getPriority());
+});
+
+it('a worker keeps its priority if the operator asks for that', () => {
+  const pid = someProcess();
+  siteFirst(['web', 'worker'], 'normal')('worker', pid);
   expect(getPriority(pid)).toBe(getPriority());
 });
 

@@ -2,6 +2,7 @@
 import {
   Archive,
   Clock,
+  Cpu,
   Database,
   Eraser,
   HardDrive,
@@ -26,6 +27,7 @@ const glyphs: Record<Warning['kind'], LucideIcon> = {
   'migrations-missing': Database,
   'sign-on-fails': Lock,
   'no-worker': Server,
+  'judge-starved': Cpu,
   'queue-stuck': Clock,
   'no-worker-for': Server,
   'backup-failed': Archive,

@@ -6,7 +6,7 @@ import { counted } from '#contract/text/counted.ts';
 import type { Warning } from '#server/summaries/installation/warnings.ts';
 import { freeWords } from '#ui/text/disk-words.ts';
 import { causeWords } from './cause-words.ts';
-import { spanWords } from './figure-words.ts';
+import { percent, spanWords } from './figure-words.ts';
 
 export type WarningWords = { title: string; detail: string } & (
   | { fix: string; command?: string }
@@ -58,6 +58,12 @@ export function warningWords(warning: Warning): WarningWords {
             : `${counted(warning.jobs, 'job is', 'jobs are')} waiting for one. Other languages are judged as usual.`,
         fix: 'Start the worker that had it, or run this on a worker’s machine:',
         command: commandLine('operator', `add-language ${warning.language}`),
+      };
+    case 'judge-starved':
+      return {
+        title: 'The judge is starved of CPU time',
+        detail: `Worker ${warning.worker} got ${percent(warning.cores)} of one core while it had work, so verdicts are slow. They are still right.`,
+        fix: 'Stop other busy programs on its machine, or add cores. If the site runs there too, you can set JUDGE_PRIORITY=normal and restart, but pages will slow down under a class.',
       };
     case 'queue-stuck':
     case 'queue-slow':
@@ -144,7 +150,7 @@ export function warningWords(warning: Warning): WarningWords {
 }
 
 export function summaryWords(warnings: readonly Warning[]): string {
-  const isBehind = warnings.some(({ kind }) => /^(queue-|no-worker|cannot-write)/.test(kind));
+  const isBehind = warnings.some(({ kind }) => /^(queue-|no-worker|judge-starved|cannot-write)/.test(kind));
   const judging = isBehind ? 'Learners are being held up.' : 'Judging is keeping up.';
   if (warnings.length < 2) return `${judging} ${warnings.length === 0 ? 'Nothing' : 'One thing'} needs you.`;
   return `${judging} ${warnings.length} things need you, the worst first.`;

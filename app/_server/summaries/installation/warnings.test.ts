@@ -19,7 +19,9 @@ test('the operator’s warnings come in order of severity', () => {
       ...backup({ last: { at: hoursAgo(37), file: '', bytes: 1 } }),
       accounts: { ...well.accounts, lockedOut: 1 },
       queue: waitingFor(20),
-      workers: [{ id: 'one', warm: true, walls: [{ name: 'No network', holds: false, note: '' }], languages: [] }],
+      workers: [
+        { id: 'one', warm: true, walls: [{ name: 'No network', holds: false, note: '' }], languages: [], cores: null },
+      ],
       database: { ...well.database, writable: false },
     }),
   ).toEqual(['cannot-write', 'backup-old', 'walls-missing', 'queue-slow', 'locked-out', 'disk-filling']);
@@ -32,6 +34,16 @@ test('a missing backup raises a warning, unless the site is new or daily backups
   expect(kindsOf(backup({ last: null, daily: false }))).toEqual([]);
   expect(kindsOf(backup({ failure: { at: hoursAgo(1), message: 'no space' } }))).toEqual(['backup-failed']);
   expect(kindsOf(backup({ last: null, unreadable: true }))).toEqual(['backup-unreadable']);
+});
+
+test('a starved worker raises a warning although no job waits, and leaves the site ready', () => {
+  const getting = (...all: (number | null)[]) => ({
+    ...well,
+    workers: all.map((cores) => ({ ...well.workers[0]!, cores })),
+  });
+  expect(warningsOf(getting(null, 0.07, 0.2))).toEqual([{ kind: 'judge-starved', worker: 2, cores: 0.07 }]);
+  expect(warningsOf(getting(null, 0.5))).toEqual([]);
+  expect(readinessOf(getting(0.07)).status).toBe('ready');
 });
 
 test('a language that was added raises a warning if no worker has it', () => {
@@ -48,7 +60,11 @@ test('jobs that wait for a language raise a warning, but leave the site ready', 
 
 test.each<[string, Spoilt, string[]]>([
   ['no worker', { workers: [] }, ['worker']],
-  ['a worker that is still starting', { workers: [{ id: 'one', warm: false, walls: [], languages: [] }] }, ['worker']],
+  [
+    'a worker that is still starting',
+    { workers: [{ id: 'one', warm: false, walls: [], languages: [], cores: null }] },
+    ['worker'],
+  ],
   ['a wait of two minutes', { queue: waitingFor(120) }, ['queue']],
   ['a full disk', disk(5e7), ['disk']],
   ['a missing migration', { migrations: { applied: 11, missing: 1, unknown: 0 } }, ['migrations']],

@@ -22,6 +22,8 @@ export type Warning =
   /** `workers` holds their positions in the figures, from 1. */
   | { kind: 'walls-missing'; walls: Wall[]; workers: number[] }
   | { kind: 'internal-errors'; count: number }
+  /** `worker` is the position of the worst off in the figures, from 1. */
+  | { kind: 'judge-starved'; worker: number; cores: number }
   | { kind: 'queue-slow'; seconds: number; cause: SlowCause }
   | { kind: 'mail-stuck'; count: number; problem: string | null }
   | { kind: 'mail-fails'; count: number }
@@ -41,6 +43,7 @@ export const worstFirst = [
   'migrations-missing',
   'sign-on-fails',
   'no-worker',
+  'judge-starved',
   'queue-stuck',
   'no-worker-for',
   'backup-failed',
@@ -60,6 +63,8 @@ export const worstFirst = [
 
 /** A relay that trusts nobody refuses each address as if it were mistyped. */
 const mistypedMax = 2;
+/** A class that keeps our own pages busy leaves the judge more than this. One busy neighbour per core leaves far less. */
+const starvedCores = 0.25;
 const slowSeconds = 15;
 const stuckSeconds = 120;
 /** PostgreSQL's log grows by 16 MB at a time, and it stops when it cannot. */
@@ -83,6 +88,7 @@ export function warningsOf(figures: Figures, signOn?: SignOnStatus, platforms: L
     figures.erasures.count > 0 && { kind: 'erasure-requested', ...figures.erasures },
     ...platforms.map((platform) => platform.state === 'failing' && ({ kind: 'platform-fails', platform } as const)),
     ofJudging(figures),
+    starvation(figures),
     ofLanguages(figures),
     ofBackup(figures),
     ofWalls(figures),
@@ -100,6 +106,13 @@ function ofJudging(figures: Figures): Warning | null {
   const seconds = queue.oldestTurnSeconds;
   if (seconds < slowSeconds) return null;
   return { kind: seconds < stuckSeconds ? 'queue-slow' : 'queue-stuck', seconds, cause: whySlow(figures) };
+}
+
+/** It needs no queue, because one starved verdict or check may take minutes. */
+function starvation({ workers }: Figures): Warning | null {
+  const got = workers.map(({ cores }) => cores ?? Infinity);
+  const cores = Math.min(...got);
+  return cores < starvedCores ? { kind: 'judge-starved', worker: got.indexOf(cores) + 1, cores } : null;
 }
 
 /**

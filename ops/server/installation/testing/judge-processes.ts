@@ -23,5 +23,5 @@ if (process.argv[2] === 'worker') {
   await Promise.all([sandbox, parser, checker].map((one) => one.kill()));
 } else {
   const worker = spawn(process.execPath, [import.meta.filename, 'worker'], { detached: true, stdio: 'inherit' });
-  siteFirst(['web', 'worker'])('worker', worker.pid!);
+  siteFirst(['web', 'worker'], 'low')('worker', worker.pid!);
 }
