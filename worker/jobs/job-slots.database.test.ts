@@ -10,6 +10,7 @@ import {
   examinee,
   flood,
   learner,
+  member,
   owners,
   send,
   take,
@@ -105,7 +106,7 @@ describe('a worker’s slots', () => {
     await slots.stop(0);
   });
 
-  it('an exam’s submission starts while homework fills every other slot', async () => {
+  it('another cohort’s submission, and then an exam’s, start while slow homework fills every other slot', async () => {
     const x = await learner('x');
     await flood(x, 3);
     await send(await learner('y'));
@@ -118,9 +119,13 @@ describe('a worker’s slots', () => {
     await send(x, 'run');
     slots.lookNow('run');
     await eventually(() => expect(begun.toSorted()).toEqual(['x', 'x', 'y']));
+    await send(await learner('z'));
+    await send(await member('other', await cohort()));
+    slots.lookNow('submission');
+    await eventually(() => expect(begun.slice(3)).toEqual(['other']));
     await send(await examinee('exam', await cohort()));
     slots.lookNow('submission');
-    await eventually(() => expect(begun.slice(3)).toEqual(['exam']));
+    await eventually(() => expect(begun.slice(4)).toEqual(['exam']));
     await slots.stop(0);
   });
 

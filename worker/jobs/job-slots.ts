@@ -1,12 +1,13 @@
 /**
  * A worker's slots. While one is free and a job may be waiting, the worker takes the job whose turn it is.
  *
- * Three extra slots open only when those are busy. They judge alongside the others, because a busy machine makes a job
+ * Four extra slots open only when those are busy. They judge alongside the others, because a busy machine makes a job
  * slower but never changes a verdict:
  *
  * - one for exams, while a slot holds other work, so that an exam need not wait for that to end;
  * - one for runs, which therefore wait for no verdict;
- * - one for newcomers, if one learner holds two slots or all are slow: an endless loop runs for five seconds.
+ * - one for newcomers, if one learner holds two slots or all are slow: an endless loop runs for five seconds;
+ * - one for other cohorts or exams, if all are slow and that one is taken too, as it is when a cohort's kata is slow.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
@@ -33,12 +34,12 @@ export interface JobSlots {
   stop(graceMs: number): Promise<void>;
 }
 
-/** For examinees, runners and newcomers. */
-export const extraSlots = 3;
+/** For examinees, runners, newcomers and outsiders. */
+export const extraSlots = 4;
 
 /** How often a worker with a free slot polls for jobs that it was not notified of. */
 const lookMs = 2000;
-/** How often the newcomers' slot checks whether the others are held up. */
+/** How often the last two extra slots check whether the others are held up. */
 const glanceMs = 250;
 /** Longer than nearly every verdict takes. */
 const longMs = 1000;
@@ -55,13 +56,19 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   let handedBack = false;
   let isTaking = false;
   /** False while the queue is known to hold nothing for such a slot, which spares asking it. */
-  const mayWait: Record<Whose, boolean> = { anybody: true, examinees: true, runners: true, newcomers: true };
+  const mayWait: Record<Whose, boolean> = {
+    anybody: true,
+    examinees: true,
+    runners: true,
+    newcomers: true,
+    outsiders: true,
+  };
   let wake = (): void => undefined;
 
   const expectJobs = ({ moreRuns, moreExams }: Pick<TakenJob, 'moreRuns' | 'moreExams'>): void => {
     mayWait.runners ||= moreRuns;
     mayWait.examinees ||= moreExams;
-    mayWait.anybody = mayWait.newcomers = true;
+    mayWait.anybody = mayWait.newcomers = mayWait.outsiders = true;
     wake();
   };
   const lookNow: JobSlots['lookNow'] = (kind) => expectJobs({ moreRuns: kind !== 'submission', moreExams: true });
@@ -72,10 +79,10 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
     const holdsOtherWork = [...inHand.keys()].some(({ isExam }) => !isExam);
     if (mayWait.examinees && holdsOtherWork && isFree('examinees')) return 'examinees';
     if (mayWait.runners && isFree('runners')) return 'runners';
-    if (!isFree('newcomers')) return null;
+    const areSlow = others.every(([, { since }]) => performance.now() - since > longMs);
+    if (!isFree('newcomers')) return areSlow && isFree('outsiders') ? 'outsiders' : null;
     const people = new Set(others.map(([{ account }]) => account));
-    const areHeldUp = people.size < slots || others.every(([, { since }]) => performance.now() - since > longMs);
-    return areHeldUp ? 'newcomers' : null;
+    return people.size < slots || areSlow ? 'newcomers' : null;
   };
   const idleCount = (): number => (mayWait.anybody || isTaking ? 0 : Math.max(0, slots - inHand.size));
 
@@ -103,7 +110,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   async function fill(whose: Whose): Promise<void> {
     // Before the statement, because news that arrives during it may be of a job that it cannot see.
     mayWait[whose] = false;
-    if (whose === 'anybody') mayWait.examinees = mayWait.runners = mayWait.newcomers = false;
+    if (whose === 'anybody') mayWait.examinees = mayWait.runners = mayWait.newcomers = mayWait.outsiders = false;
     isTaking = true;
     const job = await takeTurn(whose, context).finally(() => (isTaking = false));
     if (job === null) return;
@@ -118,6 +125,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
         mayWait.runners ||= mayWait.anybody && job.input?.kind !== 'submission';
         mayWait.examinees ||= mayWait.anybody && job.isExam;
         mayWait.newcomers ||= mayWait.anybody;
+        mayWait.outsiders ||= mayWait.anybody;
         wake();
       });
     working.add(work);

@@ -29,7 +29,7 @@ import { sendLost } from './lost-jobs.ts';
 
 withTestQueue();
 
-const slots: Whose[] = ['anybody', 'examinees', 'runners', 'newcomers'];
+const slots: Whose[] = ['anybody', 'examinees', 'runners', 'newcomers', 'outsiders'];
 
 /** The job that a sort of the whole queue gives such a slot. */
 async function firstInLine(whose: Whose): Promise<string | undefined> {
@@ -40,6 +40,7 @@ async function firstInLine(whose: Whose): Promise<string | undefined> {
     examinees: `tier = ${tiers.exam}`,
     runners: `${mayJump} and "isRun"`,
     newcomers: `${mayJump} and account not in (select account from line where "inHand")`,
+    outsiders: `${mayJump} and "group" not in (select "group" from line where "inHand")`,
   };
   const [first] = await database.$queryRawUnsafe<{ id: string }[]>(`
     with line as (${lineSql(lackedWith([]))})

@@ -27,11 +27,15 @@ export interface Taking {
 }
 
 /**
- * `examinees`: an exam's job. The last two serve only learners within their budget, and only examinees while an exam's
- * job waits. `runners`: a run, if its learner has no other in progress. `newcomers`: any job, if its learner has none
- * in progress.
+ * Whom a slot serves. The last three serve only learners within their budget, and only examinees while an exam's job
+ * waits.
+ *
+ * - `examinees`: an exam's job;
+ * - `runners`: a run, if its learner has no other in progress;
+ * - `newcomers`: any job, if its learner has none in progress;
+ * - `outsiders`: any job, if its whole group has none in progress.
  */
-export type Whose = 'anybody' | 'examinees' | 'runners' | 'newcomers';
+export type Whose = 'anybody' | 'examinees' | 'runners' | 'newcomers' | 'outsiders';
 
 /** A job in progress. */
 export interface TakenJob {
@@ -66,6 +70,7 @@ const admits: Record<Whose, { kinds: string; jobs: string; polite?: true }> = {
   examinees: { kinds: '"isExam"', jobs: `tier = ${tiers.exam}` },
   runners: { kinds: '"isRun"', jobs: isFirstTurn, polite: true },
   newcomers: { kinds: 'true', jobs: `${isFirstTurn} and account not in (select account from held)`, polite: true },
+  outsiders: { kinds: '("group" not in (select "group" from held))', jobs: isFirstTurn, polite: true },
 };
 
 /**
