@@ -66,8 +66,9 @@ export const jobsInHand = `select ${columns} from pgboss.job where name = '${job
 
 /**
  * The first `depth` unsorted jobs, and as many from each lane of the query `lanes`, with its `prefix`. `hidesMore`
- * marks the last of each, if more may lie behind it. The oldest sorted exam job that is not `lacked` comes too, because
- * it decides whether a cohort's job may pass. It may thus appear twice.
+ * marks the last of each, if more may lie behind it. As many of the oldest sorted exam jobs come too, unless their
+ * language is `lacked`, so a job may appear twice. The very oldest decides whether a cohort's job may pass, and the
+ * parked ones keep a worker from turning to homework while others take the jobs ahead of them.
  */
 export const frontJobs = (lanes: string, lacked: string, depth: number): Prisma.Sql => sql`
   select job.*, prefix from (${raw(lanes)}) as lane, lateral (
@@ -76,7 +77,7 @@ export const frontJobs = (lanes: string, lacked: string, depth: number): Prisma.
   select *, null, row_number() over () = ${depth}::int, null from (${unsorted} limit ${depth}) as first
   union all
   select *, null, false, null from (
-    ${raw(withPriority(`= ${priorities.exam} and split_part(singleton_key, ':', 4) <> all(${lacked})`))} limit 1) as oldest`;
+    ${raw(withPriority(`= ${priorities.exam} and split_part(singleton_key, ':', 4) <> all(${lacked})`))} limit ${depth}) as oldest`;
 
 /**
  * Whether `line`, a row of `describedSql`, is due before all the jobs that lie behind `edge`, a row of `frontJobs`. Null

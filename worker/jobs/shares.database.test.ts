@@ -92,6 +92,15 @@ describe('an exam beside other work', () => {
     expect(jobs.map((job) => owners.get(job!.id)).sort()).toEqual([...times(3, 'exam'), 'homework']);
   });
 
+  it('homework goes on while a stalled process holds an exam’s submission', async () => {
+    await oldHomework(1);
+    const held = await send(await examinee('exam', await cohort()));
+    await database.$transaction(async (stalled) => {
+      await stalled.$executeRaw`select from "Submission" where id = ${held}::uuid for no key update`;
+      expect(await next(2)).toEqual(['homework', undefined]);
+    });
+  });
+
   it('no job passes an exam while other work holds a slot', async () => {
     const hall = await cohort();
     await oldHomework(2);
@@ -163,7 +172,8 @@ describe.each(kinds)('two $kind', ({ kind, join }) => {
 });
 
 it('a slow job counts against its cohort while it is still being judged', async () => {
-  const [slow, quick] = [await cohort(), await cohort()];
+  const slow = await cohort();
+  const quick = await cohort();
   await crowd(2, () => member('slow', slow));
   await crowd(3, () => member('quick', quick));
   await backdateStart(database, (await take())!.id, 60_000);
@@ -171,7 +181,8 @@ it('a slow job counts against its cohort while it is still being judged', async 
 });
 
 it('an idle cohort saves up no time', async () => {
-  const [busy, idle] = [await cohort(), await cohort()];
+  const busy = await cohort();
+  const idle = await cohort();
   const costsMs = { busy: 60_000, idle: 90_000 };
   await crowd(6, () => member('busy', busy));
   await judged(4, costsMs);
@@ -187,7 +198,8 @@ it('learners without a cohort have one share between them', async () => {
 });
 
 it('a learner’s job uses the share of the cohort that sets its kata', async () => {
-  const [setting, other] = [await cohort(), await cohort()];
+  const setting = await cohort();
+  const other = await cohort();
   await database.assignment.create({ data: { cohortId: setting, kata: 'logical-clocks', title: 'Clocks' } });
   await crowd(2, () => member('setting', setting));
   const both = await member('both', setting);
@@ -198,7 +210,8 @@ it('a learner’s job uses the share of the cohort that sets its kata', async ()
 });
 
 it('a learner’s place in the queue allows for what each cohort’s jobs cost', async () => {
-  const [slow, quick] = [await cohort(), await cohort()];
+  const slow = await cohort();
+  const quick = await cohort();
   const costsMs = { slow: 150_000, quick: 60_000 };
   await crowd(3, () => member('slow', slow));
   await crowd(6, () => member('quick', quick));

@@ -60,6 +60,9 @@ const firstDepth = 16;
 /** How many exams' lanes it reads at first, and how many cohorts'. The second serves if another worker empties the first. */
 const firstGroups = 2;
 
+/** Up to this depth, a worker that finds the exams' jobs locked looks again. After that, their holder has stalled. */
+const patientDepth = 8 * firstDepth;
+
 const isFirstTurn = `line.turn = 1 and not line."overBudget"`;
 const examWaits = `(
   exists (select from line where tier = ${tiers.exam}) or exists (select from unread where "isExam"))`;
@@ -94,6 +97,10 @@ const readingFront = (whose: Whose, lacked: string, depth: number): Prisma.Sql =
   )}),
   line as materialized (select * from (${orderedSql('turns')}) as job where not "inHand" and lacks is null)`)}`;
 
+/** Whether an ordinary slot must leave cohorts' jobs alone, even if another worker is taking or sorting the exams'. */
+const insistsOnExam = (whose: Whose, depth: number): Prisma.Sql =>
+  sql`(${whose === 'anybody' && depth <= patientDepth}::boolean and exists (select from line where ${raw(`tier = ${tiers.exam}`)}))`;
+
 const hidesUnsorted = sql`exists (select from front where "hidesMore" and prefix is null)`;
 
 /** Whether a job behind `edge`, a row of `unread`, could come before `line`. Which cohort's job passes matters little. */
@@ -109,7 +116,7 @@ const byRank = raw(`line.passes desc, line.tier, ${groupRank('line')}, line.plac
  * Defines `chosen`, the first job that suits the slot and is not locked. Two workers that choose at once see the same
  * order, so the second skips the row that the first has locked, and gets the next learner.
  */
-function choosing(whose: Whose): Prisma.Sql {
+function choosing(whose: Whose, depth: number): Prisma.Sql {
   const { kinds, jobs, polite } = admits[whose];
   const suits = raw(polite ? `${kinds} and ("isExam" or not ${examWaits})` : kinds);
   return sql`
@@ -119,6 +126,7 @@ function choosing(whose: Whose): Prisma.Sql {
       from (
         select * from line
         where ${suits} and ${raw(jobs)} and not ${hidesUnsorted} and not exists (select from edge where ${mayComeFirst})
+          and ("isExam" or passes or not ${insistsOnExam(whose, depth)})
         order by ${byRank}
       ) as line, lateral (${lockingJob(sql`line.id`)}) as job
       -- An attempt's end locks its waiting submissions, and its process may stall.
@@ -149,7 +157,7 @@ const fetchedId = sql`(select id from fetched)`;
 
 /** Each write reads the one before, so that all workers lock the shared rows in the same order. */
 const takingTurn = (whose: Whose, workerId: string, lacked: string, depth: number): Prisma.Sql => sql`
-  with ${readingFront(whose, lacked, depth)}, ${choosing(whose)},
+  with ${readingFront(whose, lacked, depth)}, ${choosing(whose, depth)},
   counted as (${counting}),
   fetched as (${startingJob(sql`(select id from chosen, counted)`)}
   ), submission as (${takingRow('submission', fetchedId, workerId)}
@@ -171,7 +179,9 @@ const takingTurn = (whose: Whose, workerId: string, lacked: string, depth: numbe
   select id, "retryCount", account, "isExam", "ownLane", "sawAll", exists (select from rest) as more,
     exists (select from rest where "isRun") as "moreRuns", exists (select from rest where "isExam") as "moreExams",
     kind, kata, taken.language, source, "fromMemory", "order", ${withoutFlush}
-  from (select not (${hidesUnsorted} or exists (select from edge) or exists (select from chosen)) as "sawAll") as always
+  from (
+    select not (${hidesUnsorted} or ${insistsOnExam(whose, depth)} or exists (select from edge union all select from chosen))
+      as "sawAll") as always
     left join (fetched join chosen using (id)) on true
     left join (select * from submission union all select * from run) as taken on true`;
 
