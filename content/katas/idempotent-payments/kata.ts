@@ -12,7 +12,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   prose: 'argument',
   source: 'IETF draft 07, Idempotency-Key header',
-  schedules: 980,
+  schedules: 1000,
   lineLimit: handlerLimit,
   steerable: true,
   concepts: ['failure-models', 'idempotency'],

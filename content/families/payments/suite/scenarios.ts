@@ -16,7 +16,7 @@ import { expiry } from './schedules/directed-expiry.ts';
 import { laterClaims } from './schedules/directed-later-claims.ts';
 import { neighbours } from './schedules/directed-neighbours.ts';
 import { recoveries } from './schedules/directed-recoveries.ts';
-import { interruptedTakeovers, lateAnswers } from './schedules/directed-takeovers.ts';
+import { interruptedTakeovers, lateAnswers, stalledClaims } from './schedules/directed-takeovers.ts';
 import * as waiting from './schedules/directed-waits.ts';
 import { failedWrites, lateWrites } from './schedules/directed-writes.ts';
 import * as directed from './schedules/directed.ts';
@@ -53,6 +53,7 @@ export const everyStore: readonly Listed[] = [
   ['calendar', 'A retry in the next week, month or year', calendar],
   ['takeovers', 'A takeover stops at every await, and another body follows', interruptedTakeovers],
   ['late-answers', 'A retry hears of a claim after its holder has finished', lateAnswers],
+  ['stalled-claims', 'A retry arrives between another request’s claim and its charge', stalledClaims],
 ];
 
 /** How a store's schedules differ from every store's. */

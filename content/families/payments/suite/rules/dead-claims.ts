@@ -1,6 +1,6 @@
 /**
  * What becomes of a dead server's claim, going by conduct: a handler that died during its charge held the claim, and
- * the next one that charges has taken it over.
+ * the next one that charges has taken it over. A write that could not yet have led to a charge is no claim.
  */
 import { type Finding, finding } from '#grader/check/finding.ts';
 import { hashOf } from '../../world/hash.ts';
@@ -8,19 +8,31 @@ import type { History } from '../../world/history.ts';
 import { done, lifeText, Name } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { bodies, keptMs } from '../../world/schedule.ts';
-import { sameBody, writerOf } from './facts.ts';
+import type { Entry } from '../../world/store-service.ts';
+import { answerOf, isBefore, sameBody, untroubled, writerOf } from './facts.ts';
 
 export const diedCharging = (run: Run): boolean => run.end.kind === 'killed' && run.creates.at(-1)?.outcome === null;
 
 /** The call that shows that a dead handler held the claim. */
-function proofOfClaim(run: Run): Call | undefined {
+function proofOfClaim(run: Run, requests: readonly Run[]): Call | undefined {
   if (diedCharging(run)) return run.creates.at(-1)!.claimed ? run.creates.at(-1) : undefined;
-  const { end, creates, lostBy, storeCalls, plan } = run;
-  if (end.kind !== 'killed' || creates.length > 0 || !lostBy || lostBy.request === run.index) return undefined;
-  // Before a charge, an entry may be a mere lock. It is a claim if it was meant to keep the body for the day.
-  const entry = lostBy.before!;
-  const isClaim = entry.expiresAt >= run.arrivedAt + keptMs && entry.text.includes(hashOf(bodies[plan.body]));
-  return isClaim ? storeCalls.find(({ after }) => after === entry) : undefined;
+  if (run.end.kind !== 'killed' || run.creates.length > 0) return undefined;
+  // Before a charge, an entry may be a mere record, counter or lock. It is a claim only if it was meant to keep the body
+  // for the day, and the program itself took it for one.
+  return run.storeCalls.find(
+    ({ wrote, after }) =>
+      wrote && after && requests.some((retry) => wasKeptOut(retry, run, after)) && keepsTheBody(after, run),
+  );
+}
+
+const keepsTheBody = ({ expiresAt, text }: Entry, { arrivedAt, plan }: Run): boolean =>
+  expiresAt >= arrivedAt + keptMs && text.includes(hashOf(bodies[plan.body]));
+
+/** Whether a retry was told to wait, although it met no fault and found nothing but this entry of the dead handler. */
+function wasKeptOut(retry: Run, owner: Run, entry: Entry): boolean {
+  if (!isBefore(owner, retry) || !sameBody(retry, owner) || !untroubled(retry)) return false;
+  const found = retry.storeCalls.flatMap(({ before }) => before ?? []);
+  return answerOf(retry)?.status === 409 && found.length > 0 && found.every((one) => one === entry);
 }
 
 /**
@@ -28,9 +40,9 @@ function proofOfClaim(run: Run): Call | undefined {
  * hold. Deleting or overwriting the claim does not, or a handler could excuse itself.
  */
 export function deadHolder({ mates }: Run, event: number): Run | undefined {
-  const owner = mates.findLast((mate) => mate.endedIn <= event && proofOfClaim(mate));
+  const owner = mates.findLast((mate) => mate.endedIn <= event && proofOfClaim(mate, mates));
   if (!owner) return undefined;
-  const proof = proofOfClaim(owner)!;
+  const proof = proofOfClaim(owner, mates)!;
   const isSince = ({ id, issuedIn }: Call): boolean => id > proof.id && issuedIn < event;
   const wentOn = (mate: Run): boolean =>
     mate.creates.some(isSince) || mate.storeCalls.some((call) => isSince(call) && isTroubledTakeover(call, mate));

@@ -23,6 +23,10 @@ import { answered, retried } from './situations.ts';
 
 const isServerError = (status: number): boolean => status === 502 || status === 503 || status === 504;
 
+/** Whether a repeated write found another request's entry. Its handler cannot tell that from a race that it lost. */
+const metARival = ({ repeats, refused, seen }: Call): boolean =>
+  repeats !== null && refused && seen !== null && seen !== repeats.after;
+
 export const unavailableIs503 = defineRule<History>({
   id: 'unavailable-is-503',
   title: 'An unavailable store means 503, and no charge without a claim',
@@ -44,10 +48,12 @@ export const unavailableIs503 = defineRule<History>({
         finding`The store failed for ${name(run)} ${done(failed)}, and its handler called create ${made(open)} without holding the claim.`,
       );
     const last = run.storeCalls.filter(({ settledIn }) => settledIn >= 0 && settledIn <= run.endedIn).at(-1);
-    if (!answer || !last?.faulted) return null;
+    if (!answer || !last?.faulted || metARival(last)) return null;
     const state = chargeState(run);
     // A handler with several entries may know its answer already, and only have failed to release a lock.
-    if (!store.readable && state === 'none' && run.storeCalls.some(isHeard)) return null;
+    const mayHaveTold = ({ storeKey }: Call): boolean =>
+      !store.readable || (last.verb === 'remove' && storeKey !== last.storeKey);
+    if (state === 'none' && run.storeCalls.some((call) => isHeard(call) && mayHaveTold(call))) return null;
     const fits =
       answer.status === 503 ||
       (state === 'charged' && isCharged(answer)) ||

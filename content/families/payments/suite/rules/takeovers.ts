@@ -42,7 +42,9 @@ export const youngClaimLeftAlone = defineRule<History>({
   reached: repeated((run, first) => diedCharging(first) && run.arrivedAt - first.arrivedAt < staleMs),
   check: ofAnyRun((run, history) => {
     const takeover = takeoverBy(run);
-    if (!takeover || !sameBody(takeover.owner, run)) return null;
+    // A handler that died sooner may have needed another write before it could charge. If it needed none, the store
+    // looks just as if it had died charging, so a retry that takes over too soon does so in that execution too.
+    if (!takeover || !sameBody(takeover.owner, run) || !diedCharging(takeover.owner)) return null;
     const { owner, claim } = takeover;
     const ageMs = claim.effectAt! - owner.arrivedAt;
     if (ageMs >= staleMs - roundingMs) return null;

@@ -52,7 +52,7 @@ export const interruptedTakeovers: readonly Schedule[] = [
     ),
   ),
   ...[0, 1].map((nth) =>
-    schedule([first, request(stale), newPayment(soon)], [killedAtStore(nth), killedAtStore(1, 1)]),
+    schedule([first, retry, request(stale), newPayment(soon)], [killedAtStore(nth), killedAtStore(1, 2)]),
   ),
   ...range(5).flatMap((nth) =>
     waysToFail.map((how) =>
@@ -104,3 +104,16 @@ export const lateAnswers: readonly Schedule[] = range(3).flatMap((nth) => [
     [killedAtCharge(false), ...slowCalls(1, 0, 1, 2), slowCharge(1, slowMs), lateAnswer(2, nth, lateMs)],
   ),
 ]);
+
+/**
+ * The first request stalls between two of its writes, and a retry arrives just before the second lands. A retry that
+ * finds no sign of a charge may go ahead only if its own write stops the first request from charging.
+ */
+export const stalledClaims: readonly Schedule[] = [1, 2, 3, 4].flatMap((write) =>
+  [1, 2, 3, 4].map((look) =>
+    schedule(
+      [first, request(later(2 * slowMs - 1_000))],
+      [...slowCalls(0, write - 1, write), slowCharge(0, slowMs), lateAnswer(1, look, 5_000)],
+    ),
+  ),
+);

@@ -33,7 +33,7 @@ import { grouped } from '#contract/text/counted.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { tookOverTooLate } from './late-takeovers.ts';
-import { claimFound, createdAtOf, updateIn } from './records.ts';
+import { claimFound, createdAtOf, hasOneRecord, lossOfClaim, updateIn } from './records.ts';
 
 export const leftClaimKeepsItsBody = defineRule<History>({
   ...shared.leftClaimKeepsItsBody,
@@ -41,9 +41,9 @@ export const leftClaimKeepsItsBody = defineRule<History>({
   check: (history) => takenByAnotherBody(history) ?? shared.leftClaimKeepsItsBody.check(history),
 });
 
-const takenByAnotherBody = ofAnyRun((owner, { runs }) => {
-  const taken = owner.lostBy;
-  const run = taken && runs[taken.request]!;
+const takenByAnotherBody = ofAnyRun((owner, history) => {
+  const taken = lossOfClaim(owner, history);
+  const run = taken && history.runs[taken.request]!;
   if (!run || sameBody(run, owner) || run.payment !== owner.payment) return null;
   // A body that the processor refused has no right to the key.
   if (reusedKey(owner) && owner.endedIn < taken.effectIn!) return null;
@@ -58,8 +58,9 @@ export const youngClaimLeftAlone = defineRule<History>({
   check: (history) => updatedTooSoon(history) ?? shared.youngClaimLeftAlone.check(history),
 });
 
-const updatedTooSoon = ofAnyRun((owner, { runs }) => {
-  const taken = owner.lostBy;
+const updatedTooSoon = ofAnyRun((owner, history) => {
+  const { runs } = history;
+  const taken = lossOfClaim(owner, history);
   if (taken?.name !== 'update' || taken.request === owner.index) return null;
   // A handler may leave a transient failure in the record for the next request to reopen. Such a record is no longer
   // a claim.
@@ -88,6 +89,7 @@ const notTakenOver = ofAnyRun((run, history) => {
     return null;
   const age = run.arrivedAt - (found.record.createdAt - run.startMs);
   if (age <= staleMs || mates.some((mate) => overlap(mate, run) || !sameBody(mate, run))) return null;
+  if (!hasOneRecord(run, history)) return null;
   const left = history.runs[writerOf(found, history)!.request]!;
   if (!leftBehind(left) || isCharged(answer) || answer.status === 402) return null;
   return finding`${Name(left)} abandoned its claim ${ended(left)}. More than two minutes later, ${name(run)} got ${answer.status} ${ended(run)} instead of taking over the claim.`;
