@@ -1,11 +1,10 @@
 /** Names the learners whose other dates a save has overtaken, so that none is left behind unnoticed. Checks no policy. */
-import { findAssignment, type Assignment, type WallDates } from '#content/course/course.ts';
+import { findAssignment, type Assignment, type Course, type WallDates } from '#content/course/course.ts';
 import { dateNames } from '#content/course/terms.ts';
 import { isolated } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { CourseChange } from '../assignment/preview.ts';
 import { isOvertaken } from './other-dates.ts';
 import { readLearnerHolders, readSectionHolders, type LearnerHolder, type SectionHolder } from './read-holders.ts';
 
@@ -13,8 +12,10 @@ const sectionsMax = 10;
 const learnersMax = 20;
 
 /** After a change to the course. Empty if it overtook nobody. */
-export async function overtakenByCourse(reading: Prisma.TransactionClient, change: CourseChange): Promise<string> {
-  const { cohort, before, after } = change;
+export async function overtakenByCourse(
+  reading: Prisma.TransactionClient,
+  { cohort, before, after }: { cohort: string; before: Course; after: Course },
+): Promise<string> {
   const isMoved = (was: Assignment | undefined, is: Assignment): boolean =>
     was?.supervised === is.supervised && dateNames.some((name) => was[name] !== is[name]);
   const is = after.assignments.find((one) => isMoved(findAssignment(before, one.id), one));
