@@ -22,7 +22,7 @@ export default mutants({
       [
         'const unlocked: Condition =',
         [
-          "const old: Condition = { attribute: 'lockedAt', is: '<', value: now() - 5_000 };",
+          "const old: Condition = { attribute: 'since', is: '<', value: now() - 5_000 };",
           "const idle: Condition = { and: [old, { attributeNotExists: 'charging' }] };",
           'const unlocked: Condition =',
         ],

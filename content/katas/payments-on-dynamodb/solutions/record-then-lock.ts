@@ -37,10 +37,10 @@ function record({ table, now }: Environment, key: string, fingerprint: string): 
 /** Returns the key's item, whose owner may charge. */
 function lock({ table, now }: Environment, key: string, fingerprint: string, owner: string): Promise<Item | undefined> {
   const sameBody: Condition = { attribute: 'fingerprint', is: '=', value: fingerprint };
-  const abandoned: Condition = { attribute: 'lockedAt', is: '<', value: now() - lockMs };
+  const abandoned: Condition = { attribute: 'since', is: '<', value: now() - lockMs };
   const unlocked: Condition = { or: [{ attributeNotExists: 'owner' }, abandoned] };
   const condition = { and: [sameBody, { attributeNotExists: 'response' }, unlocked] };
-  return table.updateItem(key, { set: { owner, lockedAt: now() } }, { condition }).catch(itemFrom);
+  return table.updateItem(key, { set: { owner, since: now() } }, { condition }).catch(itemFrom);
 }
 
 /** The item that failed a condition. Throws any other error again. */
@@ -59,7 +59,7 @@ async function settle({ table }: Environment, key: string, owner: string, respon
   const condition: Condition = { attribute: 'owner', is: '=', value: owner };
   if (isFinal(response)) await table.updateItem(key, { set: { response: JSON.stringify(response) } }, { condition });
   else if (response.status === 422) await table.deleteItem(key, { condition });
-  else await table.updateItem(key, { remove: ['owner', 'lockedAt'] }, { condition });
+  else await table.updateItem(key, { remove: ['owner', 'since'] }, { condition });
 }
 
 const statuses: Record<string, number> = { CARD_DECLINED: 402, KEY_REUSED: 422, CHARGE_TIMEOUT: 504 };
