@@ -62,6 +62,21 @@ test('a suite that throws on a shrunk history costs the learner nothing, and its
   expect(report!.failure).toEqual({ message: 'The rule `fine` failed. Error: One request', line: 5 });
 });
 
+test.each(['fine, next', 'next, fine'])('a rule may throw on a history that breaks another (%s)', async (order) => {
+  const rule = { title: 'A rule', explanation: 'It should hold.' };
+  const kata = judgedFolder(
+    described({ rules: { fine: rule, next: rule } }),
+    `const fine = ({ replies }) => replies.some(({ value }) => value === 1) && 'It answered 1.';
+    const next = ({ replies }) => replies.some(({ value }) => [{ isOdd: false }][value].isOdd);
+    export default { request: () => ({ operation: 'get' }), always: { ${order} } };`,
+  );
+  expect((await grade(kata, wrong)).verdict).toMatchObject(broken);
+  expect((await grade(kata, program('env.reply(request, 2)'))).verdict).toMatchObject({
+    kind: 'internal-error',
+    kataError: { message: expect.stringContaining('The rule `next` failed'), line: 2 },
+  });
+});
+
 test.each([
   ['loops', 'for (;;);'],
   ['hoards memory', 'for (const all = []; ; ) all.push(new Array(1e5).fill(1));'],

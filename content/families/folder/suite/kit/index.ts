@@ -89,18 +89,28 @@ class Asking implements Client {
   }
 }
 
+/** One rule may rely on what another checks, such as a reply's shape. So its error counts only if no rule is broken. */
 function judged({ always = {}, eventually = {} }: Suite, seen: Question & { kind: 'judge' }, doing: Doing): Breach[] {
   const breaches: Breach[] = [];
+  let failure: { what: string; thrown: unknown } | undefined;
   const check = (rules: Record<string, Rule | undefined>, history: () => History): void => {
     for (const [rule, broken] of Object.entries(rules)) {
-      doing(`The rule \`${rule}\``);
+      const what = `The rule \`${rule}\``;
+      doing(what);
       if (typeof broken !== 'function') throw new TypeError(`It is ${described(broken)}, not a function`);
-      const sentence = broken(history());
+      let sentence: ReturnType<Rule>;
+      try {
+        sentence = broken(history());
+      } catch (thrown) {
+        failure ??= { what, thrown };
+      }
       if (sentence) breaches.push({ rule, sentence: partsOf(sentence) });
     }
   };
   const whole = historyOf(seen);
   check(always, whole.always);
   if (seen.ending) check(eventually, whole.eventually);
-  return breaches;
+  if (!failure || breaches.length > 0) return breaches;
+  doing(failure.what);
+  throw failure.thrown;
 }
