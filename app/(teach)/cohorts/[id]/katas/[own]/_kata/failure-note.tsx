@@ -25,7 +25,7 @@ export function FailureNote(props: SuiteFailure & { address: string }) {
           </>
         )}
         {isNewest ? (
-          'Upload a mended suite.ts with the same kata.json, and it judges any waiting work by itself.'
+          'Upload a mended suite.ts with the same kata.json, and it judges any waiting work by itself. Then regrade, because work that had already broken a rule may lack a stage.'
         ) : (
           <>
             This work was written for an earlier contract, so later versions can’t judge it.{' '}
