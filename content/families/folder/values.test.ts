@@ -91,7 +91,7 @@ describe('Python', () => {
     const source = `import collections, enum, json, random
 
 Level = enum.IntEnum("Level", "LOW")
-SCALARS = [None, True, 0, -7, 2**53 + 1, -(2**70), 2.0, -0.0, 0.1, 2.8e16, 1e-7, 1e300, "", "é😀\\n\\"\\ud800", Level.LOW]
+SCALARS = [None, True, 0, -7, 2**53 + 1, -(2**1024), 2.0, -0.0, 0.1, 2.8e16, 1e-7, 1e300, "", "é😀\\n\\"\\ud800", Level.LOW]
 
 def value_from(draw, depth):
     if depth == 0 or draw.random() < 0.3:
@@ -172,26 +172,28 @@ func (n *Node) Receive(from int, message any) {
     expect(await grade('go', node(play, rest), schedules)).toMatchObject({ kind: 'passed' });
   });
 
-  const types = `type item struct { name string; Count int }
+  const types = `type item struct { name string; count int }
+type mixed struct { Item item; cache int }
 type tagged struct { Item item \`json:"item"\`; Empty string \`json:"empty,omitempty"\`; cache int }
 type outer struct { item; next *outer; skipped int \`json:"-"\`; renamed int \`json:"other"\` }
 type own struct{ hidden int }
 func (own) MarshalJSON() ([]byte, error) { return []byte(\`"own"\`), nil }
-type handle struct { ID int; stop func() }
-type ring struct { ID int; next *ring }
-func loop() *ring { one := &ring{ID: 1}; one.next = one; return one }
+type handle struct { id int; stop func() }
+type ring struct { next *ring }
+func loop() *ring { one := &ring{}; one.next = one; return one }
 ${deaf}`;
-  const a = '{"Count":1,"name":"a"}';
+  const a = '{"name":"a","count":1}';
   const outputs = [
     ['item{"a", 1}', a],
     ['[]any{&item{"a", 1}, nil, 2}', `[${a},null,2]`],
     ['map[int]item{7: {"a", 1}}', `{"7":${a}}`],
     ['map[string]any{"<é": [1]item{{"a", 1}}}', `{"<é":[${a}]}`],
     ['tagged{Item: item{"a", 1}, cache: 2}', `{"item":${a}}`],
-    ['outer{item: item{"a", 1}, renamed: 2}', '{"Count":1,"name":"a","next":null,"other":2}'],
+    ['mixed{item{"a", 1}, 2}', `{"Item":${a}}`],
+    ['outer{item: item{"a", 1}, renamed: 2}', '{"name":"a","count":1,"next":null,"other":2}'],
     ['struct{ own own; at time.Time }{at: time.Unix(0, 0).UTC()}', '{"own":"own","at":"1970-01-01T00:00:00Z"}'],
-    ['handle{ID: 1}', '{"ID":1}'],
-    ['loop()', '{"ID":1}'],
+    ['handle{id: 1}', '{"id":1}'],
+    ['loop()', '{}'],
     ['[]item(nil)', '[]'],
   ];
 
@@ -203,7 +205,7 @@ ${deaf}`;
   test('a failing verdict names what an output or a reply loses, at its line @go', async () => {
     const losing = (...values: string[]) =>
       grade('go', node(values.map((one) => `env.Show(${one}, "")`).join('; '), types));
-    expect(await losing('tagged{}', 'handle{}', 'loop()')).toMatchObject({
+    expect(await losing('mixed{}', 'handle{}', 'loop()')).toMatchObject({
       kind: 'failed',
       remarks: [remark('unexported field cache', 6), remark('unexported field stop', 6), remark('too large', 6)],
     });

@@ -54,7 +54,10 @@ export function finePrintOf(description: Description): string {
         reports !== '' &&
           `An execution may have ${grouped(reportsMax)} ${reports}, and each of their values ${grouped(valueUnitsMax)} characters of JSON.`,
       ),
-      given(reports !== '' && `The judge reads the numbers in ${reports} as 64-bit floats, so 2.0 is 2.`),
+      given(
+        reports !== '' &&
+          `The judge reads ${reports} as JSON: keys have no order, and 2.0 is 2, because every number is a 64-bit float.`,
+      ),
       refused('You can import only the contract’s types: no packages or Node.js modules.'),
       refused(
         'Limits: 64 KiB of source, 256 MiB of memory and 2,000,000 events, at most a tenth in one execution. You get 15 seconds of CPU time, 5 in one execution, and events earn more. A cluster may have 60,000 events per virtual second.',

@@ -53,7 +53,7 @@ const inGo = (description: Description, text: string): string =>
 
 const aboutGo = [
   'Messages and saved state are values of your own types, such as structs. Their fields may be unexported, and may hold numbers, strings, slices, maps, pointers and interfaces, but no function, channel or mutex. A message arrives with the type that it was sent with, so use a type switch. A pointer to nil arrives as nil, and a time.Time keeps only its instant and offset, so compare with Equal.',
-  'What you hand to a client or the application travels as encoding/json writes it, except that a struct without JSON tags keeps its unexported fields.',
+  'What you hand to a client or the application travels as encoding/json writes it, except that a struct keeps its unexported fields if it has no exported field and no MarshalJSON. An embedded time.Time brings one.',
   'For timers, use package time. Time is virtual, and stands still while your code runs. An event lasts until all your goroutines are blocked, and a Node’s method may not wait for time to pass or for a message. With only time.AfterFunc, you need no mutex. If you start goroutines, the judge varies their order, so guard what they share.',
   'The only other packages are bytes, cmp, container/heap, container/list, container/ring, context, crypto/sha256, encoding/base64, encoding/binary, encoding/hex, encoding/json, errors, fmt, hash/fnv, io, iter, log, maps, math, math/bits, math/rand, math/rand/v2, slices, sort, strconv, strings, sync, sync/atomic, time, unicode and unicode/utf8. To debug, use fmt.Println.',
 ];

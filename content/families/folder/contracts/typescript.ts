@@ -38,7 +38,7 @@ function declared({ name, parameters }: Pick<Method, 'name' | 'parameters'>, tai
 }
 
 const aboutJson =
-  'Values travel as JSON, so an undefined member is left out, and in an array it becomes null. An instance of a class arrives as a plain object with its public fields. To send more, give it a toJSON() that returns those and the rest.';
+  'Values travel as JSON, so an undefined member is left out, and in an array it becomes null. An instance of a class arrives as a plain object with its public fields. To send more, give it a toJSON() that returns those unchanged, and the rest.';
 
 export function typescriptContract(description: Description): string {
   const operations = operationsOf(description, 'javascript');

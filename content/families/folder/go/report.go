@@ -121,11 +121,12 @@ func (a *fieldAdder) complete(value reflect.Value, text []byte, depth int) []byt
 	return text
 }
 
-// completeFields adds nothing to a struct with tags, whose author has chosen what to send and may count on that.
+// completeFields adds nothing to a struct with an exported field. Its author has chosen what to send, and a released
+// program may count on that.
 func (a *fieldAdder) completeFields(record reflect.Value, written members, depth int) members {
 	fields := reflect.VisibleFields(record.Type())
-	hasTags := slices.ContainsFunc(fields, func(field reflect.StructField) bool {
-		return field.IsExported() && field.Tag.Get("json") != ""
+	hasExported := slices.ContainsFunc(fields, func(field reflect.StructField) bool {
+		return field.IsExported() && !isFlattened(field)
 	})
 	for _, field := range fields {
 		name, isMember := memberName(field)
@@ -143,8 +144,8 @@ func (a *fieldAdder) completeFields(record reflect.Value, written members, depth
 			if len(field.Index) == 1 {
 				changed(fmt.Sprintf("holds a value of type %s, whose private fields do not arrive. Convert it first", record.Type()))
 			}
-		case hasTags || found != nil:
-			changed(fmt.Sprintf("arrives without the unexported field %s, because its struct has JSON tags. Export the field", name))
+		case hasExported || found != nil:
+			changed(fmt.Sprintf("arrives without the unexported field %s, because its struct has exported ones. Export that field too", name))
 		default:
 			text, err := json.Marshal(exposed(part).Addr().Interface())
 			if err != nil {
@@ -158,13 +159,18 @@ func (a *fieldAdder) completeFields(record reflect.Value, written members, depth
 	return written
 }
 
-// memberName follows encoding/json. An embedded struct is no member, because its own fields take its place.
+// isFlattened says whether the field is an embedded struct, whose own fields take its place.
+func isFlattened(field reflect.StructField) bool {
+	return field.Anonymous && isStruct(field.Type) && field.Tag.Get("json") == ""
+}
+
+// memberName follows encoding/json.
 func memberName(field reflect.StructField) (name string, isMember bool) {
 	tag := field.Tag.Get("json")
 	if name, _, _ = strings.Cut(tag, ","); name != "" {
 		return name, tag != "-"
 	}
-	return field.Name, field.Name != "_" && !(field.Anonymous && isStruct(field.Type))
+	return field.Name, field.Name != "_" && !isFlattened(field)
 }
 
 func keyName(key reflect.Value) string {

@@ -62,6 +62,7 @@ const convertible: Wrap[] = [
   (inner) => converting({}, () => [inner]),
   (inner) => converting({ seen: new Set([inner]) }, () => [inner]),
   (inner) => ({ toJSON: () => [inner] }),
+  (inner) => [inner, new Date(0)],
 ];
 const changing: Wrap[] = [
   (inner) => new Fields(inner),
@@ -92,19 +93,21 @@ test('a JavaScript value arrives equal, unless a change is named', () => {
   }
 });
 
-test('a value with toJSON arrives as JSON.stringify writes it', () => {
+test('a value with toJSON arrives as JSON.stringify writes it, and that is named too', () => {
   const random = randomOf(2);
   for (let count = 0; count < cases; count++) {
     const sent = valueFrom(random, [...whole, ...convertible]);
     const { arrived, changes } = carry(sent);
-    expect([JSON.stringify(arrived), changes]).toEqual([JSON.stringify(sent), []]);
+    expect(JSON.stringify(arrived)).toBe(JSON.stringify(sent));
+    expect(changes).toEqual(inFull(arrived) === inFull(sent) ? [] : [expect.stringContaining('its toJSON() returns')]);
   }
 });
 
 test.each([
-  ['leaves out its field "a"', () => [1]],
+  ['replaces or leaves out its field "a"', () => [1]],
+  ['replaces or leaves out its field "a"', () => ({ a: 'one' })],
   ['returns undefined', () => undefined],
-  ['returns something that is not JSON', () => ({ a: new Map() })],
+  ['returns something that is not JSON', () => ({ a: 1, b: new Map() })],
   ['throws SyntaxError', () => JSON.parse('')],
 ])('an instance still travels as its fields if its toJSON %s', (reason, toJSON) => {
   expect(carry(converting({ a: 1 }, toJSON))).toEqual({
@@ -119,7 +122,20 @@ test('an instance that holds itself is refused without trying every reading', ()
 });
 
 const unread = (text: string) => new Unread(text, jsonIn);
-const scalars = ['null', 'true', '0', '-0', '-12', '2.0', '2.8e+16', '-0.0', '9007199254740993', '"a b"', '"é\\n"'];
+const scalars = [
+  'null',
+  'true',
+  '0',
+  '-0',
+  '-12',
+  '2.0',
+  '2.8e+16',
+  '-0.0',
+  '9007199254740993',
+  `${2n ** 1024n}`,
+  '"a b"',
+  '"é\\n"',
+];
 const keys = ['"10"', '"9"', '"a"', '"__proto__"', '"\\""'];
 
 function textFrom(random: Random, depth: number): string {
@@ -138,6 +154,12 @@ test('another language’s JSON keeps its numbers and the order of its keys, and
   }
 });
 
+/** An integer may have any length. */
+function refuseInfinity(_: string, value: unknown, { source = '' } = {}): unknown {
+  if ((value === Infinity || value === -Infinity) && !/^-?\d+$/.test(source)) throw new RangeError(source);
+  return value;
+}
+
 test('the judge carries another language’s text exactly if it is JSON', () => {
   const random = randomOf(4);
   const succeeds = (action: () => unknown): boolean => {
@@ -153,7 +175,7 @@ test('the judge carries another language’s text exactly if it is JSON', () => 
     const at = random.between(0, text.length);
     const damaged =
       text.slice(0, at) + random.pick(['', ...',:"[]{}-0n\\\t'.split('')]) + text.slice(at + random.between(0, 1));
-    const parse = () => JSON.parse(damaged, (_, value) => (Math.abs(value) === Infinity ? JSON.parse('') : value));
+    const parse = () => JSON.parse(damaged, refuseInfinity);
     expect(
       succeeds(() => carry(unread(damaged))),
       damaged,

@@ -17,10 +17,13 @@ export function readCarried(raw: unknown, name: string, sender: Sender): Carried
   const isNested = text[0] === '{' || text[0] === '[';
   if (text === lastPlain) return new Packed(lastPlain);
   if (isNested && text.length <= messageUnitsMax && isPlain(text, depthMax)) return new Packed((lastPlain = text));
-  const value = readJson(raw.parse(text), name, messageUnitsMax, sender);
+  const parsed = raw.parse(text);
+  // An integer of this length would be refused as Infinity.
+  const value = readJson(/\d{309}/.test(text) ? parsedExactly(text) : parsed, name, messageUnitsMax, sender);
+  const packed = compacted(text);
   // A scalar stays a value if that loses nothing, so that a trace can tell when a save repeats the last one.
-  const isKept = typeof value === 'number' ? `${value}` === text.trim() : value === null || typeof value !== 'object';
-  return isKept ? value : new Packed(compacted(text));
+  const isScalar = value === null || typeof value !== 'object';
+  return isScalar && JSON.stringify(value) === packed ? value : new Packed(packed);
 }
 
 export const copyCarried = (value: Carried): Carried => (value instanceof Packed ? value : copyJson(value));

@@ -24,6 +24,9 @@ export function changeTo(value: object): string | undefined {
     : `the property ${described(lost)}, which is not enumerable and so does not arrive.`;
 }
 
+export const usedToJson = (value: object): string =>
+  `${instance(value)}, which arrives as the JSON that its toJSON() returns, without its class or methods.`;
+
 /** `reason` says what `toJSON` does. */
 export const unusedToJson = (value: object, reason: string): string =>
   `${instance(value)}, which arrives with only its public fields, because its toJSON() ${reason}. Convert it yourself.`;
@@ -39,6 +42,7 @@ const isHidden = (holder: object, key: string | symbol): boolean =>
 
 function instance(value: object): string {
   const name = ownData(ownData(Object.getPrototypeOf(value), 'constructor'), 'name');
+  if (name === 'Object') return 'an object';
   return typeof name === 'string' && name !== ''
     ? `an instance of ${name.slice(0, nameUnitsMax)}`
     : 'an object with a prototype of its own';
