@@ -197,7 +197,7 @@ export default {
     // One exception: the front is part of the site, and asks it which route is at an address, and who goes first.
     { from: { path: '^ops/server/front/' }, to: { path: `${hotRoutes}(find-route|goes-first)[.]ts$` } },
     // The other: a benchmark times the worker's own way of taking a job.
-    may('^ops/benchmarks/turns/', '^worker/jobs/job-store[.]ts$'),
+    may('^ops/benchmarks/turns/', '^worker/jobs/take-turn[.]ts$'),
     // A live run checks arguments, hashes and charges with the judge's own code.
     may('^ops/commands/live/payments/', world),
     may(trials, keys, samples, levels, '^content/testing/'),
