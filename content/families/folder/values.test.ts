@@ -73,6 +73,14 @@ export class Node {
     expect(await judge.run({ kata: 'values', language: 'javascript', source, seed: 1 })).toMatchObject(crashed);
   });
 
+  test('a failing verdict says that a Date arrives as its JSON', async () => {
+    const remarks = [remark('an instance of Date, which arrives as the JSON that its toJSON() returns', 4)];
+    expect(await grade('javascript', node('env.send(env.id, [new Date(5)])'))).toMatchObject({
+      kind: 'failed',
+      remarks,
+    });
+  });
+
   test('a counterexample that is too long to observe names the change too', async () => {
     const flood = 'const tick = () => env.setTimer(0.05, tick); if (!this.ticks) this.ticks = tick();';
     const verdict = await grade('javascript', node(`env.send(env.id, new Sum()); ${flood}`), 1);

@@ -42,6 +42,8 @@ function installDate(now: () => number): void {
     return Reflect.construct(RealDate, parts.length === 0 ? [now()] : parts, new.target);
   };
   Object.defineProperties(VirtualDate, {
+    // The bundler renames the function.
+    name: { value: 'Date' },
     length: { value: 7 },
     prototype: { value: RealDate.prototype, writable: false },
     now: { value: now },
