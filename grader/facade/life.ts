@@ -156,7 +156,7 @@ export class Life {
       case 'print':
         if (typeof call[1] === 'string') console.log(call[1]);
         return undefined;
-      // Only an engine's driver sends this, for a change that it makes before the judge sees the value.
+      // A driver tells of a change that it makes before the judge sees the value.
       case 'valueChanged':
         if (typeof call[1] === 'string' && this.isWatched) this.changed(call[1].slice(0, errorUnitsMax));
         return undefined;
