@@ -9,7 +9,8 @@ import { timed } from './testing/timed-attempts.ts';
 
 withServerDatabase();
 
-const coldJudge = 'export const createJudge = () => ({ warm: () => new Promise(() => {}) }); export let billed;';
+const coldJudge = `export * from './judge.ts?real';
+  export const createJudge = () => ({ warm: () => new Promise(() => {}) });`;
 const withColdJudge = `
   import { registerHooks } from 'node:module';
   registerHooks({
