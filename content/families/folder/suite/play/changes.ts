@@ -15,7 +15,7 @@ export function changeTo(value: object): string | undefined {
   if (!isPlain)
     return isList
       ? `${instance(value)}, which arrives as a plain array, without its class or fields.`
-      : `${instance(value)}, which arrives as a plain object with only its own public fields. It has no class, methods or #private fields there. To send more, give it a toJSON().`;
+      : `${instance(value)}, which arrives as a plain object with only its own public fields. Its class, methods and #private fields stay behind, so send plain data or give it a toJSON().`;
   const lost = Reflect.ownKeys(value).find((key) => (isList ? isNamedMember(key) : isHidden(value, key)));
   if (lost === undefined) return undefined;
   if (typeof lost === 'symbol') return 'a property whose key is a symbol, which does not arrive. Use a string.';
