@@ -42,7 +42,7 @@ export function createHeartbeat(database: PrismaClient, id: string, { languages,
         with beaten as (
           insert into "Worker" (id, "startedAt", "seenAt", warm, walls, languages, cores)
           values (${id}::uuid, now(), now(), ${state.warm}, ${JSON.stringify(state.walls)}::jsonb, ${own}::text[],
-            ${supply.cores(performance.now())}::float8)
+            ${supply.share(performance.now())}::float8)
           on conflict (id) do update
             set "seenAt" = now(), warm = excluded.warm, walls = excluded.walls, languages = excluded.languages,
               cores = excluded.cores

@@ -1,7 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { sample } from '#contract/testing/depth.ts';
-import { createJudge } from '#grader/judge.ts';
+import { billed, createJudge, supply } from '#grader/judge.ts';
 import { defaultLimits } from '../limits.ts';
 import { judge } from '../testing/shared-judge.ts';
 import { createGoEngine, positionsIn } from './engine.ts';
@@ -31,6 +31,14 @@ describe('the Go engine @go', () => {
     );
     expect(plain).toMatchObject({ kind: 'compiled' });
     expect(JSON.stringify(saved) === JSON.stringify(plain)).toBe(true);
+  });
+
+  test('the compiler’s time counts as the judge’s, so an idle builder does not look starved', async () => {
+    const noting = vi.spyOn(supply, 'note');
+    onTestFinished(() => noting.mockRestore());
+    const submitted = { kata, language: 'go', source: rightNode, exports: { Node: 'class' } } as const;
+    const { cpuMs } = await billed(() => createGoEngine(defaultLimits, 1).admit(submitted));
+    expect(noting.mock.calls.reduce((sum, [notedMs]) => sum + notedMs, 0)).toBeGreaterThan(cpuMs / 2);
   });
 
   test('a check of Go returns every type error, and gofmt’s text', async () => {

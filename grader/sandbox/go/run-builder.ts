@@ -9,6 +9,7 @@ import { type Confined, startConfined } from '../confine/start-confined.ts';
 import { childId } from '../confine/steps.ts';
 import type { Limits } from '../limits.ts';
 import { putOnBill } from '../processes/processor-time.ts';
+import { supply } from '../processes/supply.ts';
 import { within } from '../processes/watch-process.ts';
 
 /** The most that the compiler or the linker may write to one file. A usual module takes 2 to 4. */
@@ -66,6 +67,9 @@ export async function runBuilder(order: Order, limits: Limits): Promise<BuilderA
     const whole = { ...order, folder, limits: { cpuSeconds, memoryMib: limits.memoryMib, fileBytes } };
     const answer = await askBuilder(confined, JSON.stringify(whole), limits);
     putOnBill(answer.cpuMs);
+    // The watch saw only the builder, which looks starved while its compiler works.
+    const nowMs = performance.now();
+    supply.note(answer.cpuMs, nowMs, nowMs);
     return answer;
   } finally {
     confined?.kill();

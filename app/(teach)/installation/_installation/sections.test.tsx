@@ -53,7 +53,7 @@ it('an operator sees whether backups are made', () => {
 });
 
 it.each<[Warning, string]>([
-  [{ kind: 'judge-starved', worker: 2, cores: 0.07 }, 'Worker 2 got 7% of one core'],
+  [{ kind: 'judge-starved', worker: 2, cores: 0.07 }, 'Worker 2 got 7% of the CPU time'],
   [{ kind: 'no-worker', starting: false, waiting: 2 }, 'No worker is running Nothing is being judged. 2 jobs'],
   [{ kind: 'no-worker-for', language: 'go', jobs: 1 }, 'has Go 1 job is waiting'],
   [{ kind: 'backup-old', ageSeconds: 259_200 }, 'No backup for 3 days'],

@@ -27,7 +27,7 @@ export interface Figures {
   migrations: MigrationGap & { applied: number };
   /**
    * The live workers, longest running first. `languages` are their optional ones, and `cores` is what their sandboxes
-   * got if they had work recently.
+   * got per core that they could have used, if they had work recently.
    */
   workers: { id: string; warm: boolean; walls: Wall[]; languages: readonly string[]; cores: number | null }[];
   /** The optional languages that the operator has added on the responding site's machine. */

@@ -63,7 +63,7 @@ export const worstFirst = [
 
 /** A relay that trusts nobody refuses each address as if it were mistyped. */
 const mistypedMax = 2;
-/** A class that keeps our own pages busy leaves the judge more than this. One busy neighbour per core leaves far less. */
+/** Per core that the judge could have used. One busy neighbour per core leaves less, even to sixteen jobs on two cores. */
 const starvedCores = 0.25;
 const slowSeconds = 15;
 const stuckSeconds = 120;
