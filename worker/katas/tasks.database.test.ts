@@ -110,24 +110,34 @@ test('cohorts take turns', async () => {
   await eventually(() => expect(order).toEqual([busy.kata, other.kata, busy.kata]));
 });
 
-test('a task gives way to homework for a limited time, but to an exam for as long as that waits', async () => {
+test.each([
+  { other: 'homework', tookMs: 60_000, waitMs: patienceMs },
+  { other: 'an exam', tookMs: 100, waitMs: patienceMs },
+  { other: 'an exam', tookMs: 60_000, waitMs: 540_000 },
+])('after a judgement of $tookMs ms, a task gives way to $other for $waitMs ms', async ({ other, tookMs, waitMs }) => {
   const { kata, learner } = await ownCourse();
-  const examJob = await sent((await runningExam()).attempt);
-  for (const job of [examJob, await sent((await learner()).attempt)]) await queueJob(database(), job);
+  const job = await sent((await (other === 'homework' ? learner() : runningExam())).attempt);
   const task = await queued(kata);
   const judgement = vi.fn();
-  const clock = vi.spyOn(performance, 'now');
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => clock.mockRestore());
+  const waiting = Promise.withResolvers<void>();
   working(async (_, { takeTurn }) => {
+    await takeTurn(progress);
+    await queueJob(database(), job);
+    nowMs += tookMs;
     const turn = takeTurn(progress);
-    clock.mockImplementation(() => clock.mock.calls.length * patienceMs);
+    nowMs += waitMs - 1;
+    waiting.resolve();
     await turn;
     judgement();
     return ending;
   });
+  await waiting.promise;
   await twoLooks();
   expect(judgement).not.toHaveBeenCalled();
-  await (await queue()).deleteJob(jobQueue, examJob.id);
+  nowMs += 1;
   expect(await task.reaches('done')).toMatchObject({ outcome: 'judged' });
 });
 

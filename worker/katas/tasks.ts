@@ -3,6 +3,7 @@
  * way to learners' jobs, except a check for a running exam, which also interrupts another task.
  */
 import { setTimeout as pause } from 'node:timers/promises';
+import { examJobsInARow } from '#contract/job/shares.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { servedJobs } from '#prisma/queue/reads.ts';
 import { checkUpload } from './check-upload.ts';
@@ -30,7 +31,7 @@ export interface Tasks {
 const triesMax = 3;
 /** How often to look at the queue while it holds learners' jobs. */
 const lookMs = 500;
-/** How long a judgement gives way to cohorts' jobs. Without a limit, one cohort's backlog would stop all checks. */
+/** How long a judgement gives way to learners' jobs. Without a limit, one backlog would stop all checks. */
 export const patienceMs = 10_000;
 
 const usualWork: Record<Task['kind'], TaskWork> = { check: checkUpload(), regrade: regradeKata() };
@@ -103,14 +104,19 @@ async function seeThrough(
   const hold = async (progress?: Progress): Promise<void> => {
     if (signal.aborted || !(await holdTask(database, task, progress))) lost.abort();
   };
+  let turnAtMs = Infinity;
   const takeTurn: Working['takeTurn'] = async (progress) => {
+    const askedAtMs = performance.now();
+    // A judgement takes no exam's slot, but it does take CPU time. So beside an exam, a task works a tenth of the time.
+    const examPatienceMs = Math.max(patienceMs, examJobsInARow * (askedAtMs - turnAtMs));
     await hold(progress);
-    const patientUntil = performance.now() + patienceMs;
     while (!signal.aborted && !(await isUrgent(database, task))) {
       if (signal.aborted || (await doUrgent())) continue;
-      if (!(await jobWaits(database, performance.now() < patientUntil ? 'any' : 'exam'))) break;
+      const waitedMs = performance.now() - askedAtMs;
+      if (waitedMs >= examPatienceMs || !(await jobWaits(database, waitedMs < patienceMs ? 'any' : 'exam'))) break;
       await pause(lookMs);
     }
+    turnAtMs = performance.now();
     signal.throwIfAborted();
   };
   const renewing = setInterval(() => void hold().catch(() => undefined), leaseMs / 6).unref();
