@@ -18,9 +18,11 @@ export const examJobsInARow = 9;
 
 /**
  * The order of precedence. `surplus` is an exam's job whose owner is over budget and has an earlier one unfinished.
- * That learner waits for their own work, and their endless loops must not stop every cohort.
+ * Their endless loops must not stop every cohort. It waits only for that earlier job, whose end frees a slot and makes
+ * it an ordinary exam job.
  */
 export const tiers = { exam: 0, cohort: 1, surplus: 2 };
+const isSurplus = `("overBudget" and turn > 1)`;
 
 /**
  * Adds their groups' clocks to the rows of the query `rows`, which have a `group` and `isExam`. The relation `jobs` has
@@ -46,18 +48,26 @@ export const groupRank = (row: string): string => `${row}."clockMs", ${row}."ser
 
 /**
  * Whether a cohort's job may pass the exams. None may be in hand, or slow ones would fill the slots. And none may have
- * begun since the oldest waiting exam job arrived, because that would then wait for a second.
+ * begun since the oldest waiting exam job arrived, because that would then wait for a second. A `surplus` job does
+ * not count, because it waits for its owner's work instead.
  */
 const mayPass = (turns: string): string => `exists (
   select from "JudgingClock" where "examJobs" >= ${examJobsInARow}
     and not exists (select from ${turns} where "inHand" and not "isExam")
     and coalesce("cohortBegunAt", '-infinity') < (
-      select min("queuedAt") from ${turns} where "isExam" and not "inHand" and lacks is null))`;
+      select min("queuedAt") from ${turns} where "isExam" and not ${isSurplus} and not "inHand" and lacks is null))`;
+
+/**
+ * Whether a job goes last in its group. An examinee's stops doing so once it keeps a cohort's job from passing, or one
+ * learner over budget could cost every cohort its turns.
+ */
+const goesLast = `"overBudget" and not ("isExam" and turn = 1 and "queuedAt" <= coalesce(
+  (select "cohortBegunAt" from "JudgingClock" where "examJobs" >= ${examJobsInARow}), '-infinity'))`;
 
 /**
  * Orders the relation `turns`, which has rows of `turnsSql` with `startedAt`. It adds to `clockedSql`:
  *
- * - its `place` in its group, its `tier`, and whether the job `passes` the exams;
+ * - its `place` in its group, its `tier`, and whether the job `goesLast` there or `passes` the exams;
  * - `ahead`: how many jobs are running or come before it. Between groups, this assumes that jobs take their usual time.
  */
 export function orderedSql(turns: string): string {
@@ -71,10 +81,10 @@ export function orderedSql(turns: string): string {
     from (
       select *,
         row_number() over (
-          partition by "group", "inHand", lacks order by "overBudget", turn, "dueAt", "queuedAt", id) as place,
+          partition by "group", "inHand", lacks order by "goesLast", turn, "dueAt", "queuedAt", id) as place,
         case when not "isExam" then ${tiers.cohort}
-          when "overBudget" and turn > 1 then ${tiers.surplus} else ${tiers.exam} end as tier
-      from (${clockedSql(`select * from ${turns}`, turns)}) as job
+          when ${isSurplus} then ${tiers.surplus} else ${tiers.exam} end as tier
+      from (${clockedSql(`select *, ${goesLast} as "goesLast" from ${turns}`, turns)}) as job
     ) as job
   ) as job`;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { jobQueue } from '#contract/job/queue.ts';
+import { budgetMs } from '#contract/job/turns.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
@@ -13,6 +14,7 @@ import {
   member,
   owners,
   send,
+  spend,
   take,
   withTestQueue,
   workerId,
@@ -126,6 +128,37 @@ describe('a worker’s slots', () => {
     await send(await examinee('exam', await cohort()));
     slots.lookNow('submission');
     await eventually(() => expect(begun.slice(4)).toEqual(['exam']));
+    await slots.stop(0);
+  });
+
+  it.each([
+    { slot: 'an ordinary slot', earlier: 0, first: ['exam', 'homework'] },
+    { slot: 'the exams’ slot', earlier: 2, first: ['homework', 'homework', 'exam'] },
+  ])('an examinee over budget waits only for their own job in $slot, while homework fills the rest', async (row) => {
+    const ada = await examinee('exam', await cohort());
+    await spend(ada, budgetMs + 1);
+    const autumn = await cohort();
+    for (let count = 0; count < 4; count += 1) await send(await member('homework', autumn));
+    const { begun, judge } = held();
+    const examEnds = Promise.withResolvers<void>();
+    // No job counts as slow, which would open further slots.
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+    onTestFinished(() => clock.mockRestore());
+    if (row.earlier === 0) await flood(ada, 2);
+    const slots = slotsOf(2, async (job) => {
+      const isFirstExam = owners.get(job.id) === 'exam' && !begun.includes('exam');
+      const holding = judge(job);
+      await (isFirstExam ? examEnds.promise : holding);
+      await boss.complete(jobQueue, job.id);
+    });
+    if (row.earlier > 0) {
+      await eventually(() => expect(begun).toHaveLength(row.earlier));
+      await flood(ada, 2);
+      slots.lookNow('submission');
+    }
+    await eventually(() => expect(begun).toEqual(row.first));
+    examEnds.resolve();
+    await eventually(() => expect(begun[row.first.length]).toBe('exam'));
     await slots.stop(0);
   });
 

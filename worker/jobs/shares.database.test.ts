@@ -138,6 +138,34 @@ describe('an exam beside other work', () => {
     expect(await next(4, { kept: true })).toEqual(['exam', 'greedy', 'homework', 'greedy']);
   });
 
+  it.each([2, 20])('an examinee over budget does not cost %i other jobs their turns', async (count) => {
+    const hall = await cohort();
+    await oldHomework(count);
+    const greedy = await examinee('greedy', hall);
+    await spend(greedy, budgetMs + 1);
+    await send(greedy);
+    const ada = await examinee('exam', hall);
+    const order = [];
+    while (order.length < 21) {
+      await send(ada);
+      order.push(...(await next(1)));
+    }
+    expect(order.slice(0, 20)).toEqual([...times(9, 'exam'), 'homework', ...times(9, 'exam'), 'greedy']);
+    expect(order[20]).toBe('homework');
+  });
+
+  it('a job that waits for its own examinee’s earlier one does not cost other work its turn', async () => {
+    const hall = await cohort();
+    await oldHomework(2);
+    const greedy = await examinee('greedy', hall);
+    await spend(greedy, budgetMs + 1);
+    await flood(greedy, 2);
+    await take();
+    expect(await next(1)).toEqual(['homework']);
+    await crowd(10, () => examinee('exam', hall));
+    expect(await next(10)).toEqual([...times(9, 'exam'), 'homework']);
+  });
+
   it('an exam goes first among jobs that an earlier release has sorted, and none is left behind', async () => {
     const [parked, ...inLane] = await crowd(18, () => learner('homework'));
     inLane.push(await send(await examinee('exam', await cohort())));

@@ -105,7 +105,7 @@ const hidesUnsorted = sql`exists (select from front where "hidesMore" and prefix
 
 /** Whether a job behind `edge`, a row of `unread`, could come before `line`. Which cohort's job passes matters little. */
 const mayComeFirst = sql`not line.passes and case
-  when edge."group" = line."group" then (${raw(isFirstTurn)} and ${isBeforeEdge}) is not true
+  when edge."group" = line."group" then (line.turn = 1 and not line."goesLast" and ${isBeforeEdge}) is not true
   else ${raw(`(case when edge."isExam" then ${tiers.exam} else ${tiers.cohort} end, ${groupRank('edge')})
     < (line.tier, ${groupRank('line')})`)} end`;
 
