@@ -40,12 +40,12 @@ export function createHeartbeat(database: PrismaClient, id: string, { languages,
       // Uses the database's clock, which is the same for all machines.
       await database.$executeRaw`
         with beaten as (
-          insert into "Worker" (id, "startedAt", "seenAt", warm, walls, languages, cores)
+          insert into "Worker" (id, "startedAt", "seenAt", warm, walls, languages, "cpuShare")
           values (${id}::uuid, now(), now(), ${state.warm}, ${JSON.stringify(state.walls)}::jsonb, ${own}::text[],
             ${supply.share(performance.now())}::float8)
           on conflict (id) do update
             set "seenAt" = now(), warm = excluded.warm, walls = excluded.walls, languages = excluded.languages,
-              cores = excluded.cores
+              "cpuShare" = excluded."cpuShare"
           returning "startedAt"
         ), offered as (
           insert into "AddedLanguage" (language, "seenAt") select unnest(${own}::text[]), now()

@@ -12,7 +12,7 @@ export const well: Figures = {
   database: { version: '18.0', builtIn: true, bytes: 2e7, writable: true },
   migrations: { applied: 12, missing: 0, unknown: 0 },
   workers: [
-    { id: 'one', warm: true, walls: [{ name: 'No network', holds: true, note: '' }], languages: [], cores: null },
+    { id: 'one', warm: true, walls: [{ name: 'No network', holds: true, note: '' }], languages: [], cpuShare: null },
   ],
   chosenLanguages: [],
   lostWorkers: 0,

@@ -18,7 +18,7 @@ const read = (section: ReactNode) => pageTextOf(renderToStaticMarkup(section));
 
 const workers: Figures['workers'] = [
   ...well.workers,
-  { id: 'two', warm: true, walls: [{ name: 'No network', holds: false, note: '' }], languages: ['go'], cores: null },
+  { id: 'two', warm: true, walls: [{ name: 'No network', holds: false, note: '' }], languages: ['go'], cpuShare: null },
   { ...well.workers[0]!, id: 'three', warm: false },
 ];
 const busy: Figures = { ...well, workers, queue: waitingFor(30), verdicts: { ...well.verdicts, perMinute: [8, 3] } };
@@ -53,7 +53,7 @@ it('an operator sees whether backups are made', () => {
 });
 
 it.each<[Warning, string]>([
-  [{ kind: 'judge-starved', worker: 2, cores: 0.07 }, 'Worker 2 got 7% of the CPU time'],
+  [{ kind: 'judge-starved', worker: 2, cpuShare: 0.07 }, 'Worker 2 got 7% of the CPU time'],
   [{ kind: 'no-worker', starting: false, waiting: 2 }, 'No worker is running Nothing is being judged. 2 jobs'],
   [{ kind: 'no-worker-for', language: 'go', jobs: 1 }, 'has Go 1 job is waiting'],
   [{ kind: 'backup-old', ageSeconds: 259_200 }, 'No backup for 3 days'],

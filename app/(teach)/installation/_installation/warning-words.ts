@@ -62,7 +62,7 @@ export function warningWords(warning: Warning): WarningWords {
     case 'judge-starved':
       return {
         title: 'The judge is starved of CPU time',
-        detail: `Worker ${warning.worker} got ${percent(warning.cores)} of the CPU time that it could have used, so verdicts are slow. They are still right.`,
+        detail: `Worker ${warning.worker} got ${percent(warning.cpuShare)} of the CPU time that it could have used, so verdicts are slow. They are still right.`,
         fix: 'Stop other busy programs on its machine, or add cores. If the site runs there too, you can set JUDGE_PRIORITY=normal and restart, but pages will slow down under a class.',
       };
     case 'queue-stuck':

@@ -26,10 +26,10 @@ export interface Figures {
   database: { version: string; builtIn: boolean; bytes: number; writable: boolean };
   migrations: MigrationGap & { applied: number };
   /**
-   * The live workers, longest running first. `languages` are their optional ones, and `cores` is what their sandboxes
+   * The live workers, longest running first. `languages` are their optional ones, and `cpuShare` is what their sandboxes
    * got per core that they could have used, if they had work recently.
    */
-  workers: { id: string; warm: boolean; walls: Wall[]; languages: readonly string[]; cores: number | null }[];
+  workers: { id: string; warm: boolean; walls: Wall[]; languages: readonly string[]; cpuShare: number | null }[];
   /** The optional languages that the operator has added on the responding site's machine. */
   chosenLanguages: readonly Language[];
   /** How many workers went silent in the last hour without shutting down cleanly. */
@@ -73,7 +73,13 @@ async function gather(): Promise<Figures | null> {
     site: { version, upSeconds: siteUpSeconds(), cores: availableParallelism(), load: loadavg()[0]! },
     database: { version: status.database.version, builtIn: isDatabaseBuiltIn(), bytes, writable: health === 'ok' },
     migrations: { ...gap, applied: status.database.migrations },
-    workers: status.workers.map(({ id, warm, walls, languages, cores }) => ({ id, warm, walls, languages, cores })),
+    workers: status.workers.map(({ id, warm, walls, languages, cpuShare }) => ({
+      id,
+      warm,
+      walls,
+      languages,
+      cpuShare,
+    })),
     chosenLanguages: readAddedLanguages(choicePlace()),
     lostWorkers: Math.max(0, counts.workers - status.workers.length),
     queue,

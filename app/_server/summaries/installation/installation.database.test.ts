@@ -21,7 +21,7 @@ it('the Installation page describes the database', async () => {
 
 it('the Installation page lists the workers that were seen just now', async () => {
   const walls = [{ name: 'network namespace', holds: false, note: 'the kernel does not allow one' }];
-  const alive = { id: randomUUID(), warm: true, walls, languages: ['go'], cores: 0.07 };
+  const alive = { id: randomUUID(), warm: true, walls, languages: ['go'], cpuShare: 0.07 };
   await database().worker.create({ data: alive });
   await database().worker.create({ data: { id: randomUUID(), seenAt: new Date(Date.now() - 20_000) } });
   expect((await installationStatus()).workers).toEqual([{ ...alive, seenAt: expect.any(Date) }]);

@@ -12,10 +12,17 @@ export type InstallationStatus = {
   /** `migrations` is the number applied. */
   database: { version: string; builtIn: boolean; migrations: number };
   /** The workers seen in the last 15 seconds, longest running first. A live worker reports every 3 seconds. */
-  workers: { id: string; seenAt: Date; warm: boolean; walls: Wall[]; languages: string[]; cores: number | null }[];
+  workers: { id: string; seenAt: Date; warm: boolean; walls: Wall[]; languages: string[]; cpuShare: number | null }[];
 };
 
-type WorkerRow = { id: string; seenAt: Date; warm: boolean; walls: unknown; languages: string[]; cores: number | null };
+type WorkerRow = {
+  id: string;
+  seenAt: Date;
+  warm: boolean;
+  walls: unknown;
+  languages: string[];
+  cpuShare: number | null;
+};
 
 /** Reads the database's version and the live workers. Checks no policy. */
 export async function installationStatus(): Promise<InstallationStatus> {
@@ -24,7 +31,7 @@ export async function installationStatus(): Promise<InstallationStatus> {
     database().$queryRaw<{ count: number }[]>`
       select count(*)::int as count from _prisma_migrations where finished_at is not null and rolled_back_at is null`,
     database().$queryRaw<WorkerRow[]>`
-      select id, "seenAt", warm, walls, languages, cores from "Worker"
+      select id, "seenAt", warm, walls, languages, "cpuShare" from "Worker"
       where "seenAt" > now() - interval '15 seconds' order by "startedAt", id`,
   ]);
   return {

@@ -20,7 +20,13 @@ test('the operator’s warnings come in order of severity', () => {
       accounts: { ...well.accounts, lockedOut: 1 },
       queue: waitingFor(20),
       workers: [
-        { id: 'one', warm: true, walls: [{ name: 'No network', holds: false, note: '' }], languages: [], cores: null },
+        {
+          id: 'one',
+          warm: true,
+          walls: [{ name: 'No network', holds: false, note: '' }],
+          languages: [],
+          cpuShare: null,
+        },
       ],
       database: { ...well.database, writable: false },
     }),
@@ -39,9 +45,9 @@ test('a missing backup raises a warning, unless the site is new or daily backups
 test('a starved worker raises a warning although no job waits, and leaves the site ready', () => {
   const getting = (...all: (number | null)[]) => ({
     ...well,
-    workers: all.map((cores) => ({ ...well.workers[0]!, cores })),
+    workers: all.map((cpuShare) => ({ ...well.workers[0]!, cpuShare })),
   });
-  expect(warningsOf(getting(null, 0.07, 0.2))).toEqual([{ kind: 'judge-starved', worker: 2, cores: 0.07 }]);
+  expect(warningsOf(getting(null, 0.07, 0.2))).toEqual([{ kind: 'judge-starved', worker: 2, cpuShare: 0.07 }]);
   expect(warningsOf(getting(null, 0.5))).toEqual([]);
   expect(readinessOf(getting(0.07)).status).toBe('ready');
 });
@@ -62,7 +68,7 @@ test.each<[string, Spoilt, string[]]>([
   ['no worker', { workers: [] }, ['worker']],
   [
     'a worker that is still starting',
-    { workers: [{ id: 'one', warm: false, walls: [], languages: [], cores: null }] },
+    { workers: [{ id: 'one', warm: false, walls: [], languages: [], cpuShare: null }] },
     ['worker'],
   ],
   ['a wait of two minutes', { queue: waitingFor(120) }, ['queue']],

@@ -23,7 +23,7 @@ export type Warning =
   | { kind: 'walls-missing'; walls: Wall[]; workers: number[] }
   | { kind: 'internal-errors'; count: number }
   /** `worker` is the position of the worst off in the figures, from 1. */
-  | { kind: 'judge-starved'; worker: number; cores: number }
+  | { kind: 'judge-starved'; worker: number; cpuShare: number }
   | { kind: 'queue-slow'; seconds: number; cause: SlowCause }
   | { kind: 'mail-stuck'; count: number; problem: string | null }
   | { kind: 'mail-fails'; count: number }
@@ -64,7 +64,7 @@ export const worstFirst = [
 /** A relay that trusts nobody refuses each address as if it were mistyped. */
 const mistypedMax = 2;
 /** Per core that the judge could have used. One busy neighbour per core leaves less, even to sixteen jobs on two cores. */
-const starvedCores = 0.25;
+const starvedShare = 0.25;
 const slowSeconds = 15;
 const stuckSeconds = 120;
 /** PostgreSQL's log grows by 16 MB at a time, and it stops when it cannot. */
@@ -110,9 +110,9 @@ function ofJudging(figures: Figures): Warning | null {
 
 /** It needs no queue, because one starved verdict or check may take minutes. */
 function starvation({ workers }: Figures): Warning | null {
-  const got = workers.map(({ cores }) => cores ?? Infinity);
-  const cores = Math.min(...got);
-  return cores < starvedCores ? { kind: 'judge-starved', worker: got.indexOf(cores) + 1, cores } : null;
+  const got = workers.map(({ cpuShare }) => cpuShare ?? Infinity);
+  const cpuShare = Math.min(...got);
+  return cpuShare < starvedShare ? { kind: 'judge-starved', worker: got.indexOf(cpuShare) + 1, cpuShare } : null;
 }
 
 /**
