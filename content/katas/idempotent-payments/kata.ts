@@ -12,7 +12,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   prose: 'argument',
   source: 'IETF draft 07, Idempotency-Key header',
-  schedules: 1000,
+  schedules: 1010,
   lineLimit: handlerLimit,
   steerable: true,
   concepts: ['failure-models', 'idempotency'],

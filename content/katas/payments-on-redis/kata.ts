@@ -10,7 +10,7 @@ export const kata: Kata = {
   stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler'],
   languages: ['typescript', 'javascript', 'python', 'go'],
   source: 'Redis’s documentation: SET, DELEX and replication',
-  schedules: 1190,
+  schedules: 1200,
   steerable: true,
   concepts: ['failure-models', 'replication', 'idempotency'],
   required: false,

@@ -28,6 +28,8 @@ export function watchRecords(runs: readonly Run[]): Watch {
       if (asked.name === 'insert') {
         call.livesMs = asked.ttlMs;
         insertedAt = call.effectAt!;
+        // A record that is inserted before any charge, such as an audit row, cannot hold the processor's answer.
+        if (run.creates.every(({ id }) => id > call.id)) return;
       }
       if (status === 'completed' && response && isFinal(response) && !finals.has(run.payment))
         finals.set(run.payment, { named: response.status, event: call.effectIn!, expiresAt: after.expiresAt });

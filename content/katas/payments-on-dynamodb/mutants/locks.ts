@@ -39,4 +39,25 @@ export default mutants({
       ],
     ],
   },
+  'another-body-takes-an-unmarked-claim': {
+    of: 'takes-over.ts',
+    killedBy: 'left-claim-keeps-its-body',
+    bug: 'A claim that is not yet marked as charging makes retries wait, but another body may take it once it is abandoned.',
+    edits: [
+      [
+        'return answerFrom(item, fingerprint);',
+        [
+          'return answerFrom(item, fingerprint);',
+          'const mark = () => environment.table.updateItem(key, { set: { charging: 1 } }, { condition: ownedBy(owner) });',
+          'await mark().catch(mark);',
+        ],
+      ],
+      ["remove: ['response']", "remove: ['response', 'charging']"],
+      [
+        'item.response || item.fingerprint !== fingerprint',
+        'item.response || (item.charging && item.fingerprint !== fingerprint)',
+      ],
+      ['{ set: { owner, claimedAt: now() } }', '{ set: { fingerprint, owner, claimedAt: now() } }'],
+    ],
+  },
 });

@@ -1,7 +1,15 @@
 /** Mistakes with a dead server's claim, and with the two minutes after which a claim counts as one. */
-import { mutants } from '#content/testing/mutants.ts';
+import { type Edit, mutants } from '#content/testing/mutants.ts';
 
 const swap = 'await redis.set(key, takeover, { IFEQ: found, KEEPTTL: true, GET: true })';
+
+const marksItsClaim: Edit = [
+  'if (found === null) return { claim };',
+  [
+    'const marked = JSON.stringify({ ...JSON.parse(claim), charging: true });',
+    'if (found === null && (await redis.set(key, marked, { IFEQ: claim, KEEPTTL: true }))) return { claim: marked };',
+  ],
+];
 
 export default mutants({
   'takeover-deletes-then-writes': {
@@ -118,12 +126,42 @@ export default mutants({
     killedBy: 'left-claim-keeps-its-body',
     bug: 'It marks its claim before it charges, and deletes an abandoned one that lacks the mark.',
     edits: [
+      marksItsClaim,
       [
-        'if (found === null) return { claim };',
+        'const takeover =',
+        ["if (abandoned && !found.includes('charging')) await redis.delex(key, { IFEQ: found });", 'const takeover ='],
+      ],
+    ],
+  },
+  'polls-a-claim-that-another-body-may-take': {
+    of: 'takes-over.ts',
+    killedBy: 'left-claim-keeps-its-body',
+    bug: 'A retry polls a claim that is not yet marked as charging, but another body may take it once it is abandoned.',
+    edits: [
+      marksItsClaim,
+      ['{ redis, now }: Environment,', '{ redis, now, sleep }: Environment,'],
+      [
+        'if (entry.fingerprint !== fingerprint)',
         [
-          'const marked = JSON.stringify({ ...JSON.parse(claim), charging: true });',
-          'if (found === null && (await redis.set(key, marked, { IFEQ: claim, KEEPTTL: true }))) return { claim: marked };',
+          "const isIdle = !entry.response && !found.includes('charging');",
+          'const isOld = now() - entry.claimedAt > abandonedAfterMs;',
+          'if (isIdle && isOld && (await redis.set(key, marked, { IFEQ: found, KEEPTTL: true }))) return { claim: marked };',
+          'if (isIdle && !isOld && entry.fingerprint === fingerprint)',
+          '  return sleep(2_000).then(() => claimKey({ redis, now, sleep } as Environment, key, fingerprint, owner));',
+          'if (entry.fingerprint !== fingerprint)',
         ],
+      ],
+    ],
+  },
+  'audits-and-clears-a-claim-that-never-charged': {
+    of: 'takes-over.ts',
+    killedBy: 'left-claim-keeps-its-body',
+    bug: 'It writes an audit row first, marks its claim before it charges, and deletes an abandoned one that lacks the mark.',
+    edits: [
+      marksItsClaim,
+      [
+        'const claim =',
+        ["await redis.set('seen:'.padEnd(256, '-') + key, '1', { NX: true, PX: dayMs });", 'const claim ='],
       ],
       [
         'const takeover =',

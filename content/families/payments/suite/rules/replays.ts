@@ -18,6 +18,7 @@ import {
   sameBody,
   untroubled,
   wasDeclined,
+  writerOf,
 } from './facts.ts';
 import { lastCallOf } from './last-call.ts';
 import { slippedIn } from './last-writes.ts';
@@ -115,6 +116,9 @@ export const replayRepeatsTheAnswer = defineRule<History>({
     const stored = found?.status === 'completed' ? found.response : null;
     if (!writer || !answer || !stored || !isCharged(stored) || sameResponse(stored, answer)) return null;
     if (!untroubled(run) || mates.some((mate) => overlap(mate, run) || !sameBody(mate, run))) return null;
+    // A record that was written before any charge, such as an audit row, holds no response to this payment.
+    const save = writerOf(run.found, history)!;
+    if (!mates.some(({ creates }) => creates.some(({ id }) => id < save.id))) return null;
     return finding`${Name(writer)} was killed ${ended(writer)} after storing a ${stored.status} response, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)} instead of the stored response.`;
   }),
 });

@@ -1,4 +1,5 @@
 /** Rules for a dead server's claim. */
+import { grouped } from '#contract/text/counted.ts';
 import { type Finding, finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
@@ -10,7 +11,7 @@ import { deadHolder, diedCharging, takeoverBy, whyGone } from './dead-claims.ts'
 import { answerOf, isBefore, leftBehind, ofAnyRun, sameBody, untroubled } from './facts.ts';
 import { answered, repeated } from './situations.ts';
 
-/** A handler may keep its times in whole seconds. */
+/** A handler that chooses its own format may keep its times in whole seconds. */
 const roundingMs = 1_000;
 
 export const leftClaimKeepsItsBody = defineRule<History>({
@@ -47,8 +48,10 @@ export const youngClaimLeftAlone = defineRule<History>({
     if (!takeover || !sameBody(takeover.owner, run) || !diedCharging(takeover.owner)) return null;
     const { owner, claim } = takeover;
     const ageMs = claim.effectAt! - owner.arrivedAt;
-    if (ageMs >= staleMs - roundingMs) return null;
-    const found = finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. Only ${clock(ageMs)} later, ${name(run)} took over the key ${done(claim)}. A claim counts as abandoned only once it is more than two minutes old.`;
+    if (ageMs >= staleMs - (history.store.readable ? 0 : roundingMs)) return null;
+    // The clock would round this age up to two minutes.
+    const ageText = staleMs - ageMs < roundingMs ? `${grouped(Math.floor(ageMs))} ms` : clock(ageMs);
+    const found = finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. Only ${ageText} later, ${name(run)} took over the key ${done(claim)}. A claim counts as abandoned only once it is more than two minutes old.`;
     return because(found, whyGone(takeover, history));
   }),
 });

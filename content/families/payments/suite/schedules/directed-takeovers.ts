@@ -51,8 +51,14 @@ export const interruptedTakeovers: readonly Schedule[] = [
       [killedAtCharge(false), killedAtCharge(false, 1), killedAtStore(nth, 2)],
     ),
   ),
-  ...[0, 1].map((nth) =>
-    schedule([first, retry, request(stale), newPayment(soon)], [killedAtStore(nth), killedAtStore(1, 2)]),
+  ...[0, 1].flatMap((nth) =>
+    [1, 2].map((step) =>
+      schedule([first, retry, request(stale), newPayment(soon)], [killedAtStore(nth), killedAtStore(step, 2)]),
+    ),
+  ),
+  // The retry shows whether the dead server's entry makes it wait. One that polls is killed before it can take over.
+  ...range(3).flatMap((nth) =>
+    [[], [killedAtStore(8, 1)]].map((end) => schedule([first, retry, newPayment(stale)], [killedAtStore(nth), ...end])),
   ),
   ...range(5).flatMap((nth) =>
     waysToFail.map((how) =>
@@ -110,7 +116,7 @@ export const lateAnswers: readonly Schedule[] = range(3).flatMap((nth) => [
  * finds no sign of a charge may go ahead only if its own write stops the first request from charging.
  */
 export const stalledClaims: readonly Schedule[] = [1, 2, 3, 4].flatMap((write) =>
-  [1, 2, 3, 4].map((look) =>
+  [1, 2, 3, 4, 5].map((look) =>
     schedule(
       [first, request(later(2 * slowMs - 1_000))],
       [...slowCalls(0, write - 1, write), slowCharge(0, slowMs), lateAnswer(1, look, 5_000)],

@@ -233,7 +233,7 @@ export const crashes: readonly Schedule[] = [
   // It is a millisecond too young. The store takes no time, so it does not matter when the handler reads the clock.
   schedule(
     [request(at0), request(later(staleMs - 1))],
-    [killedAtCharge(true), ...range(4).map((nth) => slowStore(1, nth, 0))],
+    [killedAtCharge(true), ...range(8).map((nth) => slowStore(1, nth, 0))],
   ),
   // Two servers find a dead server's claim, and only one may take it over.
   ...orders(7, [1, 2]).map((turns, index) =>

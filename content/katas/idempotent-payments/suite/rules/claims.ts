@@ -6,7 +6,7 @@ import { clock, done, ended, Name, when } from '#content/families/payments/world
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
-import { lastWriteBefore, lossOfClaim, updateIn } from './records.ts';
+import { isPlainTakeover, lastWriteBefore, lossOfClaim, updateIn } from './records.ts';
 
 export const noClaimLeftBehind = defineRule<History>({
   id: 'no-claim-left-behind',
@@ -35,7 +35,8 @@ function claimedTooLate(run: Run): Finding | null {
 function tookOverForNothing(run: Run, history: History): Finding | null {
   const last = run.calls.at(-1);
   if (last?.name !== 'update' || run.creates.length > 0 || last.effectIn! > run.endedIn) return null;
-  if (!history.runs.some((owner) => lossOfClaim(owner, history) === last) || writesResponse(last)) return null;
+  const tookOver = history.runs.some((owner) => lossOfClaim(owner, history) === last) || isPlainTakeover(last, history);
+  if (!tookOver || writesResponse(last)) return null;
   return finding`${Name(run)} took over the claim ${done(last)}, but got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, last)} without charging or releasing the key.`;
 }
 

@@ -8,6 +8,7 @@ import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { writesALog } from './records.ts';
 import { lookedAbandoned } from './takeovers.ts';
 
 /** Whether the request calls the processor, but had no outcome from it yet when this call took effect. */
@@ -26,7 +27,9 @@ export const completedIsTerminal = defineRule<History>({
   reached: answered(({ found }) => found?.record!.status === 'completed'),
   check(history) {
     const { runs, calls } = history;
-    const early = calls.find((call) => completes(call) && hasNoOutcomeYet(runs[call.request]!, call));
+    const early = calls.find(
+      (call) => completes(call) && hasNoOutcomeYet(runs[call.request]!, call) && !writesALog(call, history),
+    );
     if (early) {
       const run = runs[early.request]!;
       const [charge] = run.creates;

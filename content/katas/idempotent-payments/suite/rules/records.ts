@@ -1,9 +1,12 @@
 /** What this kata's own rules read from the table's records and from the calls that write them. */
-import { settledBy } from '#content/families/payments/suite/rules/facts.ts';
+import { diedCharging } from '#content/families/payments/suite/rules/dead-claims.ts';
+import { settledBy, writerOf } from '#content/families/payments/suite/rules/facts.ts';
 import { Unreadable } from '#content/families/payments/world/arguments.ts';
+import { hashOf } from '#content/families/payments/world/hash.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
-import { staleMs } from '#content/families/payments/world/schedule.ts';
+import { bodies, staleMs } from '#content/families/payments/world/schedule.ts';
+import type { Entry } from '#content/families/payments/world/store-service.ts';
 import type { TableCall } from '../../world/arguments.ts';
 
 /** The call's arguments, if it is a well-formed update. */
@@ -46,6 +49,32 @@ export function lossOfClaim(owner: Run, history: History): Call | null {
   const restsOnClaim = (charge: Call): boolean =>
     !settledBy(charge, claim.issuedIn) && (!nextWrite || charge.id < nextWrite.id);
   return creates.some(restsOnClaim) ? lostBy : null;
+}
+
+/**
+ * Whether an update is a takeover as the prompt describes it, however many records the handler keeps. It expects the
+ * `createdAt` of an abandoned record of the body, under which a server died charging. Its request read no other such
+ * record, and turned to no other key after this one, so nothing suggests that the claim is elsewhere.
+ */
+export function isPlainTakeover(update: Call, history: History): boolean {
+  const { wrote, before, storeKey, issuedAt, request } = update;
+  const { plan, startMs, storeCalls } = history.runs[request]!;
+  const awaitsAnswer = (entry: Entry | null): boolean =>
+    entry?.record!.status === 'in_progress' && entry.text.includes(hashOf(bodies[plan.body]));
+  if (!wrote || !awaitsAnswer(before) || !diedCharging(history.runs[writerOf(before, history)!.request]!)) return false;
+  const { createdAt } = before!.record!;
+  if (updateIn(update)?.expected !== createdAt || startMs + issuedAt - createdAt <= staleMs) return false;
+  const firstLook = storeCalls.find((call) => call.storeKey === storeKey)!;
+  return storeCalls.every(
+    (call) =>
+      call.storeKey === storeKey || (call.id < firstLook.id && !(call.verb === 'read' && awaitsAnswer(call.seen))),
+  );
+}
+
+/** Whether the call wrote a mere log entry: one of several records, which no request reads, changes or deletes. */
+export function writesALog({ storeKey, request }: Call, history: History): boolean {
+  const isOnlyInserted = history.calls.every((call) => call.storeKey !== storeKey || call.name === 'insert');
+  return isOnlyInserted && !hasOneRecord(history.runs[request]!, history);
 }
 
 /** The claim that a request found on its key when it arrived. */
