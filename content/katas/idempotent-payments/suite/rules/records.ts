@@ -52,6 +52,28 @@ export function lossOfClaim(owner: Run, history: History): Call | null {
 }
 
 /**
+ * The call that took over the record of a server that died before its charge, if that record could have led to one. The
+ * proof is that its taker charged on the same record, with only the body's hash and the time renewed.
+ */
+export function lossBeforeCharge(owner: Run, history: History): Call | null {
+  const { lostBy, end, creates } = owner;
+  if (!lostBy?.after || end.kind !== 'killed' || creates.length > 0 || !hasOneRecord(owner, history)) return null;
+  const taker = history.runs[lostBy.request]!;
+  const charge = taker.creates.find(({ id }) => id > lostBy.id);
+  if (!charge || taker.storeCalls.some(({ wrote, id }) => wrote && lostBy.id < id && id < charge.id)) return null;
+  const form = recordForm(lostBy.before!, owner);
+  return form !== null && form === recordForm(lostBy.after, taker) ? lostBy : null;
+}
+
+/** An entry's record without its writer's hash and time. Null if the time is no reading of the clock, but perhaps a mark. */
+function recordForm({ record, text }: Entry, { startMs, arrivedAt, endedAt, plan }: Run): string | null {
+  const writtenAt = record!.createdAt - startMs;
+  if (writtenAt < arrivedAt || writtenAt > endedAt) return null;
+  const untimed = JSON.stringify(JSON.parse(text), ['requestHash', 'status', 'response']);
+  return record!.response === null ? untimed.replace(hashOf(bodies[plan.body]), '') : null;
+}
+
+/**
  * Whether an update is a takeover as the prompt describes it, however many records the handler keeps. It expects the
  * `createdAt` of an abandoned record of the body, under which a server died charging. Its request read no other such
  * record, and turned to no other key after this one, so nothing suggests that the claim is elsewhere.

@@ -33,7 +33,7 @@ import { grouped } from '#contract/text/counted.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { tookOverTooLate } from './late-takeovers.ts';
-import { claimFound, createdAtOf, hasOneRecord, lossOfClaim, updateIn } from './records.ts';
+import { claimFound, createdAtOf, hasOneRecord, lossBeforeCharge, lossOfClaim, updateIn } from './records.ts';
 
 export const leftClaimKeepsItsBody = defineRule<History>({
   ...shared.leftClaimKeepsItsBody,
@@ -42,7 +42,7 @@ export const leftClaimKeepsItsBody = defineRule<History>({
 });
 
 const takenByAnotherBody = ofAnyRun((owner, history) => {
-  const taken = lossOfClaim(owner, history);
+  const taken = lossOfClaim(owner, history) ?? lossBeforeCharge(owner, history);
   const run = taken && history.runs[taken.request]!;
   if (!run || sameBody(run, owner) || run.payment !== owner.payment) return null;
   // A body that the processor refused has no right to the key.
