@@ -29,7 +29,7 @@ const solutionFiles = '^content/solution-files/';
 /** Reads a whole kata from a folder, with its suite, solutions and mutants. */
 const folderFiles = '^content/folder-files/';
 /** A folder kata's suite is text to us, and runs only in an isolate of its own. */
-const folderSuite = '^content/(katas/[^/]+|folder-files/counter)/suite[.]ts$';
+const folderSuite = '^(content/(katas/[^/]+|folder-files/counter)|ops/benchmarks/judge/replicated-kv)/suite[.]ts$';
 /** Break it. A level's program is nearly a solution. */
 const levels = `(^content/(levels/(?!counts)|level-sets)|${kata}levels/)`;
 const samples = `${kata}samples/`;
@@ -215,7 +215,7 @@ export default {
         '(^|/)[.](next|data)',
         '^grader/sandbox/hostile/',
         `${kata}(solutions|generated)/`,
-        '^content/folder-files/counter/solutions/',
+        '^(content/folder-files/counter|ops/benchmarks/judge/replicated-kv)/solutions/',
         '[.]css$',
       ],
     },

@@ -8,7 +8,7 @@ export default {
     'app/_ui/editor/monaco/create-worker.ts',
     'worker/main.ts',
     'worker/{mail,grades}/main.ts',
-    'ops/benchmarks/judge/fresh-process.ts',
+    'ops/benchmarks/judge/{fresh-process,replicated-kv/suite}.ts',
     // Started or bundled by their paths.
     'domain/publication/reading/reader.ts',
     'app/_server/cohorts/roster/reading/reader.ts',
@@ -54,6 +54,7 @@ export default {
     'grader/sandbox/hostile/**',
     'content/{katas,folder-files}/*/solutions/**',
     'content/katas/*/{starter,memory}.ts',
+    'ops/benchmarks/judge/replicated-kv/solutions/**',
   ],
   exclude: ['duplicates'],
   ignoreDependencies: [

@@ -40,6 +40,7 @@ export default {
     // Written the way learners write, each in a style of its own.
     'content/katas/*/solutions/**',
     'content/folder-files/counter/solutions/**',
+    'ops/benchmarks/judge/replicated-kv/solutions/**',
     'content/katas/*/{starter,memory}.*',
   ],
   rules: {

@@ -2,10 +2,12 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python|go|variants|tickers|seeded|mix]
+ *                               [--only languages|python|go|variants|tickers|seeded|mix|folders] [--language NAME]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour. With `--only mix` it compares one pass to two failures instead, in every language.
+ *   With `--only folders` it compares the passes of three katas in folders, in about five minutes. `--language` narrows
+ *   those to typescript, python or go.
  * - `--each` adds a row for the first counterexample of each mutant's verdicts: its length, and twice the shortest known.
  * - `--only languages` measures only what Python, Go and `grade --exec` cost, in a few minutes per kata.
  *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
@@ -28,10 +30,11 @@ import { languages } from '#contract/language/languages.ts';
 import { createJudge } from '#grader/judge.ts';
 import { tryBuildGo } from '../build/try-go.ts';
 import { measureAgainst } from './judge/against.ts';
-import { checkOut } from './judge/check-out.ts';
+import { checkOut, type EarlierJudge } from './judge/check-out.ts';
 import { commonLanguages } from './judge/common-languages.ts';
 import { measureExec } from './judge/exec.ts';
 import { table, type Figure } from './judge/figures.ts';
+import { comparedFolders, comparedLanguages, measureFolders } from './judge/folders.ts';
 import { measuredFolders, measuredKatas, type MeasuredKata, type SolvedKata } from './judge/katas.ts';
 import { measureLanguage } from './judge/languages.ts';
 import * as measure from './judge/measure.ts';
@@ -51,6 +54,7 @@ const { flags } = await runCommand(() =>
       shortest: 'switch',
       against: 'text',
       kata: 'list',
+      language: 'list',
       only: 'text',
     },
   }),
@@ -61,13 +65,21 @@ const print = (figures: readonly Figure[]) =>
   console.log(flags.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const furtherLanguages = languages.filter(isFurtherLanguage);
-const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix'];
+const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix', 'folders'];
 if (flags.only !== undefined && !parts.includes(flags.only)) {
   say(`There is no part "${flags.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
 }
-if (flags.only === 'mix' && flags.against === undefined) {
-  say('The mix compares two commits. Add --against COMMIT.');
+if ((flags.only === 'mix' || flags.only === 'folders') && flags.against === undefined) {
+  say(`--only ${flags.only} compares two commits. Add --against COMMIT.`);
+  process.exit(2);
+}
+if (flags.only === 'folders') {
+  print(await runCommand(() => compareFolders(flags.against!)));
+  process.exit(0);
+}
+if (flags.language !== undefined) {
+  say('--language narrows only --only folders. Add that, or use --only python or --only go.');
   process.exit(2);
 }
 const onlyLanguage = furtherLanguages.find((language) => language === flags.only);
@@ -92,11 +104,7 @@ if (flags.shortest) {
   process.exit(0);
 }
 if (flags.against !== undefined) {
-  const earlier = await checkOut(flags.against);
-  if (!earlier) {
-    say(`This repository has no commit "${flags.against}" that contains a judge.`);
-    process.exit(2);
-  }
+  const earlier = await checkOutOrExit(flags.against);
   if (flags.only === 'mix') {
     const inEveryLanguage = await measuredKatas(await commonLanguages(earlier, say));
     print(await measureMix(earlier, inEveryLanguage.filter(isChosen), say));
@@ -144,3 +152,28 @@ if (flags.only === undefined || onlyLanguage)
 await judge.close();
 
 print(figures);
+
+async function checkOutOrExit(commit: string): Promise<EarlierJudge> {
+  const earlier = await checkOut(commit);
+  if (earlier) return earlier;
+  say(`This repository has no commit "${commit}" that contains a judge.`);
+  process.exit(2);
+}
+
+async function compareFolders(commit: string): Promise<Figure[]> {
+  const slugs = narrowed(Object.keys(comparedFolders), '--kata', flags.kata);
+  const asked = narrowed(comparedLanguages, '--language', flags.language);
+  const earlier = await checkOutOrExit(commit);
+  const common = ['typescript', ...(await commonLanguages(earlier, say, asked.includes('go')))];
+  const paths = slugs.map((slug) => comparedFolders[slug]!);
+  const judged = asked.filter((language) => common.includes(language));
+  return measureFolders(earlier, paths, judged, say);
+}
+
+/** The choices that a repeatable flag names, or all of them if it is absent. */
+function narrowed<Choice extends string>(choices: readonly Choice[], flag: string, named?: string[]): Choice[] {
+  const stranger = named?.find((name) => !choices.some((choice) => choice === name));
+  if (stranger === undefined) return choices.filter((choice) => named?.includes(choice) ?? true);
+  say(`--only folders does not measure "${stranger}". Use ${flag} with one of these: ${choices.join(', ')}.`);
+  process.exit(2);
+}

@@ -3,21 +3,30 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { folderKatas } from '#content/catalogue.ts';
 import { contractOf, signaturesOf, starterOf } from '#content/families/folder/contracts/index.ts';
+import { parseDescription } from '#content/folder-files/parse-folder.ts';
+import { readFolder } from '#content/folder-files/read-folder.ts';
 import { findDescription } from '#content/kata-files/find-description.ts';
+import type { Description } from '#contract/folder/description.ts';
 import { fileNameIn, languageTraits } from '#contract/language/languages.ts';
+import { storeFolder } from '../benchmarks/judge/store-folder.ts';
 import { root } from '../build/root.ts';
+
+/** The catalogue's katas in folders, and the benchmark's. */
+export const folderDescriptions = (): Description[] => [
+  ...folderKatas.map(({ slug }) => findDescription(slug)!),
+  parseDescription(readFolder(storeFolder)),
+];
 
 /** Returns the files' paths, relative to `root`. They are laid out like an older kata's, so the same settings apply. */
 export function writeFolderCode(language: 'python' | 'go'): string[] {
-  return folderKatas.flatMap(({ slug }) => {
-    const description = findDescription(slug)!;
+  return folderDescriptions().flatMap((description) => {
     const texts = {
       [languageTraits[language].contract]: contractOf(description, language),
       [fileNameIn(language, 'starter')]: starterOf(description, language),
       [fileNameIn(language, 'memory')]: signaturesOf(description, language),
     };
     return Object.entries(texts).map(([name, text]) => {
-      const file = `content/generated/${slug}/${name}`;
+      const file = `content/generated/${description.slug}/${name}`;
       mkdirSync(dirname(join(root, file)), { recursive: true });
       writeFileSync(join(root, file), text);
       return file;

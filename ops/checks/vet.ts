@@ -6,10 +6,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { goContract } from '#content/families/folder/contracts/go.ts';
+import { goPackageOf } from '#content/families/folder/contracts/names.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { importable } from '#grader/sandbox/go/toolchain/importable.ts';
 import { goKatasOf, goVersion, layOutModule } from '#grader/sandbox/go/toolchain/index.ts';
 import { root } from '../build/root.ts';
+import { folderDescriptions } from './folder-code.ts';
 
 type GoModule = Awaited<ReturnType<typeof layOutModule>>;
 
@@ -57,11 +60,11 @@ export async function vetProblems(go: string, files: readonly string[]): Promise
 
 /** Returns their import paths. No toolchain has these packages, because the judge compiles one with each submission. */
 function addFolderContracts(module: string): string[] {
-  return suiteFiles().flatMap(({ go }) => {
-    if (!go?.own) return [];
-    mkdirSync(join(module, go.own.name));
-    writeFileSync(join(module, go.own.name, 'api.go'), go.own.contract);
-    return `dojo/${go.own.name}`;
+  return folderDescriptions().map((description) => {
+    const name = goPackageOf(description.slug);
+    mkdirSync(join(module, name));
+    writeFileSync(join(module, name, 'api.go'), goContract(description));
+    return `dojo/${name}`;
   });
 }
 

@@ -2,6 +2,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type * as Parsing from '#content/folder-files/parse-folder.ts';
+import type * as Reading from '#content/folder-files/read-folder.ts';
+import type * as Judging from '#content/kata-files/judged-folder.ts';
 import type { EngineKind } from '#content/testing/solutions.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import type { billed, Judge, JudgeOptions } from '#grader/judge.ts';
@@ -19,11 +22,15 @@ export interface EarlierJudge {
   judges(kata: string, engine?: EngineKind): boolean;
   /** Undefined if that commit does not count a job's CPU time. */
   billed: typeof billed | undefined;
-  /** With that commit's katas. */
-  createJudge(options: Omit<JudgeOptions, 'katas'>): Judge;
+  /** Reads a kata's folder with that commit's code. Undefined if it has no katas in folders. */
+  judgedFolder: ((kataFolder: string) => Promise<JudgedKata>) | undefined;
+  /** With that commit's katas, unless it is given others. */
+  createJudge(options: Omit<JudgeOptions, 'katas'>, katas?: JudgedKata[]): Judge;
 }
 
 type JudgeModule = Pick<EarlierJudge, 'billed'> & { createJudge(options: object): Judge };
+
+const judgedFolderFile = 'content/kata-files/judged-folder.ts';
 
 /** Undefined if there is no such commit, or it has no judge. Its files are removed when this process exits. */
 export async function checkOut(name: string): Promise<EarlierJudge | undefined> {
@@ -49,8 +56,17 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
     buildGo,
     judges,
     billed,
-    createJudge: (options) => createJudge({ ...options, katas }),
+    judgedFolder: existsSync(join(folder, judgedFolderFile)) ? (kataFolder) => readKata(folder, kataFolder) : undefined,
+    createJudge: (options, chosen = katas) => createJudge({ ...options, katas: chosen }),
   };
+}
+
+async function readKata(checkout: string, kataFolder: string): Promise<JudgedKata> {
+  const { readFolder } = (await import(join(checkout, 'content/folder-files/read-folder.ts'))) as typeof Reading;
+  const { parseJudgedParts } = (await import(join(checkout, 'content/folder-files/parse-folder.ts'))) as typeof Parsing;
+  const { judgedFolder } = (await import(join(checkout, judgedFolderFile))) as typeof Judging;
+  const { description, suite, checks } = parseJudgedParts(readFolder(kataFolder));
+  return judgedFolder(description, suite, checks);
 }
 
 /** Undefined for an older judge, which reads the catalogue itself. */

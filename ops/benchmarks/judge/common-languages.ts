@@ -8,9 +8,11 @@ import type { EarlierJudge } from './check-out.ts';
 export async function commonLanguages(
   { commit, judgesPython, buildGo }: EarlierJudge,
   log: (line: string) => void,
+  wantsGo = true,
 ): Promise<Language[]> {
   const python: Language[] = judgesPython ? ['python'] : [];
   if (!judgesPython) log(`Skipping Python, which ${commit} cannot judge.`);
+  if (!wantsGo) return python;
   const go = buildGo && (await tryFindGo(log));
   if (!buildGo || !go || go instanceof NoGo) {
     log(go instanceof NoGo ? `Skipping Go: ${go.message}` : `Skipping Go, which ${commit} cannot judge.`);

@@ -26,6 +26,9 @@ export function median(values: readonly number[]): number {
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? NaN;
 }
 
+export const geometricMean = (values: readonly number[]): number =>
+  Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
+
 export const worst = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), -Infinity);
 
 export const reached = ({ value, target }: Figure): boolean | undefined =>

@@ -173,7 +173,8 @@ const forContributors = {
     does: 'measures the judge, and prints each figure beside its target',
     options: {
       '--kata SLUG': 'measures only this kata; repeat it for several',
-      '--only PART': 'measures only languages, python, go, variants, tickers, seeded or mix; put it after --',
+      '--only PART': 'measures only languages, python, go, variants, tickers, seeded, mix or folders; put it after --',
+      '--language NAME': 'with --only folders, measures only typescript, python or go',
       '--against COMMIT': 'compares only a verdict’s cost, here and at that commit',
       '--each': 'adds a row for each verdict’s first counterexample',
       '--shortest': 'searches for shorter counterexamples instead, and keeps them',
