@@ -34,7 +34,16 @@ export function repairOverrides(): unknown[] {
   // `Counts.prototype = Object.create(Map.prototype); Counts.prototype.constructor = Counts`, as before there were
   // classes.
   for (const { prototype } of [Map, Set, WeakMap, WeakSet]) repair(prototype, ['constructor']);
+  for (const { prototype } of [Number, String, Boolean]) restoreFastProperties(prototype);
   return hidden;
+}
+
+/**
+ * A new accessor turns a prototype into a hash table. V8 undoes that when a script uses an object that inherits from it,
+ * but a primitive does not count. A loop over `text.charCodeAt` would stay seven times as slow.
+ */
+function restoreFastProperties(prototype: object): void {
+  for (const key in Object.create(prototype)) void key;
 }
 
 function makeOverridable(holder: object, keys: readonly PropertyKey[], hidden: unknown[]): void {
