@@ -13,25 +13,37 @@ from missing import lacking
 from remote import RemoteLife
 from remote_calls import ask, tell
 from remote_exports import Export
-from remote_values import Values, parsed
+from remote_records import DIGITS
+from remote_values import Values, not_finite, parsed
 from values import foreign
+from wire import call
 
-# Walking a value costs more than encoding it, so only JSON that may hide a converted key gets a walk.
-DOUBTFUL = re.compile(r'(?:\d|true|false|null)":')
+# Walking a value costs more than encoding it, so only JSON that may hide a converted key gets a walk. Such a key spells
+# a number, true, false or null. The search is several times as fast if no alternatives precede the key's first letter.
+find_doubtful_key = re.compile(r'"[-0-9tfn](?:[-+.e0-9]*|rue|alse|ull)":').search
 
 
 class PlainValues(Values):
     """Refuses what would arrive as something else, because the learner would find the mistake only much later."""
 
+    last_text = ""
+    """Has no doubtful key. A broadcast repeats one text, which is then searched once and read by the judge once."""
+
     def encoded(self, value: object) -> str:
         try:
-            text = super().encoded(value)
+            text = "".join(self.encode(value, 0))
+        except ValueError as error:
+            raise not_finite(error) from None
         except TypeError:
             # The encoder's own complaint about a key says that an int would do.
             check(value)
             raise
-        if DOUBTFUL.search(text):
+        if text == self.last_text:
+            return self.last_text
+        if find_doubtful_key(text):
             check(value)
+        else:
+            self.last_text = text
         return text
 
     def refusal_of(self, value: object) -> Exception:
@@ -65,7 +77,14 @@ def advice_on(value: object) -> str:
 
 class Environment(contract.Environment):
     def send(self, to: int, message: object) -> None:
-        tell(None, "send", (to, message))
+        if type(message) is dict and type(to) is int and 0 <= to < len(DIGITS):
+            # Most events send. For the usual arguments this does what `tell` does, without its three further calls.
+            text = encoded(message)
+            life = wire.life
+            life.last_call = number = life.last_call + 1
+            call(("call", number, None, "send", DIGITS[to], text))
+        else:
+            tell(None, "send", (to, message))
 
     def set_timer(self, milliseconds: float, callback: Callable[[], object]) -> int:
         return wire.life.set_timer(milliseconds, callback)
@@ -100,6 +119,7 @@ def forwarder(key: str, name: str, parameters: list[str]) -> Callable[..., None]
 class Driver(RemoteLife):
     VALUES = PlainValues(contract)
     OWN = (Environment,)
+    RECEIVER = "receive"
 
     @classmethod
     def bind(cls, binding: str) -> None:
@@ -115,3 +135,4 @@ class Driver(RemoteLife):
 
 
 DISK = property(lambda _: Disk())
+encoded = Driver.VALUES.encoded

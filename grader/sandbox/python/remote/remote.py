@@ -4,6 +4,7 @@ from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, 
 from types import CoroutineType
 from typing import Any, ClassVar
 
+import identity
 import salted_hash
 import small_asyncio
 import tasks
@@ -15,7 +16,7 @@ from remote_calls import Callback
 from remote_exports import Export, exports_of
 from remote_fields import Fields
 from remote_proxies import Proxies
-from remote_values import Reader, Values, parsed
+from remote_values import Reader, Values, parsed, scan
 from tasks import CancelledError, Future, Task
 from unawaited import unawaited_calls
 from wire import DONE, Frame, call
@@ -44,6 +45,9 @@ class RemoteLife(AsyncLife):
     """See `Proxies`."""
     CANCELLABLE: ClassVar[Collection[str]] = ()
     """The exports for which a `CancelledError` is as good as returning."""
+    RECEIVER: ClassVar[str] = ""
+    """In a kata without tasks and fields, the method that takes a sender and a message as JSON has them. Most events
+    call it, so it gets a short way."""
 
     BUILTINS: ClassVar[Mapping[str, object]] = {"hash": salted_hash.hash}
     PROXIES: ClassVar[Proxies]
@@ -66,6 +70,14 @@ class RemoteLife(AsyncLife):
         self.failure: Frame | None = None
 
     def on_invoke(self, number: int, name: str, text: str) -> Frame:
+        if name == self.RECEIVER and not identity.doubted:
+            sender, message = scan(text, 0)[0]
+            receive = getattr(self.instance, name)
+            if not callable(receive):
+                refuse_hidden(type(self.instance).__name__, self.instance, name)
+            if (result := receive(sender, message)) is not None:
+                self.keep(number, self.EXPORTS[name], result)
+            return DONE
         export = self.EXPORTS[name]
         given = [] if text == "[]" else parsed(text)
         if export.starts_life:
@@ -154,9 +166,11 @@ class RemoteLife(AsyncLife):
         return self.instance
 
     def report(self) -> Frame:
-        last = super().report()
-        if self.failure or last is not DONE:
-            return self.failure or last
+        # Without asyncio, only a callback gives the loop work.
+        if "asyncio" in self.OFFERED or self.loop.ready:
+            last = super().report()
+            if self.failure or last is not DONE:
+                return self.failure or last
         return self.fields.report(self.instance) if self.fields else DONE
 
     def remarks(self, source: str) -> list[tuple[str, int]]:

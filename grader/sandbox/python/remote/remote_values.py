@@ -18,7 +18,7 @@ type Reader = Callable[[Any], Any] | None
 """Makes the contract's value from JSON's. None if JSON's own serves."""
 
 # `json.loads` and `json.dumps` spend most of their time on the way to the scanner and the encoder.
-_scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
+scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
 
 
 def parsed(text: str, read: Reader = None) -> Any:
@@ -28,10 +28,15 @@ def parsed(text: str, read: Reader = None) -> Any:
     elif text[0] == '"' and "\\" not in text:
         value = text[1:-1]
     else:
-        value = _scan(text, 0)[0]
+        value = scan(text, 0)[0]
     if identity.doubted:
         value = identity.copied(value, wire.life)
     return value if read is None else read(value)
+
+
+def not_finite(complaint: ValueError) -> Exception:
+    """Returns the error to raise in place of the encoder's own."""
+    return lacking(ValueError, f"The judge takes only finite numbers. {complaint}")
 
 
 class Values:
@@ -87,7 +92,7 @@ class Values:
         try:
             return "".join(self.encode(value, 0))
         except ValueError as error:
-            raise lacking(ValueError, f"The judge takes only finite numbers. {error}") from None
+            raise not_finite(error) from None
 
     def written(self, value: object) -> object:
         for kind in type(value).__mro__:

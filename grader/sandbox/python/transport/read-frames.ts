@@ -25,11 +25,15 @@ let memory: Memory;
 let words: Int32Array;
 let known: Addresses;
 let unitsLeft = 0;
+/** The latest long text of this reading. A broadcast passes one object in each of its calls. */
+let lastTextAt = -1;
+let lastText = '';
 
 export function readFrames(from: Memory, addresses: Addresses): Frame[] | 'unreadable' | 'too-large' {
   ({ words } = memory = from);
   known = addresses;
   unitsLeft = unitsMax;
+  lastTextAt = -1;
   const frames = readValue(known.calls, 0);
   if (!Array.isArray(frames)) return unitsLeft < 0 ? 'too-large' : 'unreadable';
   for (let index = 0; index < frames.length; index++) if (!Array.isArray(frames[index])) return 'unreadable';
@@ -92,7 +96,10 @@ function readText(at: number): string | undefined {
   if (!fits(length)) return undefined;
   if ((state & isAscii) === 0) return decode(4 * (at + field.wide), length, (state >>> 2) & 7);
   const start = 4 * (at + field.ascii);
-  return length <= nameLengthMax ? readName(start, length) : decode(start, length, 1);
+  if (length <= nameLengthMax) return readName(start, length);
+  if (at !== lastTextAt) lastText = decode(start, length, 1);
+  lastTextAt = at;
+  return lastText;
 }
 
 const isLetter = (byte: number): boolean => (byte | 0x20) >= 0x61 && (byte | 0x20) <= 0x7a;
@@ -100,6 +107,7 @@ const isLetter = (byte: number): boolean => (byte | 0x20) >= 0x61 && (byte | 0x2
 function readName(start: number, length: number): string {
   const { bytes } = memory;
   const first = bytes[start]!;
+  if (length === 1) return String.fromCharCode(first);
   const last = bytes[start + length - 1]!;
   // A number, a key or JSON seldom comes again.
   if (!isLetter(first) || !isLetter(last)) return decode(start, length, 1);
@@ -126,9 +134,13 @@ function decode(start: number, length: number, width: number): string {
     return String.fromCharCode.apply(null, units);
   }
   let text = '';
+  if (width === 1) {
+    for (let from = 0; from < length; from += oneCallLengthMax)
+      text += decode(start + from, Math.min(oneCallLengthMax, length - from), 1);
+    return text;
+  }
   for (let index = 0, at = start; index < length; index++, at += width) {
-    let point = bytes[at]! | 0;
-    if (width > 1) point |= bytes[at + 1]! << 8;
+    let point = bytes[at]! | (bytes[at + 1]! << 8);
     if (width > 2) point |= bytes[at + 2]! << 16;
     text += point > 0xffff ? String.fromCodePoint(Math.min(point, 0x10ffff)) : String.fromCharCode(point);
   }

@@ -60,11 +60,15 @@ function writeLong({ bytes, view }: Memory, at: number, value: number): number {
   return at + 5 + 2 * digits;
 }
 
+/** V8 has many kinds of string, and a loop that has met them all would look the method up for each character. */
+const { charCodeAt } = String.prototype;
+
 /** UTF-8, in which a lone surrogate keeps its three bytes, as `marshal` expects. */
 function writeText({ bytes, view }: Memory, at: number, text: string): number {
   let end = at + 5;
-  for (let index = 0; index < text.length; index++) {
-    const unit = text.charCodeAt(index);
+  const units = text.length;
+  for (let index = 0; index < units; index++) {
+    const unit = charCodeAt.call(text, index);
     if (unit < 0x80) {
       bytes[end++] = unit;
       continue;
@@ -76,7 +80,7 @@ function writeText({ bytes, view }: Memory, at: number, text: string): number {
     for (let shift = 6 * (more - 1); shift >= 0; shift -= 6) bytes[end++] = 0x80 | ((point >> shift) & 0x3f);
   }
   const length = end - at - 5;
-  bytes[at] = length === text.length ? code.ascii : code.text;
+  bytes[at] = length === units ? code.ascii : code.text;
   view.setInt32(at + 1, length, true);
   return end;
 }
