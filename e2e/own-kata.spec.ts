@@ -123,6 +123,7 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
     await expect(desk.getByRole('heading', { level: 1 })).toHaveText('Zebra census');
     await expect(desk.getByText('Fit to set')).toBeVisible(patiently);
     await expect(desk.getByRole('main')).toContainText('The solution gossip.ts passes with 3 seeds.');
+    await expect(desk.getByRole('main')).toContainText(/s of CPU time, and its memory peaks at \d+ of the 256 MiB/);
     await takeScreenshots(desk, 'own-kata', expectAccessible);
   });
 

@@ -163,6 +163,23 @@ describe('a verdict’s CPU time', () => {
   });
 });
 
+describe('a verdict’s peak memory', () => {
+  const taking = (mib: number) => request(toySolution(`new Uint8Array(${mib} * 2 ** 20).fill(1);`), { schedules: 1 });
+
+  test('the peak counts memory that the program drops at once, and nothing of an earlier job @slow', async () => {
+    await judge.grade(taking(80));
+    const heavy = await judge.measureMemory(taking(80));
+    const light = await judge.measureMemory(taking(0));
+    expect(heavy!.peakMib).toBeGreaterThan(75);
+    expect(light!.peakMib).toBeLessThan(40);
+  });
+
+  test('a program that runs out peaks at the limit, and one that never ran has no peak @slow', async () => {
+    expect(await judge.measureMemory(taking(600))).toEqual({ peakMib: 256, limitMib: 256 });
+    expect(await judge.measureMemory(request('no code'))).toBeUndefined();
+  });
+});
+
 describe('the judge’s own failures', () => {
   test('our own failure gives an internal error with an id, and only the log has the reason', async () => {
     const lines: string[] = [];

@@ -4,7 +4,7 @@
  * pages. This file sets the parts up, and job.ts takes each request through them.
  */
 import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
-import type { GradeRequest, OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
+import type { GradeRequest, MemoryUse, OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
 import { type Inspection, inspectionSchema } from '#contract/language/inspection.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -15,6 +15,7 @@ import { hashModule, stopBundling } from './sandbox/bundle.ts';
 import { createParser, type Parser } from './sandbox/javascript/parser.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
 import { memoise } from './sandbox/memoise.ts';
+import { createMemoryMeter, type MemoryMeter } from './sandbox/processes/peak-memory.ts';
 import { createPool } from './sandbox/processes/pool.ts';
 import type { OnProgress, SandboxProcess } from './sandbox/processes/sandbox-process.ts';
 import { createStaticChecker, type StaticChecker } from './sandbox/static-checks/static-checker.ts';
@@ -29,6 +30,9 @@ export type { Wall } from './sandbox/trials/walls.ts';
 
 /** What the judge does for any kata. */
 export type KataJudge = Pick<Judge, 'grade' | 'run' | 'inspect'>;
+
+/** What it does for a kata's author. */
+export type AuthorsJudge = KataJudge & Pick<Judge, 'measureMemory'>;
 
 export interface Judge {
   /**
@@ -45,11 +49,13 @@ export interface Judge {
   run(request: RunRequest): Promise<RunReport>;
   /** Compiles and formats a source, and runs none of it. Rejects if we fail, or if the language's engine cannot. */
   inspect(request: RunRequest): Promise<Inspection>;
+  /** Judges a submission in a process of its own, for its peak memory. Undefined if the submission never ran. */
+  measureMemory(request: GradeRequest): Promise<MemoryUse | undefined>;
   /**
    * The same processes, for a kata that the judge was not created with. It judges `kata` whichever a request names, and
    * is `forAuthor`. Keep `kata` for further jobs, because its suite is admitted once per object.
    */
-  on(kata: JudgedKata): KataJudge;
+  on(kata: JudgedKata): AuthorsJudge;
   /**
    * Tests the walls between a submission and this machine. It creates the file that a child tries to reach in `folder`.
    */
@@ -90,6 +96,7 @@ export function createJudge(options: JudgeOptions): Judge {
   const { children, spares = 0, log = () => undefined, katas, seedKey, forAuthor = false } = options;
   const limits = { ...defaultLimits, ...options.limits };
   const pool = createPool(children, options.openProcess, spares, options.submissionsPerIsolate);
+  const meter = createMemoryMeter(limits.memoryMib, options.openProcess);
   const lanes = children + spares;
   const parser = options.parser ?? createParser(undefined, lanes);
 
@@ -117,8 +124,8 @@ export function createJudge(options: JudgeOptions): Judge {
   };
 
   return {
-    ...judgeOf(kataOf, context),
-    on: (kata) => judgeOf(() => kata, { ...context, forAuthor: true }),
+    ...judgeOf(kataOf, context, meter),
+    on: (kata) => judgeOf(() => kata, { ...context, forAuthor: true }, meter),
 
     async warm() {
       pool.wake();
@@ -143,7 +150,7 @@ export function createJudge(options: JudgeOptions): Judge {
     },
 
     async close() {
-      await pool.close();
+      await Promise.all([pool.close(), meter.close()]);
       await Promise.all([...checkers.values()].map(async (checker) => (await checker).close()));
       await parser.stop();
       await stopBundling();
@@ -151,7 +158,7 @@ export function createJudge(options: JudgeOptions): Judge {
   };
 }
 
-function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext): KataJudge {
+function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext, meter: MemoryMeter): AuthorsJudge {
   return {
     async grade(request, onProgress, onSuiteReport) {
       const kata = narrowedTo(request.part, kataOf(request.kata));
@@ -175,6 +182,8 @@ function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext): Kat
       const { exports } = await context.pool.describe((await context.scriptOf(kata)).script);
       return inspectionSchema.parse(await inspect({ kata, language, source, exports }));
     },
+
+    measureMemory: (request) => meter.measure((pool) => judgeOf(kataOf, { ...context, pool }, meter).grade(request)),
   };
 }
 

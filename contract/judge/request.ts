@@ -39,3 +39,9 @@ export interface SuiteReport {
 }
 
 export type OnSuiteReport = (report: SuiteReport) => void;
+
+/** The most memory that a verdict took, and its limit. Both count from what the process held before the job. */
+export interface MemoryUse {
+  peakMib: number;
+  limitMib: number;
+}

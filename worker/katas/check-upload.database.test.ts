@@ -26,8 +26,10 @@ test('the counter is fit, and becomes the newest version @full', async () => {
   const { kata } = await ownCourse();
   const { lines, steps, ...task } = await checked(kata, zebraFolder(), { judge });
   expect(task).toMatchObject({ outcome: 'fit', files: null, stepsDone: steps, tries: 1 });
-  expect(lines.map(({ mark }) => mark)).toEqual(Array(steps).fill('good'));
+  // A slow machine may add a note on what verdicts cost.
+  expect(lines.slice(0, steps).map(({ mark }) => mark)).toEqual(Array(steps).fill('good'));
   expect(lines[1]!.text).toMatch(/^The solution gossip\.ts passes with 3 seeds\./);
+  expect(lines[1]!.details).toEqual([expect.stringMatching(/ s of CPU time, .* \d+ of the 256 MiB/)]);
   expect(await versionsOf(kata)).toBe(2);
 });
 

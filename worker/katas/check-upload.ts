@@ -1,13 +1,11 @@
 /** `kata check` for an upload. One that is fit becomes its kata's newest version. */
-import { checkKata, programsOf, usualSeeds, withoutGo } from '#content/folder-files/check/check-kata.ts';
+import { checkKata, type Grading, programsOf, usualSeeds, withoutGo } from '#content/folder-files/check/check-kata.ts';
 import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import type { ReportLine } from '#contract/folder/task.ts';
-import type { GradeRequest, OnSuiteReport } from '#contract/judge/request.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
 import { addVersion } from '#domain/kata/add-version.ts';
 import { decodeFiles } from '#domain/kata/stored-files.ts';
 import { billed } from '#grader/judge.ts';
@@ -57,7 +55,7 @@ async function judgePrograms(
   let stepsDone = 0;
   let usedMs = 0;
 
-  async function grade(request: GradeRequest, _: undefined, onSuiteReport: OnSuiteReport): Promise<Verdict> {
+  const grade: Grading['grade'] = async (request, onSuiteReport) => {
     if (usedMs > cpuMsMax)
       throw new FolderError(
         `The check has used its ${cpuMsMax / minuteMs} minutes of CPU time. Keep fewer solutions and mutants, or make them faster.`,
@@ -66,12 +64,18 @@ async function judgePrograms(
     const { result, cpuMs } = await billed(() => ofKata.grade(request, undefined, onSuiteReport));
     usedMs += cpuMs;
     if (result.kind === 'internal-error' && !result.kataError) throw new Error(`the judge failed with ${result.id}`);
-    return result;
-  }
+    return { result, cpuMs };
+  };
+
+  // It stays outside the budget, so that measuring a kata never makes it unfit.
+  const measureMemory: Grading['measureMemory'] = async (request) => {
+    await takeTurn({ stepsDone, steps, lines });
+    return ofKata.measureMemory(request);
+  };
 
   const report = await checkKata(
     kata,
-    { grade },
+    { grade, measureMemory },
     {
       seeds: usualSeeds,
       onFinding(finding) {

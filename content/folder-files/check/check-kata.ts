@@ -1,6 +1,6 @@
 /** Finds out whether a kata is fit to set, by judging its solutions, its starter and its mutants. */
 import { checksPart, schedulesPerCheck } from '#contract/folder/steps.ts';
-import type { GradeRequest, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
+import type { GradeRequest, MemoryUse, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
 import { rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
@@ -8,8 +8,17 @@ import { starterOf } from '../../families/folder/contracts/index.ts';
 import type { WholeKata } from '../parse-folder.ts';
 import type { Mutant, Program } from '../parse-mutants.ts';
 
-interface Grading {
-  grade(request: GradeRequest, onProgress: undefined, onSuiteReport: OnSuiteReport): Promise<Verdict>;
+/** The judge, as a check uses it. */
+export interface Grading {
+  /** Resolves to the verdict and its CPU time, as the judge's `billed` does. */
+  grade(request: GradeRequest, onSuiteReport?: OnSuiteReport): Promise<{ result: Verdict; cpuMs: number }>;
+  measureMemory(request: GradeRequest): Promise<MemoryUse | undefined>;
+}
+
+/** What a passing verdict costs on this machine. */
+export interface VerdictUsage {
+  cpuMs: number;
+  memory: MemoryUse | undefined;
 }
 
 /** How many seeds a check plays, unless its author asks for another number. */
@@ -23,12 +32,16 @@ export interface Finding {
   program: Program & Partial<Mutant>;
   /** One per seed. A solution's end with its first failure. */
   verdicts: Verdict[];
+  /** One per verdict. */
+  cpuTimesMs: number[];
   /** The verdicts that this program should not have got. */
   wrong: Verdict[];
   /** One for each verdict that a session reached. */
   suiteReports: SuiteReport[];
   /** Set if a solution passes the kata, and its wrong verdict is about the checks of the steps. */
   part?: typeof checksPart;
+  /** Set for a solution that passes. */
+  usage?: VerdictUsage;
 }
 
 export interface Report {
@@ -51,6 +64,7 @@ export async function checkKata(kata: WholeKata, judge: Grading, options: CheckO
   const findings: Finding[] = [];
   for (const [role, program] of programsOf(kata)) {
     const finding = await tryProgram(kata, role, program, judge, options);
+    if (role === 'solution' && finding.wrong.length === 0) finding.usage = await measureUsage(kata, finding, judge);
     findings.push(finding);
     options.onFinding?.(finding);
     const last = finding.wrong.at(-1);
@@ -72,16 +86,17 @@ export async function tryProgram(
   { description, checks = [] }: WholeKata,
   role: Role,
   program: Finding['program'],
-  judge: Grading,
+  judge: Pick<Grading, 'grade'>,
   { seeds, onTrial }: CheckOptions,
 ): Promise<Finding> {
-  const finding: Finding = { role, program, verdicts: [], wrong: [], suiteReports: [] };
-  const grade = (asked: GradeRequest) => judge.grade(asked, undefined, (one) => finding.suiteReports.push(one));
+  const finding: Finding = { role, program, verdicts: [], cpuTimesMs: [], wrong: [], suiteReports: [] };
+  const grade = (asked: GradeRequest) => judge.grade(asked, (one) => finding.suiteReports.push(one));
   const request = { kata: description.slug, language: program.language, source: program.source };
   for (let seed = 1; seed <= (role === 'starter' ? 1 : seeds); seed++) {
     onTrial?.(program, seed);
-    const verdict = await grade({ ...request, seed });
+    const { result: verdict, cpuMs } = await grade({ ...request, seed });
     finding.verdicts.push(verdict);
+    finding.cpuTimesMs.push(cpuMs);
     if (isRight(finding, verdict)) continue;
     finding.wrong.push(verdict);
     // Only a mutant that runs may fare better with another seed, and its author wants to know how often.
@@ -89,8 +104,19 @@ export async function tryProgram(
   }
   if (role !== 'solution' || finding.wrong.length > 0 || checks.length === 0) return finding;
   const schedules = checks.length * schedulesPerCheck;
-  const verdict = await grade({ ...request, part: checksPart, seed: 1, schedules });
+  const { result: verdict } = await grade({ ...request, part: checksPart, seed: 1, schedules });
   return verdict.kind === 'passed' ? finding : { ...finding, wrong: [verdict], part: checksPart };
+}
+
+/**
+ * A program's first verdict also pays for one-time work, such as loading the suite and compiling the judge. A class pays
+ * for that once, so the cheapest of at least two verdicts counts.
+ */
+async function measureUsage({ description }: WholeKata, finding: Finding, judge: Grading): Promise<VerdictUsage> {
+  const { program, cpuTimesMs } = finding;
+  const request = { kata: description.slug, language: program.language, source: program.source, seed: 1 };
+  const repeatedMs = cpuTimesMs.length < 2 ? (await judge.grade(request)).cpuMs : Infinity;
+  return { cpuMs: Math.min(...cpuTimesMs, repeatedMs), memory: await judge.measureMemory(request) };
 }
 
 /** The starters of all languages do the same, so one stands for them. */

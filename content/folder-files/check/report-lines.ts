@@ -8,15 +8,17 @@ import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import type { KataFailure, Verdict } from '#contract/verdict/verdict.ts';
 import { mishapWords } from '../../words/mishap.ts';
 import { brokenRules, earnsStage, type Finding, type Report, type Role } from './check-kata.ts';
+import { usageNotes, usageSentence } from './usage-lines.ts';
 
 const homes: Record<Role, string> = { solution: 'solutions', starter: 'generated', mutant: 'generated/mutants' };
 
 /** If something went wrong, it also says what, and how to see it again. */
 export function findingLine(finding: Finding): ReportLine {
-  const { role, program, wrong, part } = finding;
+  const { role, program, wrong, part, usage } = finding;
   const name = role === 'starter' ? 'The starter' : `The ${role} ${printableLine(program.name ?? program.file)}`;
   const verdict = wrong.at(-1);
-  if (!verdict) return { mark: 'good', text: `${name} ${success(finding)}`, details: [] };
+  if (!verdict)
+    return { mark: 'good', text: `${name} ${success(finding)}`, details: usage ? [usageSentence(usage)] : [] };
   const [text, ...details] =
     verdict.kind === 'internal-error' ? errorLines(name, verdict) : failureLines(name, finding, verdict);
   const repeat = { file: `${homes[role]}/${program.file}`, seed: verdict.seed, ...(part && { part }) };
@@ -87,6 +89,7 @@ export const noteLine = (text: string): ReportLine => ({ mark: 'note', text, det
 /** What follows the findings. */
 export const closingNotes = ({ findings, unbrokenRules }: Report): ReportLine[] => [
   ...unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`)),
+  ...usageNotes(findings),
   ...slownessNotes(findings),
   ...lateFailureNotes(findings),
 ];

@@ -30,6 +30,20 @@ export async function readUsage(pid: number): Promise<Usage | undefined> {
   return usageSource.name === '/proc' ? readProc(pid) : readPs(pid);
 }
 
+/**
+ * The most MiB that the process has ever had resident. Without /proc it is only what is resident now. Undefined if the
+ * process no longer exists.
+ */
+export async function readPeakMib(pid: number): Promise<number | undefined> {
+  if (usageSource.name === 'ps') return (await readPs(pid))?.residentMib;
+  try {
+    const peakKib = /^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
+    return peakKib === undefined ? readProc(pid)?.residentMib : Number(peakKib) / 1_024;
+  } catch {
+    return undefined;
+  }
+}
+
 function readProc(pid: number): Usage | undefined {
   try {
     // Node reads UTF-8 in one native call. Any other encoding allocates a buffer per read.

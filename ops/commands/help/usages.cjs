@@ -52,7 +52,8 @@ const forLearners = {
     does: 'starts a kata of your own, checks it, or pushes it to a site',
     options: {
       new: 'writes a small, complete kata into a new folder',
-      check: 'says whether the kata is fit to set, and refreshes its types, contracts and starters',
+      check:
+        'says whether the kata is fit to set and what a verdict costs, and refreshes its types, contracts and starters',
       push: 'uploads it to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN, and waits for the site’s check',
       '--seeds N': 'with check, judges each solution and mutant with this many seeds, instead of 3',
       '--cohort COHORT': 'with push, names the cohort by its id, address or name, if you lead several',

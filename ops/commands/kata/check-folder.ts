@@ -1,12 +1,12 @@
 /** `kata check FOLDER`: reads the folder, refreshes its generated files, and prints each finding as it comes. */
-import { checkKata, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
+import { checkKata, type Grading, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
 import { uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { parseDescription, parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import type { Program } from '#content/folder-files/parse-mutants.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import type { Description } from '#contract/folder/description.ts';
-import { createJudge } from '#grader/judge.ts';
+import { type AuthorsJudge, billed, createJudge } from '#grader/judge.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { exitCodes, UsageError } from '../grade/exit-code.ts';
 import { warn } from '../grade/explain.ts';
@@ -76,12 +76,17 @@ export async function withoutUnjudgeable(whole: WholeKata, say = print, prepare 
   }
 }
 
+export const billedGrading = (judge: AuthorsJudge): Grading => ({
+  grade: (request, onSuiteReport) => billed(() => judge.grade(request, undefined, onSuiteReport)),
+  measureMemory: (request) => judge.measureMemory(request),
+});
+
 async function judged(kata: WholeKata, folder: string, seeds: number): Promise<Report> {
   const logged: string[] = [];
   const katas = [judgedForAuthor(kata)];
   const judge = createJudge({ katas, children: 1, forAuthor: true, log: (line) => logged.push(line) });
   try {
-    const report = await checkKata(kata, judge, {
+    const report = await checkKata(kata, billedGrading(judge), {
       seeds,
       onTrial: ({ file }, seed) => showStatus(`Judging ${shown(file)} with seed ${seed} …`),
       onFinding: (finding) => print(...findingLines(finding, folder, paint)),

@@ -23,13 +23,13 @@ async function checked(
   ofStarter: object = failed('answered'),
   reports: Partial<Record<'solution' | 'other', SuiteReport>> = {},
 ): Promise<string> {
-  const grade = async ({ source, seed }: GradeRequest, _: undefined, onSuiteReport: OnSuiteReport) => {
+  const grade = async ({ source, seed }: GradeRequest, onSuiteReport?: OnSuiteReport) => {
     const isSolution = kata.solutions.some((solution) => solution.source === source);
     const verdict = isSolution ? passed : source === kata.mutants[0]!.source ? ofMutant[seed! - 1] : ofStarter;
-    onSuiteReport(reports[isSolution ? 'solution' : 'other'] ?? { share: 0 });
-    return { seed, ...verdict } as Verdict;
+    onSuiteReport?.(reports[isSolution ? 'solution' : 'other'] ?? { share: 0 });
+    return { result: { seed, ...verdict } as Verdict, cpuMs: 100 };
   };
-  const report = await checkKata(kata, { grade }, { seeds: ofMutant.length });
+  const report = await checkKata(kata, { grade, measureMemory: async () => undefined }, { seeds: ofMutant.length });
   const paint = painter(false);
   const lines = report.findings.flatMap((finding) => findingLines(finding, 'my kata', paint));
   return [...lines, ...closingLines(report, 0, paint)].join('\n');

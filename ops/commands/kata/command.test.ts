@@ -86,3 +86,14 @@ test('grade needs only the description and the suite, and explains a mistake in 
   kata.edit('kata.json', '"max": 3', '"max": 9');
   await expect(readCommand(args)).rejects.toThrow('kata.json: nodes.max must be at most 7.');
 });
+
+test('a solution that passes gets its CPU time and its peak memory', () => {
+  using kata = someKata();
+  for (const file of ['mutants.json', 'solutions/acknowledged.js']) rmSync(join(kata.folder, file));
+  const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
+  const figures = /^● The solution gossip.ts .*\n {2}A verdict takes ([\d.]+) s of CPU time, .* (\d+) of the 256 MiB/;
+  const [, seconds, peakMib] = figures.exec(stdout) ?? [];
+  expect(Number(seconds)).toBeGreaterThan(0);
+  expect(Number(peakMib)).toBeGreaterThan(0);
+  expect(status).toBe(0);
+});

@@ -9,11 +9,12 @@ import { readFolder } from '#content/folder-files/read-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { isFurtherLanguage } from '#content/testing/solutions.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { createJudge, type Judge } from '#grader/judge.ts';
+import { createJudge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
 import { painter } from '../grade/paint.ts';
 import { prepareLanguage } from '../grade/prepare-language.ts';
-import { programsOf, tryProgram } from '#content/folder-files/check/check-kata.ts';
+import { type Grading, programsOf, tryProgram } from '#content/folder-files/check/check-kata.ts';
+import { billedGrading } from './check-folder.ts';
 import { findingLines } from './check-text.ts';
 import { template } from './new-kata.ts';
 import { typeProblemsIn } from './testing/type-problems.ts';
@@ -30,8 +31,9 @@ const katas = folders.map(({ kata }) => judgedForAuthor(kata));
 const judge = createJudge({ katas, children: 1, forAuthor: true });
 afterAll(() => judge.close());
 
+const fully = billedGrading(judge);
 /** A pass takes long, and the full run gives each solution 10,000 schedules. */
-const briefly: Pick<Judge, 'grade'> = { grade: (request) => judge.grade({ schedules: 100, ...request }) };
+const briefly: Pick<Grading, 'grade'> = { grade: (request) => fully.grade({ schedules: 100, ...request }) };
 
 describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
   const { description, solutions, mutants } = kata;
@@ -52,7 +54,7 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
     test(`the ${role} ${file} ${expected}${mark}`, async () => {
       await prepareLanguage(language, () => undefined);
       const seeds = role === 'mutant' ? byDepth(1, 10) : 1;
-      const finding = await tryProgram(kata, role, program, role === 'solution' ? briefly : judge, { seeds });
+      const finding = await tryProgram(kata, role, program, role === 'solution' ? briefly : fully, { seeds });
       expect(finding.wrong.length, findingLines(finding, folder, painter(false)).join('\n')).toBe(0);
     });
 
