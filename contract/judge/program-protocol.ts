@@ -63,12 +63,16 @@ export interface Transport {
   remarks?(): LocatedRemark[];
   /** What the lives have found missing since `restart`. */
   missed?(): Missed[];
-  open(listener: Listener): Channel;
+  /** `clusterSize` counts the nodes of the life's cluster, if its environment lists peers. */
+  open(listener: Listener, clusterSize?: number): Channel;
   /** Ends every life, because another execution begins. */
   restart(seed: number): void;
   collapse(): Collapse | undefined;
-  /** Called last, after a pass. Says in a sentence if lives have affected one another outside the protocol. */
-  findSharing(): string | undefined;
+  /**
+   * Called last, after a pass. Says in a sentence if lives have affected one another outside the protocol. Each call of
+   * `onProgress` grants the search the CPU time of another execution.
+   */
+  findSharing(onProgress: () => void): string | undefined;
 }
 
 /** The default export of a kata's `facade/index.ts`, made by `defineFacade`. */

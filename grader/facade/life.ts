@@ -7,6 +7,8 @@ import { Spin } from './spin.ts';
 export interface Host {
   /** The node's id, if the kata has nodes. */
   node?: number;
+  /** Counts the node and its peers. */
+  clusterSize?: number;
   /** The life's clock, in virtual milliseconds. */
   now(): number;
   /** The wall clock when `now` was 0, in milliseconds since 1970. */
@@ -77,7 +79,7 @@ export class Life {
     this.#host = host;
     this.#watch = watch;
     this.#spin = watch.isRun ? new Spin() : undefined;
-    this.#channel = transport.open((call) => this.#hear(call));
+    this.#channel = transport.open((call) => this.#hear(call), host.clusterSize);
     if (host.node !== undefined) watch.followed?.lives.set(host.node, this);
     this.turn(['start', host.now(), Math.floor(Math.random() * 2 ** 32), host.epochMs, watch.on]);
   }

@@ -7,6 +7,7 @@ import { type Sleeper, type Timer, timersOf } from '../sleep-timers.ts';
 /** A kata may have any of these. */
 export interface Environment extends Partial<Sleeper> {
   readonly id?: unknown;
+  readonly peers?: unknown;
   random?(): number;
   setTimer?(milliseconds: Value | undefined, callback: () => void): unknown;
   clearTimer?(timer: unknown): void;
@@ -20,9 +21,10 @@ export function hostOf(
   startMs: number,
   inMicrotask: (step: () => void) => void,
 ): Omit<Host, 'hear'> {
-  const { id, now, random = Math.random } = environment;
+  const { id, peers, now, random = Math.random } = environment;
   return {
     ...(typeof id === 'number' && { node: id }),
+    ...(Array.isArray(peers) && { clusterSize: peers.length + 1 }),
     now: now ? () => now() - startMs : () => 0,
     // If `now()` counts from a node's start, nodes' wall clocks differ. Otherwise the time would serve as a token.
     epochMs: startMs || firstDayMs + Math.floor(Math.random() * dayMs),

@@ -89,6 +89,10 @@ export function openRealm(
 
   const missed = (): Missed[] => transport?.missed?.() ?? platform.missed();
 
+  const countExecution = (): void => {
+    if (pulse) pulse[pulsePlaces.executions]! += 1;
+  };
+
   /** Every execution begins with `reseed`, those that shrink a counterexample too. */
   const counting = (counted: Program): Program => ({
     ...counted,
@@ -108,7 +112,7 @@ export function openRealm(
     },
     reseed(seed) {
       escaped = undefined;
-      if (pulse) pulse[pulsePlaces.executions]! += 1;
+      countExecution();
       platform.restart();
       counted.reseed(seed);
     },
@@ -186,7 +190,7 @@ export function openRealm(
       case 'conclude': {
         const result = session!.concluding ? yield* session!.concluding() : session!.conclude();
         const passed = result.kind === 'explored' && result.violations.every(({ bonus }) => bonus);
-        const sharing = passed ? transport?.findSharing() : undefined;
+        const sharing = passed ? transport?.findSharing(countExecution) : undefined;
         if (sharing !== undefined) return { kind: 'crashed', error: sharing };
         return withRemarks(result);
       }

@@ -5,7 +5,7 @@ import type { OpenTransport } from '../../admitted-program.ts';
 import { readImage } from './image.ts';
 import { runtime, startInterpreter } from './interpreter.ts';
 import { fieldsIn, writerLimits } from './read-fields.ts';
-import { createReplays } from './replays.ts';
+import { type Recorder, Replays } from './replays.ts';
 
 const sharing =
   'Your code keeps state outside its own module, where another node or an earlier execution can reach it: run alone, a node answered the same events differently. Keep all state in your own objects.';
@@ -17,10 +17,10 @@ const ignore: Listener = () => undefined;
 const openTransport: OpenTransport = ({ module, image, source, own, limits }) => {
   // The other half is for the judge, the image and the engine's compilers.
   const interpreter = startInterpreter(module, readImage(image), limits.memoryMib / 2);
-  const replays = createReplays(limits.isolatedReplays);
+  const replays = new Replays(limits.isolatedReplays);
   let loading: Frame;
   let lives = 0;
-  const alive = new Set<number>();
+  const alive = new Map<number, Recorder>();
   const command = (frame: Frame, listener = ignore): void => {
     if (!interpreter.collapse()) interpreter.enter(runtime, frame, listener);
   };
@@ -50,13 +50,14 @@ const openTransport: OpenTransport = ({ module, image, source, own, limits }) =>
       return [...missed().map(({ error, line }) => ({ message: error, line })), ...remarks];
     },
     missed,
-    open(listener) {
+    open(listener, clusterSize = 1) {
       const life = lives++;
-      alive.add(life);
+      alive.set(life, replays.open(life, clusterSize));
       return {
         turn(event) {
-          if (!alive.has(life)) throw new Error('This life has ended');
-          interpreter.enter(life, event, replays.listenerFor(life, event, listener));
+          const record = alive.get(life);
+          if (!record) throw new Error('This life has ended');
+          interpreter.enter(life, event, record(event, listener));
         },
         blocked() {
           let blocked: Blocked | undefined;
@@ -76,18 +77,23 @@ const openTransport: OpenTransport = ({ module, image, source, own, limits }) =>
       };
     },
     restart(seed) {
-      command(['restart', 0, ...alive]);
+      command(['restart', 0, ...alive.keys()]);
       alive.clear();
       replays.begin(seed);
     },
     sampleStack: () => interpreter.sampleStack(),
     collapse: () => interpreter.collapse(),
-    findSharing() {
+    findSharing(onProgress) {
       if (limits.isolatedReplays === 0) return undefined;
       // Loading again is cheaper than keeping a copy of the memory, whose size makes V8 collect garbage more often.
       interpreter.reset();
       command(loading);
-      return replays.differ(interpreter, interpreter.remember()) ? sharing : undefined;
+      const restore = interpreter.remember();
+      const prepare = (): void => {
+        onProgress();
+        restore();
+      };
+      return replays.differ(interpreter, prepare) ? sharing : undefined;
     },
   };
 };

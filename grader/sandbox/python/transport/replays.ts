@@ -7,92 +7,139 @@
  * the heap through the keys of deepcopy's memo, evictions from re's cache or the hash of a NaN. And a module that is
  * lent again can hide a few bits, such as those in the registry of a learner's own abstract class.
  */
-import type { Frame, Listener, Value } from '#contract/judge/program-protocol.ts';
+import type { Frame, Listener } from '#contract/judge/program-protocol.ts';
+import { mixed } from './digest.ts';
 import type { Interpreter } from './interpreter.ts';
+import { RecordedLife } from './recorded-life.ts';
 
-interface RecordedTurn {
-  event: Frame;
-  calls: Frame[];
-  answers: (Value | undefined)[];
+/** Returns the listener to use for one of a life's events. */
+export type Recorder = (event: Frame, listener: Listener) => Listener;
+
+/** The records lie in the job's memory, so together they stay within this. */
+export const recordedBytesMax = 24 * 2 ** 20;
+/** Making room sorts all lives, so it makes enough to last. */
+const trimmedBytesMax = recordedBytesMax - 2 * 2 ** 20;
+
+/** A kata may have a single execution with a large cluster, which chance would seldom pick. */
+const executionsPerSizeMin = 3;
+
+interface Execution {
+  /** The first life tells it. */
+  clusterSize?: number;
+  /** From 0 to 1. It decides whether the execution is recorded. */
+  draw: number;
+  lives: RecordedLife[];
 }
 
-export interface Replays {
+const notRecording: Recorder = (_, listener) => listener;
+
+/**
+ * Replays `count` executions, and further ones for the sizes of cluster that those miss. The program cannot tell which:
+ * of one size, each is as likely as any other.
+ */
+export class Replays {
+  readonly #count: number;
+  readonly #overall: Reservoir;
+  readonly #bySize = new Map<number, Reservoir>();
+  #executions = 0;
+  #running: Execution | undefined;
+  #isRecording = false;
+  /** Between two counts it may be too high, because an execution that is replaced frees its records. */
+  #bytes = 0;
+
+  constructor(count: number) {
+    this.#count = count;
+    this.#overall = new Reservoir(count);
+  }
+
   /** Another execution begins. */
-  begin(seed: number): void;
-  /** Returns the listener to use for this event. */
-  listenerFor(life: number, event: Frame, listener: Listener): Listener;
-  /** Whether any life behaves differently alone. `restore` resets the interpreter. */
-  differ(interpreter: Interpreter, restore: () => void): boolean;
-}
+  begin(seed: number): void {
+    const draw = (Math.imul(seed ^ ++this.#executions, 0x9e3779b1) >>> 0) / 2 ** 32;
+    this.#running = { draw, lives: [] };
+    this.#isRecording = this.#overall.offer(this.#running);
+  }
 
-/** Per execution. A longer one is replayed up to here. */
-const turnsMax = 1_000;
-const livesMax = 12;
-
-/** Records `count` executions. The program cannot tell which, and each is as likely as any other. */
-export function createReplays(count: number): Replays {
-  const kept: Map<number, RecordedTurn[]>[] = [];
-  let executions = 0;
-  let recording: Map<number, RecordedTurn[]> | undefined;
-  let turns = 0;
-  return {
-    begin(seed) {
-      executions += 1;
-      const mixed = Math.imul(seed ^ executions, 0x9e3779b1) >>> 0;
-      const place = executions <= count ? executions - 1 : Math.floor((mixed / 2 ** 32) * executions);
-      recording = place < count ? (kept[place] = new Map()) : undefined;
-      turns = 0;
-    },
-    listenerFor(life, event, listener) {
-      if (!recording || turns++ >= turnsMax) return listener;
-      if (!recording.has(life) && recording.size < livesMax) recording.set(life, []);
-      const turn: RecordedTurn = { event: copyOf(event) as Frame, calls: [], answers: [] };
-      recording.get(life)?.push(turn);
-      return (call) => {
-        const nth = turn.calls.push(copyOf(call) as Frame) - 1;
-        return (turn.answers[nth] = listener(call));
-      };
-    },
-    differ: (interpreter, restore) =>
-      kept.some((lives) =>
-        [...lives].some(([life, recorded]) => {
-          restore();
-          return recorded.some((turn) => differs(interpreter, life, turn));
-        }),
-      ),
-  };
-}
-
-/** One error serves every turn, because making one captures the stack. */
-const replayed = new Error('Replayed');
-
-function differs(interpreter: Interpreter, life: number, { event, calls, answers }: RecordedTurn): boolean {
-  let made = 0;
-  let different = false;
-  try {
-    interpreter.enter(life, event, (call) => {
-      different ||= !same(call, calls[made]);
-      // The judge stopped the event at the last recorded call, unless that was `done`.
-      if (different || made === calls.length - 1) throw replayed;
-      return answers[made++];
+  /** A life begins. */
+  open(life: number, clusterSize: number): Recorder {
+    const execution = this.#running;
+    if (!execution) return notRecording;
+    if (execution.clusterSize === undefined) {
+      execution.clusterSize = clusterSize;
+      if (this.#reservoirFor(clusterSize).offer(execution)) this.#isRecording = true;
+    }
+    if (!this.#isRecording) return notRecording;
+    const key = mixed(mixed(execution.draw * 2 ** 32, life), 0);
+    // No life may push all others out.
+    const recorded = new RecordedLife(life, key, recordedBytesMax / 2, (bytes) => {
+      if ((this.#bytes += bytes) > recordedBytesMax) this.#makeRoom();
     });
-    return true;
-  } catch {
-    return different;
+    execution.lives.push(recorded);
+    return (event, listener) => recorded.record(event, listener);
+  }
+
+  /** Whether any life behaves differently alone. `prepare` is called before each, and must reset the interpreter. */
+  differ(interpreter: Interpreter, prepare: () => void): boolean {
+    const chosen = new Set(this.#overall.kept);
+    const wholeCount = (size: number): number =>
+      [...chosen].filter(({ clusterSize, lives }) => clusterSize === size && lives.every(isHeld)).length;
+    for (const [size, { kept }] of this.#bySize)
+      for (const execution of kept) if (wholeCount(size) < executionsPerSizeMin) chosen.add(execution);
+    return [...chosen]
+      .flatMap(({ lives }) => lives.filter(isHeld))
+      .some((recorded) => {
+        prepare();
+        return recorded.differs(interpreter);
+      });
+  }
+
+  #reservoirFor(clusterSize: number): Reservoir {
+    if (!this.#bySize.has(clusterSize))
+      this.#bySize.set(clusterSize, new Reservoir(Math.min(this.#count, executionsPerSizeMin)));
+    return this.#bySize.get(clusterSize)!;
+  }
+
+  /**
+   * Drops random lives, from the size of cluster that holds the most. If records were cut short instead, or the largest
+   * were dropped, a program could escape the check with a few long messages.
+   */
+  #makeRoom(): void {
+    const kept = new Set([this.#overall, ...this.#bySize.values()].flatMap((reservoir) => reservoir.kept));
+    const groups = [...Map.groupBy(kept, ({ clusterSize }) => clusterSize).values()].map((executions) => {
+      const lives = executions.flatMap((one) => one.lives.filter(isHeld));
+      return { lives: lives.sort((one, other) => one.key - other.key), bytes: sum(lives) };
+    });
+    const removed: RecordedLife[] = [];
+    while ((this.#bytes = sum(groups)) > trimmedBytesMax) {
+      const heaviest = groups.reduce((one, other) => (other.bytes > one.bytes ? other : one));
+      const life = heaviest.lives.pop()!;
+      heaviest.bytes -= life.bytes;
+      removed.push(life);
+    }
+    // If the last was large, it has left room for the small ones before it.
+    for (const life of removed.reverse()) {
+      if (this.#bytes + life.bytes <= trimmedBytesMax) this.#bytes += life.bytes;
+      else life.forget();
+    }
   }
 }
 
-/** A facade may hand a list to the suite, which may change it. */
-function copyOf(value: Value): Value {
-  if (typeof value !== 'object' || value === null) return value;
-  const copy = new Array<Value>(value.length);
-  for (let index = 0; index < value.length; index++) copy[index] = copyOf(value[index]!);
-  return copy;
-}
+const isHeld = ({ bytes }: RecordedLife): boolean => bytes > 0;
+const sum = (parts: readonly { bytes: number }[]): number => parts.reduce((total, { bytes }) => total + bytes, 0);
 
-function same(one: Value | undefined, other: Value | undefined): boolean {
-  if (typeof one === 'symbol' && typeof other === 'symbol') return one.description === other.description;
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)
-    return Object.is(one, other);
-  return one.length === other.length && one.every((item, index) => same(item, other[index]));
+/** Keeps `count` of the executions that it is offered, each as likely as any other. */
+class Reservoir {
+  readonly kept: Execution[] = [];
+  readonly #count: number;
+  #offered = 0;
+
+  constructor(count: number) {
+    this.#count = count;
+  }
+
+  /** Returns whether it keeps this one for now. */
+  offer(execution: Execution): boolean {
+    const place = ++this.#offered <= this.#count ? this.#offered - 1 : Math.floor(execution.draw * this.#offered);
+    if (place < this.#count) this.kept[place] = execution;
+    return place < this.#count;
+  }
 }
