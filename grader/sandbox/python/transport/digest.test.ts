@@ -2,11 +2,10 @@ import { expect, test } from 'vitest';
 import { foreignValue, type Value } from '#contract/judge/program-protocol.ts';
 import { digest } from './digest.ts';
 
-const values = (): Value[] => [
-  ...[0, -0, 1, 2 ** 32, 2 ** 53, 0.5, NaN, Infinity, null, true, false],
-  ...['', '0', '\0', 'ab', 'ba', 'a set', foreignValue('a set'), foreignValue('a dict')],
-  ...[[], [[]], [null], ['a', 'b'], ['ab', ''], [[1], 2], [[1, 2]]],
-];
+const scalars: Value[] = [0, -0, 1, 2 ** 32, 2 ** 53, 0.5, NaN, Infinity, null, true, false];
+const texts: Value[] = ['', '0', '\0', 'ab', 'ba', 'a set'];
+const lists: Value[] = [[], [[]], [null], ['a', 'b'], ['ab', ''], [[1], 2], [[1, 2]]];
+const values = (): Value[] => [...scalars, ...texts, ...lists, foreignValue('a set'), foreignValue('a dict')];
 
 test('equal values have one digest, and others differ', () => {
   const digests = values().map((value) => digest(value, 7));

@@ -70,9 +70,9 @@ test('the judge reads texts of every width', () => {
 });
 
 test('the judge reads long texts, also if one comes again', () => {
-  const [one, other] = ['abc'.repeat(700), 'dé'.repeat(1_000)];
+  const one = 'abc'.repeat(700);
   const texts = read('[(one := "abc" * 700), one, "x" * 21, one, "dé" * 1_000]');
-  expect(texts).toEqual([one, one, 'x'.repeat(21), one, other]);
+  expect(texts).toEqual([one, one, 'x'.repeat(21), one, 'dé'.repeat(1_000)]);
 });
 
 test('the judge reads constants, lists and tuples, and a subclass as its base', () => {
