@@ -9,7 +9,7 @@ import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
 import { Guard } from './guard.ts';
 import type { Flight, NodeStep, Observer, Protocol, WorldSchedule } from './schedule.ts';
-import type { Item, Slot, Timer } from './slot.ts';
+import { endTimer, type Item, type Slot, type Timer } from './slot.ts';
 import { Wire } from './wire.ts';
 
 /**
@@ -94,7 +94,7 @@ export abstract class NodeHost<M, D> implements Host<M, D> {
 
   /** Cancels a live timer. Only its node's environment may call this. */
   clearTimer(timer: Timer): void {
-    timer.live = false;
+    endTimer(timer);
     timer.clearedIn = this.stepIndex;
   }
 

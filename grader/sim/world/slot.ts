@@ -7,13 +7,21 @@ export interface Timer {
   readonly what: 'timer';
   readonly node: number;
   readonly life: number;
-  readonly callback: () => unknown;
+  callback: () => unknown;
   readonly delayMs: number;
   /** The indices of the steps in which it was set, fired and was cleared; -1 for what has not happened. */
   readonly setIn: number;
   firedIn: number;
   clearedIn: number;
   live: boolean;
+}
+
+const nothingToCall = (): void => undefined;
+
+/** A dead timer stays on record, so it lets go of its callback, whose closure may hold much of the program's memory. */
+export function endTimer(timer: Timer): void {
+  timer.live = false;
+  timer.callback = nothingToCall;
 }
 
 /**
@@ -89,6 +97,7 @@ export function crashed(slot: Slot<unknown, unknown>): void {
   slot.up = false;
   slot.life++;
   slot.instance = null;
+  for (const timer of slot.timers) timer.callback = nothingToCall;
   emptied(slot.backlog);
 }
 

@@ -2,13 +2,14 @@
 import type { WorldFault } from './faults.ts';
 import { NodeHost, nothing } from './node-host.ts';
 import type { Call, Ending, Flight, Instance, NodeStep } from './schedule.ts';
-import { crashed, type Item, type Slot, type Timer } from './slot.ts';
+import { crashed, endTimer, type Item, type Slot, type Timer } from './slot.ts';
 
 const stopped: Ending = { kind: 'stopped' };
 
 export abstract class StepRunner<M, D> extends NodeHost<M, D> {
-  /** The timer that fired last. Its callback is blamed for a flood. */
+  /** The timer that fired last, and its callback, which is blamed for a flood. */
   lastTimer: Timer | null = null;
+  protected lastCallback: (() => unknown) | undefined;
 
   /** Whether to wait for a handler's promises before the observer inspects its node. */
   protected awaitsPromises = false;
@@ -86,15 +87,16 @@ export abstract class StepRunner<M, D> extends NodeHost<M, D> {
       slot.backlog.push(timer);
       return null;
     }
-    timer.live = false;
     const { guard } = this;
     const { callback } = timer;
+    endTimer(timer);
     this.#begin(slot, 'timer', null);
     timer.firedIn = this.stepIndex;
     try {
       this.lastTimer = timer;
+      this.lastCallback = callback;
       this.firing(callback);
-      guard.returned(callback(), 'A timer callback', timer, 'callback');
+      guard.returned(callback(), 'A timer callback', this, 'lastCallback');
     } catch (thrown) {
       return this.#threw(thrown);
     }

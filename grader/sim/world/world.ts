@@ -130,7 +130,7 @@ export class World<M, D> extends StepRunner<M, D> {
       this.#eventsBefore = this.events;
     }
     if (++this.events - this.#eventsBefore > eventsPerSecondMax)
-      return { kind: 'misused', message: floodMessage(at - this.#secondAt), by: this.lastTimer?.callback };
+      return { kind: 'misused', message: floodMessage(at - this.#secondAt), by: this.lastCallback };
     this.now = at;
     return this.take(decidedAt <= queuedAt ? this.#agenda.take() : (this.queue.pop() as Item<M, D>));
   }
