@@ -25,3 +25,13 @@ test('a gap of three events is shown, not omitted', () => {
 test('a short execution is kept whole', () => {
   expect(withinBounds(events, all.slice(0, 900), [3])).toEqual({ kept: all.slice(0, 900), missed: [] });
 });
+
+test('an execution may omit 200,000 events in a row', () => {
+  const many = Array.from({ length: 201_002 }, (_, index) => index);
+  const { missed } = withinBounds(
+    many.map(() => events[0]!),
+    many,
+    [many.length - 1],
+  );
+  expect(missed).toHaveLength(200_000);
+});

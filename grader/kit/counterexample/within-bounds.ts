@@ -36,7 +36,8 @@ export function withinBounds(
     const ends = wanted.has(event) || event === led.at(-lastShown);
     if (!ends) gap.push(event);
     else {
-      (gap.length < leastMissed ? kept : missed).push(...gap);
+      // A long gap would overflow the stack as arguments of `push`.
+      for (const skipped of gap) (gap.length < leastMissed ? kept : missed).push(skipped);
       kept.push(event);
       gap = [];
     }
