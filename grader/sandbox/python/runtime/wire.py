@@ -19,6 +19,8 @@ _HEARD, _UNREADABLE = 0, 1
 inbox = bytearray(1 << 20)
 
 _CALLS_MAX = 500
+_WAITING_TEXT_MAX = 2_000
+"""A longer message does not wait. Many would fill the learner's heap, and be more than the judge reads at once."""
 
 life: Any = None
 """The life whose event is running."""
@@ -36,7 +38,8 @@ def call(frame: Frame) -> None:
     if watched:
         calls.append(("line", current_line()))
     calls.append(frame)
-    if len(calls) > _CALLS_MAX:
+    last = frame[-1]
+    if len(calls) > _CALLS_MAX or (type(last) is str and len(last) > _WAITING_TEXT_MAX):
         flush()
 
 
