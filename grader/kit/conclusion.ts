@@ -10,7 +10,7 @@ import type { Broken } from './counterexample/breaches.ts';
 import {
   crashAsFound,
   crashOf,
-  endOf,
+  type KeptCrash,
   violationIn,
   violationOf,
   located,
@@ -48,7 +48,7 @@ export interface Found {
   tally: Tally & { rules: RuleResult[]; stages?: SessionStage[] };
   /** By rule, bonuses included. */
   failures: ReadonlyMap<string, Broken>;
-  crashed: { play: Play; seed: number; crash: Crash } | undefined;
+  crashed: { play: Play; seed: number; crash: KeptCrash } | undefined;
   first: First | undefined;
 }
 
@@ -112,7 +112,7 @@ function* judged(options: Concluding, found: Found, failed: boolean) {
   const bonus = tally.rules
     .filter(({ id, bonus, outcome }) => bonus && (options.replay ? outcome === 'held' : !failures.has(id)))
     .map(({ id }) => id);
-  const passing = options.replay ? firstShown(options, first, endOf) : sampleOf(options, first);
+  const passing = options.replay ? firstShown(options, first) : sampleOf(options, first);
   const sample = failed ? noSample : yield* passing;
   if (options.replay) return { kind: 'explored' as const, violations, sample, bonus };
   // A shrunk execution may break a rule that no explored one did.

@@ -1,4 +1,5 @@
 /** The execution that a pass shows. It is played after the exploration, so it changes neither verdict nor trace hash. */
+import type { Replay } from '#contract/verdict/replay.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Steps } from '../check/steps.ts';
 import { endOf } from './counterexample/counterexample.ts';
@@ -11,10 +12,12 @@ import { tallyLog } from './world/log.ts';
 interface Sampling extends Played {
   scenarios: readonly Scenario[];
   seed: number;
+  replay?: Replay;
 }
 
 /** The first schedule that a session played without a crash. */
 export interface First extends Scheduled {
+  /** The part that a pass shows of it. */
   trace: Trace;
 }
 
@@ -40,14 +43,16 @@ export function* sampleOf(sampling: Sampling, first: First | undefined): Steps<T
     const sample = yield* shown(sampling, scheduled, typical);
     if (sample) return yield* inspected(sampling, sample, shown(sampling, scheduled, typical));
   }
-  return yield* firstShown(sampling, first, fitting);
+  return yield* firstShown(sampling, first);
 }
 
-/** `cut` chooses the part to show. */
-export function* firstShown(played: Played, first: First | undefined, cut: (whole: Trace) => Trace): Steps<Trace> {
+/** The part to show of a session's first execution. */
+export const firstPart = ({ replay }: Sampling, whole: Trace): Trace => (replay ? endOf(whole) : fitting(whole));
+
+export function* firstShown(sampling: Sampling, first: First | undefined): Steps<Trace> {
   if (!first) return noSample;
-  const again = shown(played, first, (outcome) => cut(outcome.trace()));
-  return yield* inspected(played, cut(first.trace), again);
+  const again = shown(sampling, first, (outcome) => firstPart(sampling, outcome.trace()));
+  return yield* inspected(sampling, first.trace, again);
 }
 
 function* shown(played: Played, { play, seed }: Scheduled, show: Show): Steps<Trace | null> {

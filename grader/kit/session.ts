@@ -18,13 +18,14 @@ import { violationsShown } from '#contract/verdict/violations.ts';
 import { atOnce, type Steps } from '../check/steps.ts';
 import { type Concluding, conclusionOf, type Found, provisionalResult } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
+import { keptCrash } from './counterexample/counterexample.ts';
 import { stageBehindCrash } from './crash-stage.ts';
 import { eventBudget, seededMin } from './event-limits.ts';
 import { maskedBreach } from './masked-breach.ts';
 import { repeatSheet } from './repeats.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
-import type { First } from './sample.ts';
+import { type First, firstPart } from './sample.ts';
 import { playOnce, unlessSuiteFails } from './scenario/playing.ts';
 import type { Outcome } from './scenario/scenario.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
@@ -185,22 +186,24 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     // The verdict is about the first broken stage. Within one stage, a crash after a broken rule is probably its
     // consequence, and says less.
     const isNewVerdict = staging.firstBroken() < brokenBefore;
-    if (isNewVerdict) crashed = outcome.kind === 'crashed' ? { play, seed, crash: outcome.crash } : undefined;
+    if (isNewVerdict)
+      crashed = outcome.kind === 'crashed' ? { play, seed, crash: keptCrash(outcome.crash) } : undefined;
     if (outcome.kind === 'played') noteBreaches({ play, seed }, outcome, played);
     if (isNewVerdict) yield* keepProvisional(staging.results().map(unproven));
     if (outcome.kind === 'crashed') return { broken: [Infinity], observed: outcome.crash.observed };
-    return { broken: staging.brokenBy(play, outcome.findings), observed: outcome.observed };
+    const broken = staging.brokenBy(play, outcome.findings);
+    return { broken, observed: broken.length > 0 ? outcome.kept() : undefined };
   }
 
   /** `played` is the execution's number of events. */
   function noteBreaches({ play, seed }: Scheduled, outcome: Outcome & { kind: 'played' }, played: number): void {
-    if (explored === 1) first = { play, seed, trace: outcome.trace() };
+    if (explored === 1) first = { play, seed, trace: firstPart(options, outcome.trace()) };
     for (const [id, finding] of outcome.findings) {
       const stage = stageOf(stages, play, id, finding);
       // A later stage's breach is never shown, and telling it is dear.
       if (stage > (failures.get(id)?.stage ?? stage)) continue;
       const events = outcome.told(finding)?.length ?? played;
-      const breach = { play, seed, finding, observed: outcome.observed, events, stage };
+      const breach = { play, seed, finding, observed: outcome.kept(), events, stage };
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;
       firstFailure = next;

@@ -7,7 +7,7 @@ import type { CheckedSteps, LocatedShortfall, LocatedSteps, SessionResult } from
 import type { Steps } from '../check/steps.ts';
 import type { Concluding } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
-import { crashOf, located, type Shrinking, violationOf } from './counterexample/counterexample.ts';
+import { crashOf, keptCrash, located, type Shrinking, violationOf } from './counterexample/counterexample.ts';
 import { playOnce } from './scenario/playing.ts';
 import type { Outcome, Play } from './scenario/scenario.ts';
 import { type Scheduled, schedulesOf } from './scenario/schedules.ts';
@@ -87,12 +87,12 @@ function* shortfallOf(
   };
   if (outcome.kind === 'crashed') {
     if (outcome.crash instanceof Overrun) return undefined;
-    return { kind: 'crash', ...(yield* crashOf(shrinking, play, seed, outcome.crash)) };
+    return { kind: 'crash', ...(yield* crashOf(shrinking, play, seed, keptCrash(outcome.crash))) };
   }
   const id = rule!;
   const finding = outcome.findings.get(id)!;
   const events = outcome.told(finding)?.length ?? outcome.trace().events.length;
-  const breach = { play, seed, finding, observed: outcome.observed, events, stage: stageOf(stages, play) };
+  const breach = { play, seed, finding, observed: outcome.kept(), events, stage: stageOf(stages, play) };
   const broken = new Map<string, Broken>();
   noteBreach(broken, id, breach, outcome, 1);
   const violation = yield* located(shrinking, yield* violationOf(shrinking, id, broken.get(id)!, false));

@@ -6,7 +6,7 @@ import type { Seen } from './picture.ts';
 type Explain = (violation: LocatedViolation, seen: Seen, origins: Origins) => LocatedViolation;
 
 /** Call it just before the close play, and its result before the program plays again. */
-export function followWaits(program: Program, { finding, cause }: Seen): Explain {
+export function followWaits(program: Program, { finding, cause }: Pick<Seen, 'finding' | 'cause'>): Explain {
   const findBlocked = finding.isOmission || cause?.finding.isOmission ? program.followWaits?.() : undefined;
   if (!findBlocked) return (violation) => violation;
   return (violation, seen, origins) => {

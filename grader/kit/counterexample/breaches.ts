@@ -4,14 +4,14 @@
  */
 import type { Finding } from '#grader/check/finding.ts';
 import type { Outcome, Play } from '../scenario/scenario.ts';
-import type { Seen } from './picture.ts';
+import { type Pictured, pictured } from './picture.ts';
 
 /** An execution that broke a rule. */
 export interface Breach {
   play: Play;
   seed: number;
   finding: Finding;
-  /** What its scenario observed, for shrinking. */
+  /** What its scenario keeps for shrinking: see `Plan.kept`. */
   observed: unknown;
   /** How many events a reader has to follow. */
   events: number;
@@ -21,7 +21,7 @@ export interface Broken {
   /** The index of the first stage in which the rule broke. All that is kept belongs to it. */
   stage: number;
   /** The first breach as it was found. The verdict shows it if no later execution breaks the rule again. */
-  first: Pick<Breach, 'play' | 'seed'> & Seen;
+  first: Pick<Breach, 'play' | 'seed'> & Pictured;
   /** The shortest found, shortest first. */
   shortest: Breach[];
 }
@@ -39,7 +39,7 @@ export function noteBreach(
     const { play, seed, finding } = breach;
     broken.set(rule, {
       stage,
-      first: { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) },
+      first: { play, seed, ...pictured({ finding, trace: outcome.trace(), told: outcome.told(finding) }) },
       shortest: [breach],
     });
     return;

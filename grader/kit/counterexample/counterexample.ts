@@ -15,7 +15,7 @@ import { partOf } from '../world/with-events.ts';
 import { followWaits } from './blocked.ts';
 import type { Breach, Broken } from './breaches.ts';
 import { withDetails } from './details.ts';
-import { pictureOf, seenIn } from './picture.ts';
+import { pictured, pictureOf, seenIn } from './picture.ts';
 import { withoutIdleTimers, withinBounds } from './within-bounds.ts';
 
 /** The failing program, and the budget for shrinking. The budget counts executions and events, never time. */
@@ -57,7 +57,7 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
     if (outcome?.kind !== 'played' || finding === undefined) return undefined;
     if (shrinking.stageOf(play, rule, finding) > broken.stage) return undefined;
     const events = outcome.told(finding)?.length ?? budget.log.events - before;
-    return { schedule: play, seed, shows: finding, observed: outcome.observed, events };
+    return { schedule: play, seed, shows: finding, observed: outcome.kept(), events };
   }
   const shown = (finding: Finding, observed: unknown): Shown<unknown> => ({
     kind: 'broken',
@@ -83,15 +83,15 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
 }
 
 /** Reports one execution's breach as it is, and plays nothing. */
-export function violationIn(shown: Broken['first'], rule: string, broken: Broken, bonus: boolean): Violation {
-  const { seed, play, ...seen } = shown;
-  const { picture, cause } = pictureOf(seen);
-  const { headline, message } = seen.finding;
+export function violationIn(breach: Broken['first'], rule: string, broken: Broken, bonus: boolean): Violation {
+  const { seed, play } = breach;
+  const { picture, cause } = breach.shown;
+  const { headline, message } = breach.finding;
   const counterexample = {
     seed,
     schedule: play.asData(),
     ...picture,
-    shrunkFrom: broken.first.trace.events.length,
+    shrunkFrom: broken.first.events,
   };
   return { invariant: rule, bonus, headline, message, ...(cause && { cause }), counterexample };
 }
@@ -111,7 +111,7 @@ export function* located(
   const { by } = last.finding;
   // A function's answer broke the rule, and no event took place.
   if (typeof by === 'function') return placed(violation, program.locate(by), program.locate(by));
-  if (by === undefined && !mayBeObserved(last.trace)) {
+  if (by === undefined && !mayBeObserved(last.events)) {
     yield* noteChanges(shrinking, last);
     return violation;
   }
@@ -142,31 +142,42 @@ export interface CrashedAs {
   counterexample?: Counterexample;
 }
 
+/** What a session keeps of a crash. */
+export interface KeptCrash extends Pick<Crash, 'message' | 'line' | 'column' | 'observed'> {
+  /** The part of its trace that a verdict shows. Undefined if no event had happened yet. */
+  shown: Trace | undefined;
+  /** The length of the whole trace, which includes the event that did not finish. */
+  events: number;
+}
+
+export function keptCrash({ message, line, column, observed, trace }: Crash): KeptCrash {
+  const events = trace?.events.length ?? 0;
+  return { message, line, column, observed, events, shown: events > 0 ? endOf(trace!) : undefined };
+}
+
 /** Reports a crash, with a shrunk counterexample unless no event had happened yet. */
-export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: Crash): Steps<CrashedAs> {
+export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: KeptCrash): Steps<CrashedAs> {
   const budget = budgetOf(shrinking);
   const stage = shrinking.stageOf(play);
-  function* attempt(candidate: Play): Steps<Smaller<Crash> | undefined> {
+  function* attempt(candidate: Play): Steps<Smaller<KeptCrash> | undefined> {
     if (shrinking.stageOf(candidate) > stage) return undefined;
     const before = budget.log.events;
     const outcome = yield* unlessSuiteFails(playOnce(shrinking, candidate, seed, budget.log));
     if (outcome?.kind !== 'crashed') return undefined;
-    const shows = outcome.crash;
-    if (shows.message !== crash.message || shows.line !== crash.line) return undefined;
+    if (outcome.crash.message !== crash.message || outcome.crash.line !== crash.line) return undefined;
+    const shows = keptCrash(outcome.crash);
     return { schedule: candidate, seed, shows, observed: shows.observed, events: budget.log.events - before };
   }
-  // The trace includes the event that crashed, although it did not finish.
-  const start = { schedule: play, seed, shows: crash, observed: crash.observed, events: lengthOf(crash) };
+  const start = { schedule: play, seed, shows: crash, observed: crash.observed, events: crash.events };
   const smallest = yield* shrink(
     start,
     waysFrom((_, observed) => ({ kind: 'crashed', observed }), attempt),
     budget.spent,
   );
-  const { message: error, line, column, trace: whole } = smallest.shows;
-  if (!whole || whole.events.length === 0) return { error, line, column };
-  const shown = endOf(whole);
+  const { message: error, line, column, shown, events } = smallest.shows;
+  if (!shown) return { error, line, column };
   const scheduled = { play: smallest.schedule, seed };
-  const closer = mayBeObserved(whole) ? yield* playedClosely(shrinking, scheduled, shown, extents.full) : null;
+  const closer = mayBeObserved(events) ? yield* playedClosely(shrinking, scheduled, shown, extents.full) : null;
   if (!closer) yield* noteChanges(shrinking, scheduled);
   const again = closer?.outcome.kind === 'crashed' ? closer.outcome.crash : undefined;
   const trace = withDetails(shown, again?.trace && endOf(again.trace), shrinking.program, extents.full);
@@ -176,15 +187,14 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
 }
 
 /** Reports a crash as it was found, and plays nothing. */
-export function crashAsFound(scheduled: Scheduled, crash: Crash): CrashedAs {
-  const { message: error, line, column, trace } = crash;
-  if (!trace || trace.events.length === 0) return { error, line, column };
-  return { error, line, column, counterexample: endingIn(crash, scheduled, endOf(trace)) };
+export function crashAsFound(scheduled: Scheduled, crash: KeptCrash): CrashedAs {
+  const { message: error, line, column, shown } = crash;
+  return { error, line, column, ...(shown && { counterexample: endingIn(crash, scheduled, shown) }) };
 }
 
-function endingIn(crash: Crash, { play, seed }: Scheduled, trace: Trace): Counterexample {
+function endingIn(crash: KeptCrash, { play, seed }: Scheduled, trace: Trace): Counterexample {
   const last = trace.events.length - 1;
-  return { seed, schedule: play.asData(), violatedAt: last, causes: [last], shrunkFrom: lengthOf(crash), trace };
+  return { seed, schedule: play.asData(), violatedAt: last, causes: [last], shrunkFrom: crash.events, trace };
 }
 
 /** The last events of a trace, as many as a verdict has room for, without the timers that changed nothing. */
@@ -192,8 +202,6 @@ export function endOf(trace: Trace): Trace {
   const { kept, missed } = withinBounds(trace.events, withoutIdleTimers(trace), [trace.events.length - 1]);
   return partOf(trace, kept, missed);
 }
-
-const lengthOf = (crash: Crash): number => crash.trace?.events.length ?? 0;
 
 function begin({ play, finding, ...breach }: Breach): Smaller<Finding> {
   return { ...breach, schedule: play, shows: finding };
@@ -218,7 +226,7 @@ function* again(shrinking: Shrinking, rule: string, best: Smaller<Finding>): Ste
   const { schedule: play, seed } = best;
   const outcome = yield* playOnce(shrinking, play, seed, tallyLog(shrinking.subject.meter));
   const seen = seenIn(outcome, rule);
-  return seen && { play, seed, ...seen };
+  return seen && { play, seed, ...pictured(seen) };
 }
 
 /** However many events they take. A schedule may need both to have its decisions written out for replays. */

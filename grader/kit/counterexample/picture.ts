@@ -26,6 +26,18 @@ export function seenIn(outcome: Outcome, rule: string): Seen | undefined {
   return { finding, cause, trace: outcome.trace(), told };
 }
 
+/** What a session keeps of a `Seen`. A whole trace may have 200,000 events, of which a verdict shows about 1,000. */
+export interface Pictured extends Pick<Seen, 'finding' | 'cause'> {
+  shown: ReturnType<typeof pictureOf>;
+  /** The length of the whole trace. */
+  events: number;
+}
+
+export function pictured(seen: Seen): Pictured {
+  const { trace, told: _, ...breach } = seen;
+  return { ...breach, shown: pictureOf(seen), events: trace.events.length };
+}
+
 /** Keeps the events that are told. If there are too many to show, keeps only those that led to the violation. */
 export function pictureOf({ finding, cause, trace, told }: Seen): {
   picture: Omit<Counterexample, 'seed' | 'schedule' | 'shrunkFrom'>;

@@ -35,10 +35,10 @@ export function* unlessSuiteFails(playing: Steps<Outcome>): Steps<Outcome | unde
 }
 
 /**
- * Whether the trace is short enough to observe. Observing takes memory for each message, which a flood does not
- * justify.
+ * Whether an execution of this many events is short enough to observe. Observing takes memory for each message, which a
+ * flood does not justify.
  */
-export const mayBeObserved = ({ events }: Trace): boolean => events.length <= 5_000;
+export const mayBeObserved = (events: number): boolean => events <= 5_000;
 
 /** Plays a schedule that is too long to observe, only to note the values that arrive changed. */
 export function* noteChanges(played: Played, { play, seed }: { play: Play; seed: number }): Steps<void> {

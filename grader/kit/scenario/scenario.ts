@@ -8,7 +8,10 @@ import { type Entry, sameData } from '../world/schedule-data.ts';
 import { Crash, type Subject } from '../world/subject.ts';
 import type { Rule } from './rule.ts';
 
-/** How the schedule that is being shrunk failed. After a crash, `observed` is what `play` left in `Crash.observed`. */
+/**
+ * How the schedule that is being shrunk failed. `observed` is what `Plan.kept` returned, or after a crash what `play` left
+ * in `Crash.observed`.
+ */
 export type Shown<Observed> =
   | { kind: 'broken'; ruleId: string; finding: Finding; observed: Observed }
   | { kind: 'crashed'; observed: Observed | undefined };
@@ -41,7 +44,7 @@ export interface Repeats<Schedule, Observed> {
 }
 
 /** One way to test a submission: its schedules, how to play one, and the rules that it must keep. */
-export interface Plan<Schedule, Observed> {
+export interface Plan<Schedule, Observed, Kept = Observed> {
   /** Kebab case. */
   id: string;
   /** What it does, in a few words. */
@@ -79,16 +82,21 @@ export interface Plan<Schedule, Observed> {
    */
   without?(schedule: Schedule): [stage: string, Schedule][];
   /**
+   * What `earlier`, `smaller` and `shorter` need of a broken execution. A session keeps several of these while it plays
+   * on. Default: the whole observation.
+   */
+  kept?(observed: Observed): Kept;
+  /**
    * A broken execution again with only the faults of each earlier stage, the first stage first. A rare mistake may show
    * only in a late stage's many schedules, and these tell whether it needs that stage.
    */
-  earlier?(observed: Observed): Schedule[];
+  earlier?(kept: Kept): Schedule[];
   /** For directed schedules that sweep a fault over every call, or try every order. */
   repeats?: Repeats<Schedule, Observed>;
   /** Smaller schedules that might fail in the same way, boldest first. */
-  smaller(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
+  smaller(schedule: Schedule, shown: Shown<Kept>): Iterable<Schedule>;
   /** Schedules that are no smaller, but might fail in the same way in fewer events. */
-  shorter?(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
+  shorter?(schedule: Schedule, shown: Shown<Kept>): Iterable<Schedule>;
   /** The schedule as plain decisions, enough to replay it. */
   asData(schedule: Schedule): ScheduleEntry[];
   /**
@@ -119,6 +127,8 @@ export type Outcome =
       findings: ReadonlyMap<string, Finding>;
       /** Only the scenario knows its shape. */
       observed: unknown;
+      /** See `Plan.kept`. */
+      kept(): unknown;
       /** Those of the given rules that it put to the test. */
       reached(among: ReadonlySet<string>): string[];
       causeOf(rule: string): BrokenRule | null;
@@ -138,7 +148,7 @@ export interface Play {
   /** Checks every rule, or `only` this one. */
   attempt(subject: Subject, log: Log, only?: string): Steps<Outcome>;
   without(): [stage: string, Play][];
-  earlier(observed: unknown): Play[];
+  earlier(kept: unknown): Play[];
   smaller(shown: Shown<unknown>): Iterable<Play>;
   shorter(shown: Shown<unknown>): Iterable<Play>;
   asData(): ScheduleEntry[];
@@ -162,19 +172,21 @@ export interface ScenarioOf<Schedule> extends Scenario {
 }
 
 /** Hides a plan's types, so that one suite can hold scenarios whose schedules and observations differ. */
-export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): ScenarioOf<Schedule> {
+export function scenario<Schedule, Observed, Kept = Observed>(
+  plan: Plan<Schedule, Observed, Kept>,
+): ScenarioOf<Schedule> {
   const bind = (schedule: Schedule): Play => ({
     plan,
     schedule,
     programSeed: plan.programSeed?.(schedule),
     attempt: (subject, log, only) => attempt(plan, schedule, subject, log, only),
     without: () => plan.without?.(schedule).map(([stage, plainer]) => [stage, bind(plainer)]) ?? [],
-    earlier: (observed) => plan.earlier?.(observed as Observed).map(bind) ?? [],
+    earlier: (kept) => plan.earlier?.(kept as Kept).map(bind) ?? [],
     *smaller(shown) {
-      for (const smaller of plan.smaller(schedule, shown as Shown<Observed>)) yield bind(smaller);
+      for (const smaller of plan.smaller(schedule, shown as Shown<Kept>)) yield bind(smaller);
     },
     *shorter(shown) {
-      for (const shorter of plan.shorter?.(schedule, shown as Shown<Observed>) ?? []) yield bind(shorter);
+      for (const shorter of plan.shorter?.(schedule, shown as Shown<Kept>) ?? []) yield bind(shorter);
     },
     asData: () => plan.asData(schedule),
   });
@@ -200,8 +212,8 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
   };
 }
 
-function* attempt<Schedule, Observed>(
-  plan: Plan<Schedule, Observed>,
+function* attempt<Schedule, Observed, Kept>(
+  plan: Plan<Schedule, Observed, Kept>,
   schedule: Schedule,
   subject: Subject,
   log: Log,
@@ -226,10 +238,12 @@ function* attempt<Schedule, Observed>(
     const found = rule.check(observed);
     if (found) findings.set(rule.id, completed(found, rule));
   }
+  let kept: unknown;
   return {
     kind: 'played',
     findings,
     observed,
+    kept: () => (kept ??= plan.kept ? plan.kept(observed) : observed),
     reached: (among) =>
       plan.rules.filter((rule) => among.has(rule.id) && (rule.reached?.(observed) ?? true)).map(({ id }) => id),
     causeOf(ruleId) {
