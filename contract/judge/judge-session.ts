@@ -220,6 +220,14 @@ export interface Program extends ProgramRealm {
   reseed(seed: number): void;
   /** Tells the sandbox of this many more events, which earn the program CPU time. */
   earn?(events: number): void;
+  /** The judge's records of an execution are not the program's memory, so the sandbox must know their size. */
+  records?:
+    | {
+        note(bytes: number): void;
+        /** Whether that size decides the job's limits, and so must be exact. */
+        hasBudget: boolean;
+      }
+    | undefined;
 }
 
 /** A violation whose line, column and `within` are those of the generated module: see `Program.locate`. */

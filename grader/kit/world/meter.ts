@@ -6,12 +6,13 @@ export interface Meter {
   begin(): void;
   /** Counts an event, and returns whether the execution may go on. */
   count(): boolean;
+  readonly records: Program['records'];
 }
 
 /** The sandbox hears of this many events at a time. */
 export const eventsPerReport = 1_000;
 
-export function meterOf(program: Pick<Program, 'earn'>, executionCeiling: number): Meter {
+export function meterOf(program: Pick<Program, 'earn' | 'records'>, executionCeiling: number): Meter {
   let unreported = 0;
   let inExecution = 0;
   return {
@@ -23,5 +24,6 @@ export function meterOf(program: Pick<Program, 'earn'>, executionCeiling: number
       }
       return ++inExecution <= executionCeiling;
     },
+    records: program.records,
   };
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { faultNames } from '#contract/folder/stages.ts';
 import { byDepth } from '#contract/testing/depth.ts';
+import type { Outcome } from '#grader/kit/scenario/scenario.ts';
 import { answered } from './kit/checks.ts';
 import type { Played } from './play/findings.ts';
 import { traceOf } from './play/trace.ts';
@@ -110,13 +111,17 @@ test.each([
     for (const index of range(count)) {
       const seeded = scheduleAt(index);
       const first = play(seeded);
-      const observed = (first.kind === 'played' ? first.observed : first.crash.observed) as Played;
-      const [script] = seeded.smaller({ kind: 'crashed', observed });
+      const [script] = seeded.smaller({
+        kind: 'crashed',
+        observed: first.kind === 'played' ? first.kept() : first.crash.observed,
+      });
       const again = play(fromData(JSON.parse(JSON.stringify(script!.asData()))));
-      const events = ({ turns }: Played) =>
-        turns.map(({ at, node, kind, received }) => `${at} ${node} ${kind} ${received?.id}`);
-      const repeated = events((again.kind === 'played' ? again.observed : again.crash.observed) as Played);
-      expect(repeated.slice(0, observed.turns.length), JSON.stringify(seeded.schedule)).toEqual(events(observed));
+      const events = (outcome: Outcome) =>
+        (outcome.kind === 'played' ? traceOf(outcome.observed as Played) : outcome.crash.trace!).events
+          .filter(({ ledger }) => !ledger?.['deadline'])
+          .map(({ at, node, kind, message }) => `${at} ${node} ${kind} ${message?.id}`);
+      const expected = events(first);
+      expect(events(again).slice(0, expected.length), JSON.stringify(seeded.schedule)).toEqual(expected);
     }
   },
 );

@@ -35,6 +35,11 @@ export interface Adversary {
   fateOf(letter: Letter): Fate;
   /** Whether to crash the running node before this call. `done` are the calls that its event has made. */
   trap(event: number, done: readonly Action[], next: Action): DownMs | undefined;
+  /**
+   * Whether it might yet repeat this message, before the calm. After one no, the judge may forget the message's body.
+   * Without this method it repeats none.
+   */
+  mayRepeat?(letter: Letter): boolean;
   /** Sees each event, with what clients saw of it. */
   after?(turn: Turn, seen: readonly Entry[]): void;
 }

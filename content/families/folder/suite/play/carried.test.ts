@@ -15,7 +15,7 @@ function carry(raw: unknown) {
   const changes: string[] = [];
   const inspector = new Inspector({ Error, noteChange: (change) => void changes.push(change) }, []);
   const crash = (thrown: unknown) => new Crash(String(thrown));
-  return { arrived: readCarried(raw, 'The message', { inspector, crash }), changes };
+  return { arrived: readCarried(raw, 'The message', { inspector, crash }).value, changes };
 }
 
 class Fields {

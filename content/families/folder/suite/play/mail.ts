@@ -61,6 +61,13 @@ export class Mail {
     return true;
   }
 
+  /** Whether a copy is still on its way, or waits for a paused node. */
+  isUnderWay({ flight, fate, arrivals, received }: Letter): boolean {
+    if (arrivals.length === 0) return fate === 'slow';
+    const { now } = this.#scene.world;
+    return received < arrivals.length && now <= Math.max(arrivals.at(-1)!, this.#resumesAt[flight.to]!);
+  }
+
   cut(decision: Decision & { kind: 'cut' }): void {
     const { world, faults, kata } = this.#scene;
     const until = world.now + decision.ms;
@@ -84,7 +91,8 @@ export class Mail {
   #deliver(letter: Letter, due: number): void {
     const { world, cluster } = this.#scene;
     const at = Math.max(due, cluster.startsAt[letter.flight.to]!);
-    letter.arrivals.push(at);
+    // `push` would reserve room for 17.
+    letter.arrivals = letter.arrivals.length === 0 ? [at] : [...letter.arrivals, at];
     world.arrive(letter.flight, at);
   }
 }

@@ -1,13 +1,13 @@
 /** What the parts of one execution share. */
-import type { TurnOf } from '#content/families/cluster/world/recording.ts';
 import type { Description } from '#contract/folder/description.ts';
 import type { FaultName } from '#contract/folder/stages.ts';
 import type { Origins } from '#contract/judge/judge-session.ts';
-import type { Flight } from '#grader/sim/world/schedule.ts';
+import type { Flight, NodeStep } from '#grader/sim/world/schedule.ts';
 import type { World } from '#grader/sim/world/world.ts';
 import type { Author } from '../author/author.ts';
 import type { Signatures } from '../author/signatures.ts';
 import type { Carried } from './carried.ts';
+import type { Clipped } from './clipped.ts';
 import type { Sender } from './json.ts';
 import type { Cluster, Fate } from './script.ts';
 
@@ -17,8 +17,15 @@ export interface Kata {
   author: Author;
 }
 
-/** Messages and saved states are any JSON, and the judge sees no fields. */
-export type Turn = TurnOf<Carried, Carried, null>;
+/** One event. Messages and saved states are any JSON, and the judge sees no fields. */
+export interface Turn extends Omit<NodeStep<Carried, Carried>, 'call'> {
+  /** Its index in the trace. */
+  event: number;
+  /** What it left on its node's disk. Undefined if that has not changed. */
+  saved: Carried | Clipped | undefined;
+  /** Empty unless the execution is observed. */
+  printed: string;
+}
 
 /** A call whose effect outlasts a crash. Replies and outputs are reports. */
 export type Action = 'send' | 'save' | 'report';
@@ -35,9 +42,11 @@ export interface Letter {
   /** `cut`: its link was cut, so it needed no fate. */
   fate: Fate | 'cut';
   /** When it and its copies arrive, as far as that is decided. */
-  readonly arrivals: number[];
+  arrivals: readonly number[];
   /** How many copies a running node has received. */
   received: number;
+  /** Replaces the flight's message once that can no longer arrive: see `Records`. */
+  clipped: Clipped | undefined;
 }
 
 /** The time and the kinds of an execution's faults. Deadlines count from real faults, not from planned ones. */

@@ -10,11 +10,14 @@ export class Follower implements Adversary {
   readonly #script: Script;
   /** By name. */
   readonly #letters = new Map<number, Letter>();
+  /** The names of the messages that the script repeats. */
+  readonly #repeated: ReadonlySet<number>;
 
   constructor(script: Script) {
     this.#script = script;
     this.cluster = script.cluster;
     this.endAt = script.endAt;
+    this.#repeated = new Set(script.decisions.flatMap((one) => (one.kind === 'repeat' ? [one.message] : [])));
   }
 
   begin(controls: Controls): void {
@@ -29,6 +32,10 @@ export class Follower implements Adversary {
   fateOf(letter: Letter): Fate {
     this.#letters.set(letter.name, letter);
     return this.#script.fates.get(letter.name) ?? usualDelayMs;
+  }
+
+  mayRepeat({ name }: Letter): boolean {
+    return this.#repeated.has(name);
   }
 
   trap(event: number, done: readonly Action[]): DownMs | undefined {

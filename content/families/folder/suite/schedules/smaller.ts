@@ -2,27 +2,25 @@
 import { indexWithout, nodesWithout } from '#content/families/cluster/suite/smaller.ts';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { withoutChunks } from '#grader/check/shrink.ts';
-import type { Played } from '../play/findings.ts';
-import type { Letter } from '../play/scene.ts';
 import { type Fate, type Script, type Timed, usualDelayMs } from '../play/script.ts';
+import type { Shrinkable } from '../play/shrinkable.ts';
 import type { Seeded } from './seeded.ts';
 
 /** A candidate's events may come somewhat later, so it runs on for this long after the time of the failure. */
 const slackMs = 60;
 
 /** The script that repeats an execution up to `endAt`, without the decisions that had no effect. */
-export function writtenOut({ execution, turns }: Played, endAt: number | null): Script {
+export function writtenOut({ cluster, decided, letters, sprung }: Shrinkable, endAt: number | null): Script {
   const isPast = (at: number): boolean => at <= (endAt ?? Infinity);
   const fates = new Map<number, Fate>();
-  for (const { name, fate, sentAt } of execution.mail.letters)
+  for (const { name, fate, sentAt } of letters)
     if (fate !== 'cut' && fate !== usualDelayMs && isPast(sentAt)) fates.set(name, fate);
-  const sprung = [...execution.sprung].filter(([event]) => isPast(turns[event]?.at ?? 0));
   return {
     kind: 'script',
-    cluster: execution.cluster,
-    decisions: execution.decided.filter(({ at }) => isPast(at)),
+    cluster,
+    decisions: decided.filter(({ at }) => isPast(at)),
     fates,
-    traps: new Map(sprung.map(([, { name, ...trap }]) => [name, trap])),
+    traps: new Map(sprung.filter(({ at }) => isPast(at)).map(({ name, trap }) => [name, trap])),
     endAt: endAt === null ? null : Math.ceil(endAt),
   };
 }
@@ -30,7 +28,12 @@ export function writtenOut({ execution, turns }: Played, endAt: number | null): 
 const sizeOf = ({ decisions, fates, traps }: Script): number => decisions.length + fates.size + traps.size;
 
 /** `failedAt` is the time of the failure, or null if that needs the whole time to settle. */
-export function* smallerScripts(schedule: Script | Seeded, played: Played, failedAt: number | null): Generator<Script> {
+export function* smallerScripts(
+  schedule: Script | Seeded,
+  played: Shrinkable,
+  failedAt: number | null,
+  nodesMin: number,
+): Generator<Script> {
   const exact = writtenOut(played, failedAt);
   // A rule may cite an earlier event than the one that broke it.
   if (schedule.kind === 'seeded') return yield* [exact, writtenOut(played, null)];
@@ -46,7 +49,7 @@ export function* smallerScripts(schedule: Script | Seeded, played: Played, faile
     kind === 'request' ? 'requests' : 'faults',
   );
   for (const fewer of withoutChunks(requests)) if (fewer.length > 0) yield keeping(script, fewer, faults);
-  if (cluster.ids.length > played.execution.kata.description.nodes.min)
+  if (cluster.ids.length > nodesMin)
     for (const gone of range(cluster.ids.length).toReversed())
       if (!isNamed(script, gone)) yield withoutNode(script, gone);
   for (const fewer of withoutChunks([...traps])) yield { ...script, traps: new Map(fewer) };
@@ -76,11 +79,11 @@ function* plainer(script: Script, requests: readonly Timed[]): Generator<Script>
 }
 
 /** Holds back or loses the messages that the failure may not need, which leaves fewer events to follow. */
-export function* shorterScripts(played: Played, failedAt: number, withheld: Fate): Generator<Script> {
+export function* shorterScripts(played: Shrinkable, failedAt: number, withheld: Fate): Generator<Script> {
   const script = loosened(writtenOut(played, failedAt));
-  const received = played.execution.mail.letters.filter(({ arrivals }) => arrivals[0]! <= failedAt);
+  const received = played.letters.filter(({ arrivesAt }) => arrivesAt <= failedAt);
   for (const kept of withoutChunks(received)) {
-    const gone = new Set(received.filter((letter: Letter) => !kept.includes(letter)).map(({ name }) => name));
+    const gone = new Set([...new Set(received).difference(new Set(kept))].map(({ name }) => name));
     const fates = new Map(script.fates);
     for (const name of gone) fates.set(name, withheld);
     const decisions = script.decisions.filter(

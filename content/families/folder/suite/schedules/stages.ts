@@ -1,7 +1,7 @@
 /** Which stage a schedule belongs to, and an execution again without the faults of later ones. */
 import { type FaultName, stagesFor } from '#contract/folder/stages.ts';
-import type { Played } from '../play/findings.ts';
 import { crashAs, type Fate, faultOf, faultsIn, type Script } from '../play/script.ts';
+import type { Shrinkable } from '../play/shrinkable.ts';
 import type { Seeded } from './seeded.ts';
 import { writtenOut } from './smaller.ts';
 
@@ -13,8 +13,7 @@ export function stageOf(schedule: Seeded | Script, faults: readonly FaultName[])
 }
 
 /** One script for each stage, which has no faults but that stage's and the earlier ones'. */
-export function perStage(played: Played): Script[] {
-  const { faults } = played.execution.kata.description;
+export function perStage(played: Shrinkable, faults: readonly FaultName[]): Script[] {
   const script = writtenOut(played, null);
   const stages = stagesFor(faults);
   return stages.map((_, last) => {

@@ -67,6 +67,10 @@ export class Chain implements Adversary, Cast {
     return this.#courier.fateOf(letter);
   }
 
+  mayRepeat(): boolean {
+    return this.#mix.faults.has('duplicates');
+  }
+
   trap(_event: number, done: readonly Action[], next: Action): DownMs | undefined {
     if (next !== 'save' || done.length === 0 || !this.mayRestart) return undefined;
     return this.random.chance(this.#courier.current?.isStuck ? 0.8 : 0.25) ? 1 : undefined;
