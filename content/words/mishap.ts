@@ -1,6 +1,7 @@
 /** One line about a program that crashed, ran into a limit or was refused, for `grade` and for a kata's check. */
 import { executionCpuMs } from '#contract/judge/execution-cpu.ts';
 import { printableLine } from '#contract/text/sanitise.ts';
+import { explainRecords } from '#contract/verdict/records.ts';
 import { explainTooManyEvents } from '#contract/verdict/too-many-events.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
@@ -14,6 +15,7 @@ export function mishapWords(verdict: Mishap): [label: string, rest: string] {
     case 'exhausted': {
       const { tooManyEvents, resource, limit } = verdict;
       if (tooManyEvents) return ['Stopped', `: too many events. ${explainTooManyEvents(tooManyEvents)}`];
+      if (verdict.records) return ['Stopped', `: too much sent. ${explainRecords(limit)}`];
       return ['Stopped', `: ${exhaustion(resource, limit)}${resource === 'time' ? timeAdvice(verdict) : ''}`];
     }
     case 'rejected': {

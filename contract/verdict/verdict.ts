@@ -210,6 +210,8 @@ export const exhaustedSchema = z.object({
     .optional(),
   /** Set if a count ended the job. The resource is then `time`, and `limit` the CPU time that it could have used. */
   tooManyEvents: tooManyEventsSchema.optional(),
+  /** Set if the judge's records of one execution outgrew their budget. The resource is then `output`. */
+  records: z.literal(true).optional(),
 });
 export const rejectedSchema = z.object({
   kind: z.literal('rejected'),

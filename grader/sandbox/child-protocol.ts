@@ -27,7 +27,14 @@ export type JudgeRequest = {
   job: Job;
   /** Asks for `turn` replies, to tell whether a folder kata's suite is what exceeds a limit. */
   tellsTurns?: true;
+  room?: Room;
 };
+/** For a folder kata's records of up to `recordsMib`: what the limits on memory gain. See processes/records-room.ts. */
+export interface Room {
+  recordsMib: number;
+  heapMib: number;
+  residentMib: number;
+}
 /** Asks which function never returned in a job that has already run out of time. */
 type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
 /** Tries the job in the warm isolate, which retires after `submissionsMax` submissions. */
@@ -43,6 +50,8 @@ export type ChildReply =
    * `suiteMs`: the CPU time so far in a folder kata's suite, which does not count against the submission's total.
    */
   | { kind: 'pulse'; events: number; suiteMs: number }
+  /** A folder kata's records have grown to this many MiB in one execution. Small ones are not reported. */
+  | { kind: 'records'; mib: number }
   /** A folder kata's suite begins or ends a call. */
   | { kind: 'turn'; isSuites: boolean }
   /**

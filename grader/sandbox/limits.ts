@@ -1,3 +1,4 @@
+import { recordsMibMax } from '#contract/folder/limits.ts';
 import { executionCpuMs } from '#contract/judge/execution-cpu.ts';
 
 /**
@@ -16,6 +17,8 @@ export interface Limits {
   idleMs: number;
   /** MiB of resident memory above what the process held before the job. */
   memoryMib: number;
+  /** MiB for a folder kata's records of one execution, which are not the submission's memory: see records-room.ts. */
+  recordsMib: number;
   /**
    * KiB of console output (1,024 UTF-16 units each) that a run keeps: half from the beginning, half from the end.
    * Nothing limits how much is printed.
@@ -33,6 +36,7 @@ export const defaultLimits: Limits = {
   cpuMs: executionCpuMs,
   idleMs: 30_000,
   memoryMib: 256,
+  recordsMib: recordsMibMax,
   consoleKib: 256,
   answerKib: 4_096,
   isolatedReplays: 20,

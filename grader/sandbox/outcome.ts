@@ -56,6 +56,8 @@ export interface Exhausted {
   resource: (typeof resources)[number];
   /** Milliseconds of CPU time, MiB of memory or KiB of output. */
   limit: number;
+  /** See the verdict's field. */
+  records?: true;
 }
 
 /** A folder kata's own suite failed. The position is in the suite's generated code. */

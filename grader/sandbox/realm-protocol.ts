@@ -18,7 +18,7 @@ export const goOn = '';
 export const rejected = '!';
 
 /** The places in the counter that the realm shares with its process: see child/pulse.ts. */
-export const pulsePlaces = { executions: 0, events: 1 } as const;
+export const pulsePlaces = { executions: 0, events: 1, recordsMib: 2 } as const;
 
 export type RealmCommand =
   | { kind: 'describe' }
@@ -27,9 +27,9 @@ export type RealmCommand =
   /**
    * Comes with the program's module: evaluates it once and checks its exports. The realm keeps `consoleUnits` UTF-16
    * units of console output, and names `memoryMib` as the limit if an allocation fails. If `stepwise`, a program behind
-   * a facade makes the realm wait as often as JavaScript would.
+   * a facade makes the realm wait as often as JavaScript would. For `hasRoom`, see processes/records-room.ts.
    */
-  | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number; stepwise?: true }
+  | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number; stepwise?: true; hasRoom?: boolean }
   /** Explores `count` more of the session's `schedules`. */
   | ({ kind: 'explore'; seed: number; count: number } & Exploration)
   | { kind: 'conclude' }

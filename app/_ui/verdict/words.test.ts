@@ -95,3 +95,11 @@ it('a verdict with too many events names the call and its line, and no CPU time'
   );
   expect(lineOf(verdict)).toEqual({ line: 12 });
 });
+
+it('a verdict whose records outgrew their budget names it, and blames no memory', () => {
+  const verdict = { ...exhausted('output', 262_144), records: true as const };
+  expect(headingOf(verdict)).toBe('Sent too much');
+  expect(explainEnding(verdict)).toBe(
+    'The judge keeps each message while it may still arrive, and has 256 MiB for that in one execution. Your nodes sent more. Send fewer or shorter messages, such as only the entries that a peer lacks.',
+  );
+});

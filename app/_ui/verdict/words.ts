@@ -8,6 +8,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { counted } from '#contract/text/counted.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
+import { explainRecords } from '#contract/verdict/records.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { headwayOf, shownOutcome, stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
@@ -33,8 +34,10 @@ export const exhaustedHeadings: Record<Extract<Verdict, { kind: 'exhausted' }>['
 
 /** The heading for each kind of outcome. */
 export function headingOf(outcome: Verdict | RunReport): string {
-  if (outcome.kind === 'exhausted')
-    return outcome.tooManyEvents ? 'Too many events' : exhaustedHeadings[outcome.resource];
+  if (outcome.kind === 'exhausted') {
+    if (outcome.tooManyEvents) return 'Too many events';
+    return outcome.records ? 'Sent too much' : exhaustedHeadings[outcome.resource];
+  }
   const shown = shownOutcome(outcome);
   return shown === 'ran' ? 'Ran' : signOf(shown, headwayOf(outcome)).word;
 }
@@ -46,6 +49,7 @@ export function explainEnding(ended: Ending): string {
       return visibleText(ended.error);
     case 'exhausted':
       if (ended.tooManyEvents) return explainTooManyEvents(ended.tooManyEvents);
+      if (ended.records) return explainRecords(ended.limit);
       return ended.endless ? explainEndless(ended.endless, ended.limit) : explainExhausted(ended.resource, ended.limit);
     case 'rejected':
       // A compiler's message has no full stop.

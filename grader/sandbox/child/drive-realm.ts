@@ -23,7 +23,7 @@ export async function driveRealm<Submission>(
   isolate: { readonly isDisposed: boolean },
   ask: Ask<Submission>,
   module: Submission,
-  { seed, limits, job }: Pick<JudgeRequest, 'seed' | 'limits' | 'job'>,
+  { seed, limits, job, room }: Pick<JudgeRequest, 'seed' | 'limits' | 'job' | 'room'>,
   report: (progress: ChildReply) => void,
   suite?: SuiteIsolate,
 ): Promise<Outcome> {
@@ -44,7 +44,8 @@ export async function driveRealm<Submission>(
   const output = async () => (job.kind === 'run' ? { console: await printed(ask) } : {});
   const tooLong: Outcome = { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
   try {
-    const opened = await ask({ kind: 'open', seed, consoleUnits, memoryMib: limits.memoryMib }, module);
+    const memory = { memoryMib: limits.memoryMib, hasRoom: room !== undefined };
+    const opened = await ask({ kind: 'open', seed, consoleUnits, ...memory }, module);
     const last = fitting(opened.kind === 'opened' ? await play() : opened, limits.answerKib * 1024);
     if (!last) return tooLong;
     const outcome = asOutcome(last);

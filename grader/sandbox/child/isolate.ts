@@ -22,7 +22,7 @@ export interface LoadedScript {
   suite?: AdmittedSuite | undefined;
 }
 
-export type Entry = ivm.Reference<(command?: string, module?: unknown, counter?: unknown) => string>;
+export type Entry = ivm.Reference<(command?: string, module?: unknown, counter?: unknown, check?: unknown) => string>;
 
 /** Compiles a judge script and asks it to describe its suite. Throws if either fails. */
 export async function loadScript(
@@ -94,10 +94,10 @@ function turnTeller({ limits }: JudgeRequest, report: (progress: ChildReply) => 
  * and as much in a folder's kata, which copies every message. Elsewhere it saves little, and it comes out of the
  * submission's memory.
  */
-const isolateFor = ({ suite }: LoadedScript, { program, limits }: JudgeRequest): ivm.Isolate =>
+const isolateFor = ({ suite }: LoadedScript, { program, limits, room }: JudgeRequest): ivm.Isolate =>
   program.kind === 'module' && !suite
     ? new ivm.Isolate({ memoryLimit: limits.memoryMib })
-    : roomyIsolate(limits.memoryMib, 8, 48);
+    : roomyIsolate(limits.memoryMib + (room?.heapMib ?? 0), 8, 48);
 
 /** A hardened realm with the submission in it: a module, or the transport to a hosted program. */
 export async function enterWith(
@@ -152,8 +152,8 @@ async function ask(
   module?: ivm.Reference,
   pulse?: Pulse,
 ): Promise<RealmReply> {
-  // The counter goes in once, with the submission.
-  const counter = module && pulse?.counter;
+  // These go in once, with the submission.
+  const { counter, checker } = (module && pulse) ?? {};
   let escaped: { thrown: unknown } | undefined;
   /** The realm catches every error during a call, so this one is a rejection that a microtask left unhandled. */
   const escaping = (thrown: unknown): string => {
@@ -161,7 +161,7 @@ async function ask(
     escaped = { thrown };
     return waiting;
   };
-  const first = entry.apply(undefined, [JSON.stringify(command), module?.derefInto(), counter]);
+  const first = entry.apply(undefined, [JSON.stringify(command), module?.derefInto(), counter, checker]);
   let text = (await first.catch(escaping)) as unknown as string;
   // Every return from the isolate runs the program's microtasks, and there are hundreds of thousands of returns. An
   // asynchronous call takes 30 times as long, and so does a call with a time limit, for which isolated-vm starts a

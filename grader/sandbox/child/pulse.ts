@@ -1,6 +1,7 @@
 /**
- * Tells the parent that executions and events keep coming, which earns the job CPU time. The realm counts them in
- * memory that it shares with this process: a call or a return per execution would cost more than most executions do.
+ * Tells the parent that executions and events keep coming, which earns the job CPU time, and how large the judge's
+ * records have grown. The realm counts them in memory that it shares with this process: a call or a return per execution
+ * would cost more than most executions do.
  * Only the judge's code holds the counter, and this process never writes to it, so it is no clock for a submission.
  */
 import ivm from 'isolated-vm';
@@ -9,11 +10,15 @@ import { pulsePlaces } from '../realm-protocol.ts';
 
 /** The least milliseconds between two reports, and so roughly how well the parent knows when an execution began. */
 const pauseMs = 100;
+/** Smaller records are no more than the judge's own code takes, and not worth a second try. */
+const recordsMibMin = 4;
 
 export interface Pulse {
   /** For the realm's entry function. */
   counter: ivm.Copy<SharedArrayBuffer>;
-  /** Reports if either count has risen. A timer calls it too, so call it only while you block the event loop. */
+  /** `check` for the realm of a folder kata, whose executions block the event loop from their start to their end. */
+  checker: ivm.Callback | undefined;
+  /** Reports if any count has risen. A timer calls it too, so call it only while you block the event loop. */
   check(): void;
   stop(): void;
 }
@@ -22,7 +27,10 @@ export function startPulse(report: (reply: ChildReply) => void, suite?: { totalM
   const buffer = new SharedArrayBuffer(Object.keys(pulsePlaces).length * Float64Array.BYTES_PER_ELEMENT);
   const counts = new Float64Array(buffer);
   let reported = { sum: 0, at: performance.now() };
+  let reportedMib = recordsMibMin - 1;
   const check = (): void => {
+    const mib = counts[pulsePlaces.recordsMib]!;
+    if (mib > reportedMib) report({ kind: 'records', mib: (reportedMib = mib) });
     const events = counts[pulsePlaces.events]!;
     const sum = counts[pulsePlaces.executions]! + events;
     if (sum === reported.sum || performance.now() - reported.at < pauseMs) return;
@@ -30,5 +38,10 @@ export function startPulse(report: (reply: ChildReply) => void, suite?: { totalM
     report({ kind: 'pulse', events, suiteMs: suite?.totalMs ?? 0 });
   };
   const timer = setInterval(check, pauseMs);
-  return { counter: new ivm.ExternalCopy(buffer).copyInto({ release: true }), check, stop: () => clearInterval(timer) };
+  return {
+    counter: new ivm.ExternalCopy(buffer).copyInto({ release: true }),
+    checker: suite && new ivm.Callback(check),
+    check,
+    stop: () => clearInterval(timer),
+  };
 }

@@ -15,6 +15,9 @@ const excesses: Record<Exhausted['resource'], (when: string) => string> = {
   output: (when) => `Your code’s messages and state grew too large ${when}.`,
 };
 
+const excessIn = ({ resource, records, limit }: Exhausted, when: string): string =>
+  records ? `Your nodes’ messages outgrew the judge’s ${limit / 1_024} MiB ${when}.` : excesses[resource](when);
+
 /** Undefined if the job came to its own end, or had no verdict yet. */
 export function cutShort({ outcome, steps }: Settled, ended: Outcome): Outcome | undefined {
   if ('traceHash' in ended || (outcome?.kind !== 'explored' && outcome?.kind !== 'crashed')) return undefined;
@@ -26,8 +29,7 @@ export function cutShort({ outcome, steps }: Settled, ended: Outcome): Outcome |
 
 /** A failure of the kata's own suite is none of the learner's. */
 function shortfallOf(ended: Outcome): LocatedShortfall | undefined {
-  if (ended.kind === 'exhausted')
-    return { kind: 'crash', error: excesses[ended.resource]('when the judge tried this step') };
+  if (ended.kind === 'exhausted') return { kind: 'crash', error: excessIn(ended, 'when the judge tried this step') };
   return ended.kind === 'crashed'
     ? { kind: 'crash', error: ended.error, line: ended.line, column: ended.column }
     : undefined;
@@ -35,7 +37,7 @@ function shortfallOf(ended: Outcome): LocatedShortfall | undefined {
 
 function stoppedEarly(ended: Outcome): LocatedRemark {
   const opening = 'The judge stopped early, so it could not shorten this counterexample.';
-  if (ended.kind === 'exhausted') return { message: `${opening} ${excesses[ended.resource]('in a later execution')}` };
+  if (ended.kind === 'exhausted') return { message: `${opening} ${excessIn(ended, 'in a later execution')}` };
   if (ended.kind !== 'crashed') return { message: `${opening} This kata’s own suite failed in a later execution.` };
   return {
     message: `${opening} A later execution ended in an error. ${ended.error}`,

@@ -23,13 +23,13 @@ export function createMemoryMeter(limitMib: number, open = openSandboxProcess): 
   const pools = new Set<Pool>();
   return {
     async measure(grade) {
-      const peaksMib: number[] = [];
-      const pool = createPool(1, async () => reportingPeak(await open(), (peakMib) => peaksMib.push(peakMib)), 0, 0);
+      let measured: MemoryUse | undefined;
+      const pool = createPool(1, async () => reportingPeak(await open(), (use) => (measured = use)), 0, 0);
       pools.add(pool);
       try {
         const verdict = await grade(pool);
         if (verdict.kind === 'exhausted' && verdict.resource === 'memory') return { peakMib: limitMib, limitMib };
-        return peaksMib.length > 0 ? { peakMib: Math.max(...peaksMib), limitMib } : undefined;
+        return measured;
       } finally {
         pools.delete(pool);
         await pool.close();
@@ -42,7 +42,7 @@ export function createMemoryMeter(limitMib: number, open = openSandboxProcess): 
 }
 
 /** The same process, which also reports the peak of each submission that it judges to the end. */
-const reportingPeak = (process: SandboxProcess, onPeak: (peakMib: number) => void): SandboxProcess => ({
+const reportingPeak = (process: SandboxProcess, onPeak: (use: MemoryUse) => void): SandboxProcess => ({
   ...process,
   async exchange(request, limits, onProgress) {
     const before = request.kind === 'judge' && (await readUsage(process.pid));
@@ -55,7 +55,9 @@ const reportingPeak = (process: SandboxProcess, onPeak: (peakMib: number) => voi
     const polling = setInterval(() => void look(), pollMs);
     const exchanged = await process.exchange(request, limits, onProgress).finally(() => clearInterval(polling));
     await look();
-    if (exchanged.kind === 'replied') onPeak(residentMibMax - before.residentMib);
+    // Large records raise the limit, and the peak includes them.
+    const limitMib = limits.memoryMib + (request.room?.residentMib ?? 0);
+    if (exchanged.kind === 'replied') onPeak({ peakMib: residentMibMax - before.residentMib, limitMib });
     return exchanged;
   },
 });

@@ -11,6 +11,7 @@ import {
 } from '../limits.ts';
 import type { Broken, Exhausted, Outcome } from '../outcome.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';
+import { roomFor } from './records-room.ts';
 import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess } from './sandbox-process.ts';
 
 /** A job as the pool takes it. The pool chooses the request's kind, and names the script. */
@@ -174,6 +175,7 @@ export function createPool(
     request: PoolRequest,
     exhausted: Exhausted,
   ): Promise<Outcome> => {
+    if (exhausted.records) return exhausted;
     const isTime = exhausted.resource === 'time';
     // Nothing stands out if the job as a whole ran out of time, rather than a single execution.
     if (isTime && exhausted.limit > request.limits.cpuMs) return exhausted;
@@ -187,6 +189,35 @@ export function createPool(
     );
     if (told.kind !== 'suite-exhausted') return outcome;
     return { kind: 'kata-error', error: `The suite used too much ${told.resource} in one call.` };
+  };
+
+  const judgeFresh = async (
+    slot: Slot,
+    script: JudgeScript,
+    request: PoolRequest,
+    onProgress: OnProgress,
+  ): Promise<Outcome | Broken> => {
+    const fresh = { kind: 'judge', hash: keyOf(script), ...request } as const;
+    const notes: string[] = [];
+    // A job that ends for an unknown reason gets one more try, in a fresh process.
+    while (notes.length < 2) {
+      const exchanged = await send(slot, script, fresh, request.limits, onProgress);
+      if (exchanged.kind === 'needs-room')
+        return judgeFresh(
+          slot,
+          script,
+          { ...request, room: roomFor(exchanged.recordsMib, request.limits) },
+          onProgress,
+        );
+      if (exchanged.kind === 'exhausted') return findCulprit(slot, script, request, exchanged);
+      if (exchanged.kind === 'replied' && exchanged.reply.kind === 'judged') return exchanged.reply.outcome;
+      notes.push(
+        'note' in exchanged
+          ? `${exchanged.kind}: ${exchanged.note}`
+          : JSON.stringify('reply' in exchanged ? exchanged.reply : exchanged),
+      );
+    }
+    return { kind: 'broken', notes };
   };
 
   return {
@@ -212,22 +243,7 @@ export function createPool(
     judge: (script, request, report) =>
       inSlot(async (slot) => {
         const onProgress = risingOnly(report);
-        const warm = await judgeWarm(slot, script, request, onProgress);
-        if (warm) return warm;
-        const fresh = { kind: 'judge', hash: keyOf(script), ...request } as const;
-        const notes: string[] = [];
-        // A job that ends for an unknown reason gets one more try, in a fresh process.
-        while (notes.length < 2) {
-          const exchanged = await send(slot, script, fresh, request.limits, onProgress);
-          if (exchanged.kind === 'exhausted') return findCulprit(slot, script, request, exchanged);
-          if (exchanged.kind === 'replied' && exchanged.reply.kind === 'judged') return exchanged.reply.outcome;
-          notes.push(
-            'note' in exchanged
-              ? `${exchanged.kind}: ${exchanged.note}`
-              : JSON.stringify('reply' in exchanged ? exchanged.reply : exchanged),
-          );
-        }
-        return { kind: 'broken', notes };
+        return (await judgeWarm(slot, script, request, onProgress)) ?? judgeFresh(slot, script, request, onProgress);
       }),
     probe: (script, folder) =>
       inSlot(async (slot) => {

@@ -16,6 +16,7 @@ import type { Exhausted, Outcome } from '../outcome.ts';
 import { cutShort, type Settled } from './cut-short.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import { readUsage } from './process-usage.ts';
+import { isOutOfMemory, overBudget } from './records-room.ts';
 import { within, type Excess, type GetsOn } from './watch-process.ts';
 
 export type Exchange =
@@ -23,8 +24,14 @@ export type Exchange =
    * `swollen`: the process holds much more memory than before. The next submission's limit would then count from too
    * high a baseline. It is also set if the job was cut short, which ends the process.
    */
-  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'turn' | 'settled' }>; swollen?: true }
+  | {
+      kind: 'replied';
+      reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'records' | 'turn' | 'settled' }>;
+      swollen?: true;
+    }
   | Excess
+  /** Its records were larger than its room. If it had none, it also ran out of memory. */
+  | { kind: 'needs-room'; recordsMib: number }
   /** It exceeded a limit within a call of a folder kata's suite. Only a request with `tellsTurns` can end so. */
   | { kind: 'suite-exhausted'; resource: Exhausted['resource'] }
   /** The process ended for an unknown reason; `note` is for the log. */
@@ -67,11 +74,19 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     let getsOn: GetsOn = () => undefined;
     let isSuitesTurn = false;
     let settled: Settled | undefined;
+    const room = 'room' in request ? request.room : undefined;
+    let recordsMib = 0;
+    const noteRecords = (mib: number): void => {
+      recordsMib = mib;
+      if (!room || mib < room.recordsMib) return;
+      end.resolve(mib < limits.recordsMib ? { kind: 'needs-room', recordsMib } : overBudget(limits));
+    };
     const onLine = (line: string) => {
       const reply = parseReply(line);
       if (!reply)
         end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
       else if (reply.kind === 'pulse') getsOn(reply.events, reply.suiteMs);
+      else if (reply.kind === 'records') noteRecords(reply.mib);
       else if (reply.kind === 'turn') isSuitesTurn = reply.isSuites;
       else if (reply.kind === 'settled') settled = { ...settled, ...reply };
       else if (reply.kind === 'progress') {
@@ -84,7 +99,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     if (goneBy === undefined) waiting.add(onGone);
     else onGone(goneBy);
     const before = await readUsage(pid);
-    const exchanged = await within(pid, limits, (gotOn) => {
+    const exchanged = await within(pid, { ...limits, roomMib: room?.residentMib }, (gotOn) => {
       getsOn = gotOn;
       child.stdin.write(asLine(request));
       return end.promise;
@@ -92,6 +107,10 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     replies.off('line', onLine);
     waiting.delete(onGone);
     const ended = outcomeOf(exchanged);
+    if (!room && recordsMib > 0 && isOutOfMemory(ended, limits)) {
+      confined.kill();
+      return { kind: 'needs-room', recordsMib };
+    }
     const kept = settled && ended && cutShort(settled, ended);
     if (kept) {
       confined.kill();

@@ -15,6 +15,8 @@ export interface Allowance {
   idleMs: number;
   /** MiB of resident memory. */
   memoryMib: number;
+  /** Further MiB, for the judge's own records. */
+  roomMib?: number | undefined;
   /** The least milliseconds between two polls, if they may be rarer than usual. */
   pauseMs?: number;
 }
@@ -100,7 +102,7 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     const before = (seen.first ??= usage);
     seen.last = usage;
     const cpuMs = usage && before ? usage.cpuMs - before.cpuMs : 0;
-    const grownMib = usage && before ? usage.residentMib - before.residentMib : 0;
+    const grownMib = (usage && before ? usage.residentMib - before.residentMib : 0) - (allowance.roomMib ?? 0);
     if (grownMib > allowance.memoryMib) return { kind: 'exhausted', resource: 'memory', limit: allowance.memoryMib };
     if (cpuMs - seen.gotOnAtMs > allowance.cpuMs)
       return { kind: 'exhausted', resource: 'time', limit: allowance.cpuMs };

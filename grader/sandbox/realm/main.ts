@@ -53,7 +53,7 @@ export function openRealm(
   suite: Playable,
   facade?: Facade,
   seal = harden,
-): (command?: string, submission?: Submission, counter?: SharedArrayBuffer) => string {
+): (command?: string, submission?: Submission, counter?: SharedArrayBuffer, checker?: () => void) => string {
   const { allocation, output, errors, platform, world } = installGlobals(suite.instead);
   seal();
 
@@ -62,7 +62,9 @@ export function openRealm(
   let session: JudgeSession | undefined;
   /** Executions and events so far: see child/pulse.ts. A warm isolate has none, because its limits decide nothing. */
   let pulse: Float64Array | undefined;
+  let checkPulse: (() => void) | undefined;
   let memoryMib = 0;
+  let hasRoom = false;
   let alarm: OwnRealm['alarm'] | undefined;
 
   let escaped: CrashSite | undefined;
@@ -93,6 +95,18 @@ export function openRealm(
     if (pulse) pulse[pulsePlaces.executions]! += 1;
   };
 
+  const countReplay = (): void => {
+    countExecution();
+    checkPulse?.();
+  };
+
+  const noteRecords = (bytes: number): void => {
+    const mib = Math.floor(bytes / 2 ** 20);
+    if (!pulse || mib <= pulse[pulsePlaces.recordsMib]!) return;
+    pulse[pulsePlaces.recordsMib] = mib;
+    checkPulse?.();
+  };
+
   /** Every execution begins with `reseed`, those that shrink a counterexample too. */
   const counting = (counted: Program): Program => ({
     ...counted,
@@ -118,7 +132,9 @@ export function openRealm(
     },
     earn(events) {
       if (pulse) pulse[pulsePlaces.events]! += events;
+      checkPulse?.();
     },
+    records: { note: noteRecords, hasBudget: hasRoom },
   });
 
   /** Waits for the entry function to pass it on. */
@@ -147,6 +163,7 @@ export function openRealm(
         };
       case 'open': {
         memoryMib = command.memoryMib;
+        hasRoom = command.hasRoom ?? false;
         output.keep(command.consoleUnits);
         // A browser opens one program after another in the same realm.
         if (typeof submission === 'function') for (const noted of [platform, allocation]) noted.forget();
@@ -190,7 +207,7 @@ export function openRealm(
       case 'conclude': {
         const result = session!.concluding ? yield* session!.concluding() : session!.conclude();
         const passed = result.kind === 'explored' && result.violations.every(({ bonus }) => bonus);
-        const sharing = passed ? transport?.findSharing(countExecution) : undefined;
+        const sharing = passed ? transport?.findSharing(countReplay) : undefined;
         if (sharing !== undefined) return { kind: 'crashed', error: sharing };
         return withRemarks(result);
       }
@@ -215,7 +232,7 @@ export function openRealm(
 
   let answering: Generator<void, RealmReply> | undefined;
   let isWaiting = false;
-  return (command = goOn, submission, counter) => {
+  return (command = goOn, submission, counter, checker) => {
     const goesOn = command === goOn || command.startsWith(rejected);
     if (goesOn && command !== goOn) {
       // A rejection that a decoy caused is not the program's fault.
@@ -223,6 +240,7 @@ export function openRealm(
       escaped = JSON.parse(command.slice(rejected.length)) as CrashSite;
     }
     if (counter) pulse = new Float64Array(counter);
+    if (checker) checkPulse = checker;
     let reply: RealmReply;
     try {
       const asked = goesOn ? undefined : (JSON.parse(command) as RealmCommand);

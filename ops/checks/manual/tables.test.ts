@@ -53,10 +53,11 @@ test('the settings table has every setting, with its default', () => {
 });
 
 test('the manual states the limits that the judge enforces', () => {
-  const { cpuMs, memoryMib, answerKib, consoleKib } = defaultLimits;
+  const { cpuMs, memoryMib, recordsMib, answerKib, consoleKib } = defaultLimits;
   const total = seconds(totalCpuMsOf(defaultLimits, 0));
   expect(pairsOf('docs/reference/settings.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
+    "a folder kata's records of one execution": `${recordsMib} MiB more`,
     events: `${grouped(usualCeiling)}, or ${grouped(raftSuite.ceiling)} in Raft's election; a tenth of that in one execution`,
     'CPU time in one execution': `${seconds(cpuMs)}, which start again every ${grouped(eventsPerReport)} events`,
     'CPU time in total': `${total}, plus 1 s per ${grouped(eventsPerCpuSecond)} events. Events earn at most ${seconds(earnedMsMax)}`,

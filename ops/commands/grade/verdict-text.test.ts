@@ -171,6 +171,10 @@ test.each([
     { kind: 'exhausted', resource: 'time', limit: 15_000 },
     '○ Stopped: more than 15000 ms of CPU time. Together, the executions took too long. Do less work in each event.',
   ],
+  [
+    { kind: 'exhausted', resource: 'output', limit: 262_144, records: true },
+    '○ Stopped: too much sent. The judge keeps each message while it may still arrive, and has 256 MiB for that in one execution. Your nodes sent more. Send fewer or shorter messages, such as only the entries that a peer lacks.',
+  ],
   [{ kind: 'crashed', error: 'TypeError: no', line: 3 }, '○ Crashed at line 3: TypeError: no'],
   [{ kind: 'rejected', reason: 'syntax', message: 'No.', line: 1, column: 2 }, '○ Not judged at line 1, column 2: No.'],
   [{ kind: 'internal-error', id: 'x' }, '○ Internal error: the judge failed, not your solution. Reference: x.'],
