@@ -18,6 +18,10 @@ func prepareBasicTypes() {
 	for _, value := range []any{"", 0, int64(0), 0.0, false, map[string]any{}, map[string]string{}, []any{}, json.RawMessage{}} {
 		prepare(reflect.TypeOf(value))
 	}
+	// A reply may be null or a list.
+	for _, value := range []any{new(""), new(0), new(0.0), new(false), []string{}, []int{}, []float64{}, []bool{}} {
+		prepare(reflect.TypeOf(value))
+	}
 }
 
 // prepare writes and reads a zero value. Errors do not matter here, such as the one for a field that is a function.

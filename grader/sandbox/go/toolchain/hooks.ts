@@ -89,6 +89,8 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
   'runtime/stack.go': [after('if newsize > maxstacksize || newsize > maxstackceiling {', 'dojoOverflow(gp)')],
   'runtime/time.go': [
     after('type timer struct {', 'dojoHastyLine int32; dojoSpentFor uint64'),
+    // A life's first timer would set up the poller, which has nothing to wait for.
+    { find: 'if netpollInited.Load() == 0 {', replace: 'if false {' },
     after('func stopTimer(t *timeTimer) bool {', 'if true { return dojoStopTimer(&t.timer) }'),
     followed('gp.sleepWhen = when', 'dojoNoteTimer(t, when)'),
     followed('t.trace("new")', 'dojoNoteTimer(&t.timer, when)'),

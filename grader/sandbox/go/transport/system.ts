@@ -21,9 +21,6 @@ export function systemFor(module: WebAssembly.Module, memory: () => Views, outpu
     args_sizes_get: none,
     environ_sizes_get: none,
     sched_yield: () => 0,
-    // The collector polls once a program has had a timer. Nothing is ever ready.
-    poll_oneoff: (_subscriptions: number, _events: number, _count: number, ready: number) =>
-      (memory().halves[ready >>> 2] = 0),
     // The runtime seeds itself with this before the snapshot. Each life then gets a seed of its own.
     random_get(at: number, size: number) {
       memory().bytes.fill(0x5a, at, at + size);
