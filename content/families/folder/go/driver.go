@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"runtime"
 	"slices"
+	"strconv"
 
 	"dojo/remote"
 	"dojo/wire"
@@ -31,11 +32,7 @@ func Serve(create func(*Env) Receiver) {
 		}
 	})
 	Operation("receive", func(given Arguments) {
-		var from int
-		var written, message any
-		given.Into(&from, &written)
-		fill(reflect.ValueOf(&message).Elem(), written)
-		node.Receive(from, message)
+		node.Receive(readDelivery(given))
 	})
 }
 
@@ -71,21 +68,39 @@ type constants struct {
 // Env has the methods that do not depend on the kata.
 type Env struct{ given constants }
 
-var disk = remote.Member("disk")
+var (
+	disk       = remote.Member("disk")
+	send, save = remote.Environment.Function("send"), disk.Function("save")
+
+	// Messages and saved states are written here, so that they leave no garbage.
+	spareBuffer = make([]byte, 0, 1024)
+)
+
+// Most events name this export.
+func init() { wire.NewWord("receive") }
+
+// takeBuffer returns an empty buffer. It leaves no spare, because another goroutine may send before this one has.
+func takeBuffer() (buffer []byte) {
+	buffer, spareBuffer = spareBuffer[:0], nil
+	return buffer
+}
 
 func (e *Env) ID() int       { return e.given.ID }
 func (e *Env) Peers() []int  { return slices.Clone(e.given.Peers) }
 func (*Env) Random() float64 { return wire.Random() }
 
 func (*Env) Send(to int, message any) {
-	remote.Tell(remote.Environment, "send", to, jsonOf(reflect.ValueOf(&message).Elem()))
+	var digits [20]byte
+	text := appendMessage(takeBuffer(), message)
+	send.Tell(strconv.AppendInt(digits[:0], int64(to), 10), text)
+	spareBuffer = text
 }
 
-// Save writes the state without its type's name, because Load learns the type from its pointer.
 func (*Env) Save(state any) {
-	written := jsonOf(reflect.ValueOf(state))
+	text := appendState(takeBuffer(), state)
 	runtime.DojoBeSlow()
-	remote.Tell(disk, "save", written)
+	save.Tell(text)
+	spareBuffer = text
 }
 
 func (*Env) Load(pointer any) bool {

@@ -1,4 +1,5 @@
-// Makes a learner's value from the JSON that write.go wrote, which package remote has parsed.
+// Makes a learner's value from the JSON that write.go wrote, which package remote has parsed. Unlike read.go, it takes
+// maps, and JSON that was written for another type, as Load may get.
 
 package driver
 
@@ -10,6 +11,14 @@ import (
 
 	"dojo/remote"
 )
+
+// fillMessage takes the arguments of Receive.
+func fillMessage(given Arguments) (message any) {
+	var written any
+	given.Into(new(int), &written)
+	fill(reflect.ValueOf(&message).Elem(), written)
+	return message
+}
 
 func fill(into reflect.Value, written any) {
 	switch kind := into.Kind(); {
@@ -75,12 +84,12 @@ func fillInteger(into reflect.Value, written any) {
 func fillTyped(into reflect.Value, written any) {
 	value := reflect.ValueOf(written)
 	if members, isTyped := written.(map[string]any); isTyped {
-		kind := typesByName[as[string](into, members["type"])]
-		require(kind != nil, into)
+		named := plansByName[as[string](into, members["type"])]
+		require(named != nil, into)
 		if inner, isWrapped := members["const"]; isWrapped {
 			written = inner
 		}
-		value = reflect.New(kind).Elem()
+		value = reflect.New(named.kind).Elem()
 		fill(value, written)
 	}
 	require(value.Type().AssignableTo(into.Type()), into)
@@ -88,10 +97,14 @@ func fillTyped(into reflect.Value, written any) {
 }
 
 func fillFields(into reflect.Value, members map[string]any) {
-	for at, name := range fieldsOf(into.Type()) {
-		member, isThere := members[name]
-		require(isThere || name == "_", into)
-		fill(fieldOf(into, at), member)
+	p := planFor(into.Type())
+	if p.shape == refusedShape {
+		panic(cannotCopy(p.kind))
+	}
+	for _, field := range p.fields {
+		member, isThere := members[field.name]
+		require(isThere, into)
+		fill(exposed(into.Field(field.index)), member)
 	}
 }
 

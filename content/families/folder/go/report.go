@@ -22,7 +22,7 @@ const reportLengthMax, reportDepthMax = 4096, 50
 // withUnexported returns the value itself, or its JSON with the unexported fields added.
 func withUnexported(value any) any {
 	switch value.(type) {
-	case nil, bool, int, float64, string, []int, []string:
+	case nil, bool, int, float64, string, *int, *string, []int, []string:
 		return value
 	}
 	found := reflect.ValueOf(value)
@@ -73,6 +73,14 @@ func holdsUnexported(value reflect.Value, depth int) bool {
 		}
 	}
 	return false
+}
+
+func isNil(value reflect.Value) bool {
+	switch value.Kind() {
+	case reflect.Pointer, reflect.Interface, reflect.Map, reflect.Slice:
+		return value.IsNil()
+	}
+	return !value.IsValid()
 }
 
 var jsonWriter, textWriter = reflect.TypeFor[json.Marshaler](), reflect.TypeFor[encoding.TextMarshaler]()
@@ -162,6 +170,13 @@ func (a *fieldAdder) completeFields(record reflect.Value, written members, depth
 // isFlattened says whether the field is an embedded struct, whose own fields take its place.
 func isFlattened(field reflect.StructField) bool {
 	return field.Anonymous && isStruct(field.Type) && field.Tag.Get("json") == ""
+}
+
+func isStruct(kind reflect.Type) bool {
+	if kind.Kind() == reflect.Pointer {
+		kind = kind.Elem()
+	}
+	return kind.Kind() == reflect.Struct && kind != timeType
 }
 
 // memberName follows encoding/json.

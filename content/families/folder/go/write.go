@@ -1,9 +1,10 @@
-// Writes a learner's value as JSON from which fill.go makes an equal one. A struct's tags play no part.
+// Writes a learner's value as JSON from which read.go or fill.go makes an equal one. A struct's tags play no part.
 
 package driver
 
 import (
 	"encoding/json"
+	"fmt"
 	"math"
 	"reflect"
 	"slices"
@@ -11,8 +12,6 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
-
-	"dojo/remote"
 )
 
 const (
@@ -22,96 +21,129 @@ const (
 	depthMax = 200
 )
 
-func jsonOf(value reflect.Value) remote.JSON {
-	return remote.JSON(appendValue(make([]byte, 0, 256), value, 0))
+// appendMessage names the message's type.
+func appendMessage(text []byte, message any) []byte {
+	if message == nil {
+		return append(text, "null"...)
+	}
+	return appendTyped(text, reflect.ValueOf(message), 1)
 }
 
-func appendValue(text []byte, value reflect.Value, depth int) []byte {
+// appendState does not name the state's type, because Load learns that from its pointer.
+func appendState(text []byte, state any) []byte {
+	if state == nil {
+		return append(text, "null"...)
+	}
+	return planFor(reflect.TypeOf(state)).appendValue(text, reflect.ValueOf(state), 0)
+}
+
+func (p *plan) appendValue(text []byte, value reflect.Value, depth int) []byte {
 	if depth++; depth > depthMax {
 		panic("a message or a saved state contains itself, or is nested too deeply")
 	}
-	switch kind := value.Kind(); {
-	case kind == reflect.String:
+	switch p.shape {
+	case stringShape:
 		return appendText(text, value.String())
-	case kind == reflect.Bool:
+	case boolShape:
 		return strconv.AppendBool(text, value.Bool())
-	case value.CanInt() && -exactMax <= value.Int() && value.Int() <= exactMax:
-		return strconv.AppendInt(text, value.Int(), 10)
-	case value.CanInt():
-		return appendText(text, strconv.FormatInt(value.Int(), 10))
-	case value.CanUint() && value.Uint() <= exactMax:
-		return strconv.AppendUint(text, value.Uint(), 10)
-	case value.CanUint():
-		return appendText(text, strconv.FormatUint(value.Uint(), 10))
-	case value.CanFloat():
-		if math.IsNaN(value.Float()) || math.IsInf(value.Float(), 0) {
-			panic("a message or a saved state can hold only finite numbers")
+	case intShape:
+		return appendInt(text, value.Int())
+	case uintShape:
+		if value.Uint() > exactMax {
+			return appendText(text, strconv.FormatUint(value.Uint(), 10))
 		}
-		return strconv.AppendFloat(text, value.Float(), 'g', -1, 64)
-	case isNil(value):
-		return append(text, "null"...)
-	case kind == reflect.Pointer:
-		return appendValue(text, value.Elem(), depth)
-	case kind == reflect.Interface:
-		return appendTyped(text, value.Elem(), depth)
-	case value.Type() == timeType:
+		return appendInt(text, int64(value.Uint()))
+	case floatShape:
+		return appendFloat(text, value.Float())
+	case timeShape:
 		return appendText(text, value.Interface().(time.Time).Format(time.RFC3339Nano))
-	case kind == reflect.Struct:
-		return appendFields(append(text, '{'), value, depth)
-	case kind == reflect.Map:
-		return appendEntries(text, value, depth)
-	case kind == reflect.Slice || kind == reflect.Array:
-		text = append(text, '[')
-		for at := range value.Len() {
-			text = appendValue(separated(text), value.Index(at), depth)
-		}
-		return append(text, ']')
+	case structShape:
+		return p.appendFields(append(text, '{'), value, depth)
+	case arrayShape:
+		return p.appendItems(text, value, depth)
+	case refusedShape:
+		panic(cannotCopy(p.kind))
 	}
-	panic(cannotCopy(value.Type()))
+	if value.IsNil() {
+		return append(text, "null"...)
+	}
+	switch p.shape {
+	case pointerShape:
+		return p.inner.appendValue(text, value.Elem(), depth)
+	case interfaceShape:
+		return appendTyped(text, value.Elem(), depth)
+	case mapShape:
+		return p.appendEntries(text, value, depth)
+	}
+	return p.appendItems(text, value, depth)
 }
 
-func isNil(value reflect.Value) bool {
-	switch value.Kind() {
-	case reflect.Pointer, reflect.Interface, reflect.Map, reflect.Slice:
-		return value.IsNil()
+func appendInt(text []byte, number int64) []byte {
+	if number < -exactMax || number > exactMax {
+		return appendText(text, strconv.FormatInt(number, 10))
 	}
-	return !value.IsValid()
+	return strconv.AppendInt(text, number, 10)
 }
 
-// appendTyped names the type in the member "type", which no field can be called, and by which a diagram labels messages.
+func appendFloat(text []byte, number float64) []byte {
+	if math.IsNaN(number) || math.IsInf(number, 0) {
+		panic("a message or a saved state can hold only finite numbers")
+	}
+	return strconv.AppendFloat(text, number, 'g', -1, 64)
+}
+
+// appendTyped writes what an interface holds.
 func appendTyped(text []byte, value reflect.Value, depth int) []byte {
-	switch value.Interface().(type) {
-	case string, bool, float64:
-		return appendValue(text, value, depth)
+	p := plans[value.Type()]
+	if p == stringPlan || p == boolPlan || p == floatPlan {
+		return p.appendValue(text, value, depth)
 	}
-	text = appendText(append(text, `{"type":`...), nameOf(value.Type()))
-	if isStruct(value.Type()) && !isNil(value) {
-		return appendFields(text, reflect.Indirect(value), depth)
+	if p == nil || p.tag == "" {
+		panic(fmt.Sprintf("a message or an interface cannot hold a %s. Declare a type of your own for it", value.Type()))
 	}
-	// This name is a keyword too.
-	return append(appendValue(append(text, `,"const":`...), value, depth), '}')
+	text = append(text, p.tag...)
+	switch {
+	case p.shape == structShape:
+		return p.appendFields(text, value, depth)
+	case p.shape == pointerShape && p.inner.shape == structShape && !value.IsNil():
+		return p.inner.appendFields(text, value.Elem(), depth)
+	}
+	return append(p.appendValue(append(text, constLabel...), value, depth), '}')
 }
 
 // appendFields finishes an object that text has opened.
-func appendFields(text []byte, record reflect.Value, depth int) []byte {
-	record = addressable(record)
-	for at, name := range fieldsOf(record.Type()) {
-		if name != "_" {
-			text = appendValue(append(appendText(separated(text), name), ':'), fieldOf(record, at), depth)
+func (p *plan) appendFields(text []byte, record reflect.Value, depth int) []byte {
+	if p.mayHoldTime {
+		record = addressable(record)
+	}
+	for at := range p.fields {
+		field := &p.fields[at]
+		part := record.Field(field.index)
+		if field.mayHoldTime {
+			part = exposed(part)
 		}
+		text = field.appendValue(append(separated(text), field.label...), part, depth)
 	}
 	return append(text, '}')
 }
 
+func (p *plan) appendItems(text []byte, items reflect.Value, depth int) []byte {
+	text = append(text, '[')
+	for at := range items.Len() {
+		text = p.inner.appendValue(separated(text), items.Index(at), depth)
+	}
+	return append(text, ']')
+}
+
 // appendEntries sorts them, because Go varies their order. A key that is no string becomes the text of its JSON.
-func appendEntries(text []byte, entries reflect.Value, depth int) []byte {
+func (p *plan) appendEntries(text []byte, entries reflect.Value, depth int) []byte {
 	written := make([]string, 0, entries.Len())
 	for entry := entries.MapRange(); entry.Next(); {
-		key := appendValue(nil, entry.Key(), depth)
-		if entries.Type().Key().Kind() != reflect.String {
+		key := p.key.appendValue(nil, entry.Key(), depth)
+		if p.key.shape != stringShape {
 			key = appendText(nil, string(key))
 		}
-		written = append(written, string(appendValue(append(key, ':'), entry.Value(), depth)))
+		written = append(written, string(p.inner.appendValue(append(key, ':'), entry.Value(), depth)))
 	}
 	slices.Sort(written)
 	return append(append(append(text, '{'), strings.Join(written, ",")...), '}')

@@ -64,14 +64,45 @@ var (
 // Tell calls a function that returns nothing or a handle, and returns that handle.
 func Tell(holder Holder, name string, given ...any) Holder {
 	texts := textsOf(given)
-	wire.Here()
-	wire.Begin(call)
-	lastCall++
-	number := lastCall
-	wire.PutInt(number)
+	number := beginCall()
 	put(holder, name, given, texts)
 	wire.End()
 	return Holder{handle: number}
+}
+
+// A Function is one of the judge's that a driver calls in most events. Its names travel as words.
+type Function struct{ member, name wire.Word }
+
+// Function takes one that returns nothing, of the environment or of a member. Call it while packages are initialised.
+func (h Holder) Function(name string) Function {
+	if h == Environment {
+		return Function{wire.NoWord, wire.NewWord(name)}
+	}
+	return Function{wire.NewWord(h.member), wire.NewWord(name)}
+}
+
+// Tell calls the function with arguments that are JSON already. It keeps none of them.
+func (f Function) Tell(given ...[]byte) {
+	beginCall()
+	if f.member == wire.NoWord {
+		wire.PutNull()
+	} else {
+		wire.PutWord(f.member)
+	}
+	wire.PutWord(f.name)
+	for _, text := range given {
+		wire.PutBytes(text)
+	}
+	wire.End()
+}
+
+// beginCall returns the call's number.
+func beginCall() int {
+	wire.Here()
+	wire.Begin(call)
+	lastCall++
+	wire.PutInt(lastCall)
+	return lastCall
 }
 
 // Changed tells a watching judge, in a sentence, how a value of the next call will arrive changed.

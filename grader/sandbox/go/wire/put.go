@@ -51,6 +51,9 @@ func PutInts(list []int) {
 // PutText adds a text.
 func PutText(text string) { putBytes(tagText, text) }
 
+// PutBytes adds a text from a buffer.
+func PutBytes(text []byte) { putBytes(tagText, text) }
+
 // PutForeign stands in for a value that the contract does not allow, such as "State(7)". The suite's rules then name it.
 func PutForeign(description string) { putBytes(tagForeign, description) }
 
@@ -59,9 +62,9 @@ func PutForeign(description string) { putBytes(tagForeign, description) }
 //go:noinline
 func put(slot uint64) { out = append(out, slot) }
 
-func putBytes(tag uint64, text string) {
+func putBytes[Text string | []byte](tag uint64, text Text) {
 	put(tag | uint64(len(text)))
-	if from := len(out); text != "" {
+	if from := len(out); len(text) > 0 {
 		out = append(out, make([]uint64, (len(text)+7)/8)...)
 		copy(unsafe.Slice((*byte)(unsafe.Pointer(&out[from])), len(text)), text)
 	}
