@@ -7,8 +7,10 @@ import { bespokeKatas } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { grouped } from '#contract/text/counted.ts';
-import { seededMin } from './kit/event-limits.ts';
+import { executionCeilingOf, seededMin } from './kit/event-limits.ts';
 import type { KitSuite } from './kit/suite.ts';
+import { eventBytes } from './kit/world/meter.ts';
+import { defaultLimits } from './sandbox/limits.ts';
 import { judge, judgeWith } from './sandbox/testing/shared-judge.ts';
 import { tickers, tickingEvery } from '#content/testing/tickers.ts';
 
@@ -96,3 +98,17 @@ test(
     expect(verdict.kind).toBe('passed');
   },
 );
+
+test('the records of a fast ticker take nothing from its own memory @full', { timeout: 600_000 }, async () => {
+  const { language, source } = tickingEvery(0.13, tickers[0]!);
+  const holding = source.replace('start(): void {', '$& Object.assign(this, { own: new Array(2 ** 19).fill(0) });');
+  expect(holding).not.toBe(source);
+  expect(await judge.grade({ kata: 'raft-election', seed: 1, language, source: holding })).toMatchObject({
+    kind: 'passed',
+  });
+});
+
+test.each(bespokeKatas)('the records of $slug fit their budget, even at its ceiling', async ({ slug }) => {
+  const events = executionCeilingOf((await suiteOf(slug)).ceiling);
+  expect(events * eventBytes).toBeLessThan(defaultLimits.recordsMib * 2 ** 20);
+});

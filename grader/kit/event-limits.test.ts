@@ -45,11 +45,13 @@ function judge(
     visible: () => ({ kind: 'ran', trace: { nodes: 1, events: [] }, complaints: [] }),
   });
   let earned = 0;
-  const program = { ...inProcessProgram(''), earn: (events: number) => void (earned += events) };
+  const recordBytes: number[] = [];
+  const records = { note: (bytes: number) => void recordBytes.push(bytes), hasBudget: false };
+  const program = { ...inProcessProgram(''), records, earn: (events: number) => void (earned += events) };
   const session = suite.open(program, { seed: 1, schedules, budgeted });
   let explored = session.explore(step);
   while (!explored.finished) explored = session.explore(step);
-  return { ...session.conclude(), earned };
+  return { ...session.conclude(), earned, recordBytes };
 }
 
 test.each([
@@ -89,4 +91,8 @@ test('a broken rule stays the verdict if a later or a shrunk schedule floods', (
 test('events earn CPU time, also while the judge shrinks a counterexample', () => {
   expect(judge(() => 1_000, { schedules: 2 })).toMatchObject({ events: 2_000, earned: 2_000 });
   expect(judge(() => 1_000, { schedules: 2, wrongIn: 1 }).earned).toBeGreaterThan(2_000);
+});
+
+test('the sandbox hears how the records of each execution grow', () => {
+  expect(judge(() => 2_000, { schedules: 2 }).recordBytes).toEqual([400_000, 800_000, 400_000, 800_000]);
 });

@@ -29,7 +29,7 @@ export type JudgeRequest = {
   tellsTurns?: true;
   room?: Room;
 };
-/** For a folder kata's records of up to `recordsMib`: what the limits on memory gain. See processes/records-room.ts. */
+/** For the judge's records of up to `recordsMib`: what the limits on memory gain. See processes/records-room.ts. */
 export interface Room {
   recordsMib: number;
   heapMib: number;
@@ -50,7 +50,7 @@ export type ChildReply =
    * `suiteMs`: the CPU time so far in a folder kata's suite, which does not count against the submission's total.
    */
   | { kind: 'pulse'; events: number; suiteMs: number }
-  /** A folder kata's records have grown to this many MiB in one execution. Small ones are not reported. */
+  /** The judge's records have grown to this many MiB in one execution. Small ones are not reported. */
   | { kind: 'records'; mib: number }
   /** A folder kata's suite begins or ends a call. */
   | { kind: 'turn'; isSuites: boolean }

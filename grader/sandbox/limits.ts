@@ -17,7 +17,7 @@ export interface Limits {
   idleMs: number;
   /** MiB of resident memory above what the process held before the job. */
   memoryMib: number;
-  /** MiB for a folder kata's records of one execution, which are not the submission's memory: see records-room.ts. */
+  /** MiB for the judge's records of one execution, which are not the submission's memory: see records-room.ts. */
   recordsMib: number;
   /**
    * KiB of console output (1,024 UTF-16 units each) that a run keeps: half from the beginning, half from the end.

@@ -11,6 +11,8 @@ export interface Meter {
 
 /** The sandbox hears of this many events at a time. */
 export const eventsPerReport = 1_000;
+/** About what a kata records of an event. At any kata's ceiling on events, that stays within the budget for records. */
+export const eventBytes = 400;
 
 export function meterOf(program: Pick<Program, 'earn' | 'records'>, executionCeiling: number): Meter {
   let unreported = 0;
@@ -20,6 +22,7 @@ export function meterOf(program: Pick<Program, 'earn' | 'records'>, executionCei
     count() {
       if (++unreported === eventsPerReport) {
         program.earn?.(unreported);
+        program.records?.note(inExecution * eventBytes);
         unreported = 0;
       }
       return ++inExecution <= executionCeiling;

@@ -94,10 +94,10 @@ function turnTeller({ limits }: JudgeRequest, report: (progress: ChildReply) => 
  * and as much in a folder's kata, which copies every message. Elsewhere it saves little, and it comes out of the
  * submission's memory.
  */
-const isolateFor = ({ suite }: LoadedScript, { program, limits, room }: JudgeRequest): ivm.Isolate =>
-  program.kind === 'module' && !suite
-    ? new ivm.Isolate({ memoryLimit: limits.memoryMib })
-    : roomyIsolate(limits.memoryMib + (room?.heapMib ?? 0), 8, 48);
+function isolateFor({ suite }: LoadedScript, { program, limits, room }: JudgeRequest): ivm.Isolate {
+  const memoryLimit = limits.memoryMib + (room?.heapMib ?? 0);
+  return program.kind === 'module' && !suite ? new ivm.Isolate({ memoryLimit }) : roomyIsolate(memoryLimit, 8, 48);
+}
 
 /** A hardened realm with the submission in it: a module, or the transport to a hosted program. */
 export async function enterWith(

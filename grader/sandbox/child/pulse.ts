@@ -16,8 +16,8 @@ const recordsMibMin = 4;
 export interface Pulse {
   /** For the realm's entry function. */
   counter: ivm.Copy<SharedArrayBuffer>;
-  /** `check` for the realm of a folder kata, whose executions block the event loop from their start to their end. */
-  checker: ivm.Callback | undefined;
+  /** `check` for the realm, which may block the event loop for a whole execution. */
+  checker: ivm.Callback;
   /** Reports if any count has risen. A timer calls it too, so call it only while you block the event loop. */
   check(): void;
   stop(): void;
@@ -40,7 +40,7 @@ export function startPulse(report: (reply: ChildReply) => void, suite?: { totalM
   const timer = setInterval(check, pauseMs);
   return {
     counter: new ivm.ExternalCopy(buffer).copyInto({ release: true }),
-    checker: suite && new ivm.Callback(check),
+    checker: new ivm.Callback(check),
     check,
     stop: () => clearInterval(timer),
   };

@@ -1,7 +1,7 @@
 /**
- * A folder kata's records share the submission's heap, but are not its memory. So if a job runs out of memory beside
- * large records, the pool judges it again with room for them. That try keeps every message as text, whose size is known,
- * and holds the records to their budget.
+ * The judge's records of an execution share the submission's heap, but are not its memory. So if a job runs out of memory beside
+ * large records, the pool judges it again with room for them. In that try a folder kata keeps every message as text, whose
+ * size is known, and the parent holds the records to their budget.
  *
  * The first try does neither. Text costs CPU time, and it would count a string each time that it is sent, although
  * JavaScript shares it. So a job that fits into the submission's own memory never meets the budget.

@@ -132,7 +132,8 @@ export function openRealm(
     },
     earn(events) {
       if (pulse) pulse[pulsePlaces.events]! += events;
-      checkPulse?.();
+      // Only a folder kata blocks the pulse's timer, and the call would cost the others a change of threads.
+      if (suite.link) checkPulse?.();
     },
     records: { note: noteRecords, hasBudget: hasRoom },
   });

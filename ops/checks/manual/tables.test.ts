@@ -57,7 +57,7 @@ test('the manual states the limits that the judge enforces', () => {
   const total = seconds(totalCpuMsOf(defaultLimits, 0));
   expect(pairsOf('docs/reference/settings.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
-    "a folder kata's records of one execution": `${recordsMib} MiB more`,
+    "the judge's records of one execution": `${recordsMib} MiB more`,
     events: `${grouped(usualCeiling)}, or ${grouped(raftSuite.ceiling)} in Raft's election; a tenth of that in one execution`,
     'CPU time in one execution': `${seconds(cpuMs)}, which start again every ${grouped(eventsPerReport)} events`,
     'CPU time in total': `${total}, plus 1 s per ${grouped(eventsPerCpuSecond)} events. Events earn at most ${seconds(earnedMsMax)}`,
