@@ -72,7 +72,8 @@ class RemoteLife(AsyncLife):
     def on_invoke(self, number: int, name: str, text: str) -> Frame:
         if name == self.RECEIVER and not identity.doubted:
             sender, message = scan(text, 0)[0]
-            receive = getattr(self.instance, name)
+            # The event's own text is a new object each time, which CPython's cache of methods would miss.
+            receive = getattr(self.instance, self.RECEIVER)
             if not callable(receive):
                 refuse_hidden(type(self.instance).__name__, self.instance, name)
             if (result := receive(sender, message)) is not None:
@@ -103,8 +104,12 @@ class RemoteLife(AsyncLife):
             self.handler = tasks.start(self.loop, self.finish(number, export, function, given))
         else:
             # Within the loop, even a constructor can create tasks.
-            self.loop.ready.append((lambda _: self.keep(number, export, function(*given)), None))
+            self.invoke_soon(number, export, function, given)
         return self.report()
+
+    def invoke_soon(self, number: int, export: Export, function: Callable[..., object], given: list[object]) -> None:
+        """Within `on_invoke`, this lambda would make every event allocate a cell for each of its variables."""
+        self.loop.ready.append((lambda _: self.keep(number, export, function(*given)), None))
 
     def on_resolved(self, number: int, text: str) -> Frame:
         self.pending.pop(number)[0]._settle(text)
