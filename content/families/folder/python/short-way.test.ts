@@ -105,19 +105,37 @@ test.each(['True', '-1', '255', '256', '0.5', '"0"', 'None'])(
 );
 
 test.each([
-  ['returns something', 'def receive(self, sender, message): return 5', 'passed'],
-  ['replaces itself', 'def receive(self, sender, message): self.receive = lambda *_: 1 / 0', 'ZeroDivisionError'],
-  ['hides itself', 'def receive(self, sender, message): self.receive = 5', 'hides its receive() method'],
-  ['deletes itself', 'def receive(self, sender, message): del Node.receive', "no attribute 'receive'"],
-  ['is async', 'async def receive(self, sender, message): pass', 'receive() returned a coroutine'],
-  ['yields', 'def receive(self, sender, message): yield', 'receive() returned a generator'],
-  ['lacks a parameter', 'def receive(self, message): pass', 'takes 2 positional arguments but 3 were given'],
-  ['raises', 'def receive(self, sender, message): message["b"]', 'KeyError'],
-  ['never stops calling itself', 'def receive(self, *given): self.receive(*given)', 'RecursionError'],
-])('both ways give the same verdict if receive %s', async (_, receive, words) => {
-  const source = node('env.send(env.id, {"a": 1}); env.send(env.id, [2])', receive);
-  const short = await grade(source);
-  expect(JSON.stringify(short)).toContain(words);
-  // An `is` that may compare numbers leads to the general way.
-  expect(short).toEqual(await grade(`${source}\nlambda one, other: one is other`));
+  ['replaces itself', 'def NAME(self, one, other): self.NAME = lambda *_: 1 / 0', 'ZeroDivisionError'],
+  ['hides itself', 'def NAME(self, one, other): self.NAME = 5', 'hides its NAME() method'],
+  ['deletes itself', 'def NAME(self, one, other): del Node.NAME', "no attribute 'NAME'"],
+  ['is async', 'async def NAME(self, one, other): pass', 'NAME() returned a coroutine'],
+  ['yields', 'def NAME(self, one, other): yield', 'NAME() returned a generator'],
+  ['lacks a parameter', 'def NAME(self, one): pass', 'takes 2 positional arguments but 3 were given'],
+  ['never stops calling itself', 'def NAME(self, *given): self.NAME(*given)', 'RecursionError'],
+])('receive fails as an operation does if it %s', async (_, method, words) => {
+  async function crash(name: string, other: string) {
+    const verdict = await grade(`class Node:
+    def __init__(self, env): env.send(env.id, {}); env.send(env.id, {})
+    def ${other}(self, one, other): pass
+    ${method.replaceAll('NAME', name)}
+`);
+    return verdict.kind === 'crashed' && { error: verdict.error.replaceAll(name, 'NAME'), line: verdict.line };
+  }
+  const short = await crash('receive', 'play');
+  expect(short).toMatchObject({ error: expect.stringContaining(words) });
+  expect(short).toEqual(await crash('play', 'receive'));
+});
+
+test('receive may return something', async () => {
+  const source = node('env.send(env.id, {})', 'def receive(self, sender, message): return 5');
+  expect(await grade(source)).toMatchObject({ kind: 'passed' });
+});
+
+test('a program that may compare numbers with `is` gets equal numbers as other objects', async () => {
+  const sent = '{"a": 7, "b": [7, {"c": 7}], "others": [0, 256, 257, -1, 2**70, 7.0, True, "7"]}';
+  const receive = `def receive(self, sender, message):
+        assert repr(message) == repr(${sent}), message
+        one, (two, inner) = message["a"], message["b"]
+        assert one is not two and two is not inner["c"]`;
+  expect(await grade(node(`env.send(env.id, ${sent})`, receive))).toMatchObject({ kind: 'passed' });
 });

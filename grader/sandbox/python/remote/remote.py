@@ -16,7 +16,7 @@ from remote_calls import Callback
 from remote_exports import Export, exports_of
 from remote_fields import Fields
 from remote_proxies import Proxies
-from remote_values import Reader, Values, parsed, scan
+from remote_values import Reader, Values, parsed, scan, scan_copying
 from tasks import CancelledError, Future, Task
 from unawaited import unawaited_calls
 from wire import DONE, Frame, call
@@ -70,8 +70,8 @@ class RemoteLife(AsyncLife):
         self.failure: Frame | None = None
 
     def on_invoke(self, number: int, name: str, text: str) -> Frame:
-        if name == self.RECEIVER and not identity.doubted:
-            sender, message = scan(text, 0)[0]
+        if name == self.RECEIVER:
+            sender, message = (scan_copying if identity.doubted else scan)(text, 0)[0]
             # The event's own text is a new object each time, which CPython's cache of methods would miss.
             receive = getattr(self.instance, self.RECEIVER)
             if not callable(receive):

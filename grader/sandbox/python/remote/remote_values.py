@@ -9,7 +9,6 @@ from types import ModuleType
 from typing import Any, Literal, Union, get_args, get_origin
 
 import identity
-import wire
 from missing import lacking
 from remote_records import compiled_reader, compiled_writers
 from values import foreign
@@ -19,6 +18,7 @@ type Reader = Callable[[Any], Any] | None
 
 # `json.loads` and `json.dumps` spend most of their time on the way to the scanner and the encoder.
 scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
+scan_copying = make_scanner(JSONDecoder(parse_int=identity.parsed_copy))  # pyright: ignore[reportArgumentType]
 
 
 def parsed(text: str, read: Reader = None) -> Any:
@@ -28,9 +28,7 @@ def parsed(text: str, read: Reader = None) -> Any:
     elif text[0] == '"' and "\\" not in text:
         value = text[1:-1]
     else:
-        value = scan(text, 0)[0]
-    if identity.doubted:
-        value = identity.copied(value, wire.life)
+        value = (scan_copying if identity.doubted else scan)(text, 0)[0]
     return value if read is None else read(value)
 
 

@@ -16,6 +16,7 @@ _CACHED = range(257)
 _COPIES = 31
 """They take turns, so two equal numbers are seldom one object."""
 _copies = [[copy_of_int(number) for _ in range(_COPIES)] for number in _CACHED]
+_copies_by_digits = {str(number): _copies[number] for number in _CACHED}
 
 _ADVICE = "Compare with == here, not with “is”. The values were equal, but they were two objects."
 
@@ -62,16 +63,24 @@ def remarks() -> list[tuple[str, int]]:
 
 
 def with_copied_numbers(handler: Callable[..., Frame]) -> Callable[..., Frame]:
-    return lambda life, *values: handler(life, *[copied(value, life) for value in values])
+    return lambda life, *values: handler(life, *[one if type(one) is str else copied(one, life) for one in values])
 
 
 def copied(value: Any, life: Any) -> object:
     if type(value) is list:
         return [copied(item, life) for item in value]
-    if type(value) is dict:
-        return {name: copied(member, life) for name, member in value.items()}
     if type(value) is not int or value not in _CACHED:
         return value
     # Each life counts for itself, so that it behaves the same when it is replayed alone.
     life.numbers_copied = turn = life.numbers_copied + 1
     return _copies[value][turn % _COPIES]
+
+
+def parsed_copy(digits: str) -> int:
+    """The same for a scanner of JSON, which spares its result a walk."""
+    copies = _copies_by_digits.get(digits)
+    if copies is None:
+        return int(digits)
+    life = wire.life
+    life.numbers_copied = turn = life.numbers_copied + 1
+    return copies[turn % _COPIES]
