@@ -66,6 +66,10 @@ def _arguments(given: Iterable[object]) -> list[str | int]:
             arguments.append(encode_basestring_ascii(one))
         elif type(one) is int:
             arguments.append(DIGITS[one] if 0 <= one < len(DIGITS) else f"{one}")
+        elif one is None:
+            arguments.append("null")
+        elif type(one) is dict:
+            arguments.append(wire.life.VALUES.encoded(one))
         else:
             arguments.append(_id_of(one) if type(one) is Callback else wire.life.VALUES.json_of(one))
     return arguments

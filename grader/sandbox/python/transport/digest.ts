@@ -7,6 +7,8 @@ export function mixed(state: number, word: number): number {
   return product ^ (product >>> 15);
 }
 
+/** write-frame.ts says why. */
+const { charCodeAt } = String.prototype;
 const float = new Float64Array(1);
 const halves = new Int32Array(float.buffer);
 const tags = { number: 1, text: 2, list: 3, foreign: 4, null: 5, true: 6, false: 7 };
@@ -24,7 +26,7 @@ export function digest(value: Value, state: number): number {
   const { length } = value;
   if (typeof value === 'string') {
     state = mixed(mixed(state, tags.text), length);
-    for (let index = 0; index < length; index++) state = mixed(state, value.charCodeAt(index));
+    for (let index = 0; index < length; index++) state = mixed(state, charCodeAt.call(value, index));
     return state;
   }
   state = mixed(mixed(state, tags.list), length);
