@@ -20,12 +20,13 @@ export function meterOf(program: Pick<Program, 'earn' | 'records'>, executionCei
   return {
     begin: () => void (inExecution = 0),
     count() {
+      inExecution++;
       if (++unreported === eventsPerReport) {
         program.earn?.(unreported);
         program.records?.note(inExecution * eventBytes);
         unreported = 0;
       }
-      return ++inExecution <= executionCeiling;
+      return inExecution <= executionCeiling;
     },
     records: program.records,
   };
