@@ -72,6 +72,9 @@ export const warmLimits = (limits: Limits): Limits & { pauseMs: number } => ({
   pauseMs: 20,
 });
 
+/** The stack that JavaScript gets on a sandbox process's main thread. It is V8's default on most processors. */
+export const stackKib = 984;
+
 /** Submissions after which a warm isolate retires. */
 export const submissionsPerIsolate = 20;
 

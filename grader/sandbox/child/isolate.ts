@@ -13,7 +13,7 @@ import { driveRealm } from './drive-realm.ts';
 import { hostProgram } from './host-program.ts';
 import { type Pulse, startPulse } from './pulse.ts';
 import { describeThrownOut } from './thrown-out.ts';
-import { roomyIsolate } from './v8-flags.ts';
+import { hostingIsolate, roomyIsolate } from './v8-flags.ts';
 
 export interface LoadedScript {
   code: string;
@@ -59,7 +59,7 @@ export async function judgeInIsolate(
   request: JudgeRequest,
   report: (progress: ChildReply) => void,
 ): Promise<Outcome> {
-  const isolate = isolateFor(script, request);
+  const isolate = await isolateFor(script, request);
   const suite = script.suite && openSuiteIsolate(script.suite, request.tellsTurns && turnTeller(request, report));
   const pulse = startPulse(report, suite?.allowance);
   try {
@@ -94,9 +94,10 @@ function turnTeller({ limits }: JudgeRequest, report: (progress: ChildReply) => 
  * and as much in a folder's kata, which copies every message. Elsewhere it saves little, and it comes out of the
  * submission's memory.
  */
-function isolateFor({ suite }: LoadedScript, { program, limits, room }: JudgeRequest): ivm.Isolate {
+async function isolateFor({ suite }: LoadedScript, { program, limits, room }: JudgeRequest): Promise<ivm.Isolate> {
   const memoryLimit = limits.memoryMib + (room?.heapMib ?? 0);
-  return program.kind === 'module' && !suite ? new ivm.Isolate({ memoryLimit }) : roomyIsolate(memoryLimit, 8, 48);
+  if (program.kind !== 'module') return hostingIsolate(memoryLimit, 8, 48);
+  return suite ? roomyIsolate(memoryLimit, 8, 48) : new ivm.Isolate({ memoryLimit });
 }
 
 /** A hardened realm with the submission in it: a module, or the transport to a hosted program. */

@@ -1,6 +1,7 @@
+import { setFlagsFromString } from 'node:v8';
 import ivm from 'isolated-vm';
-import { expect, test } from 'vitest';
-import { protectorsHold, roomyIsolate } from './v8-flags.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { hostingIsolate, protectorsHold, roomyIsolate } from './v8-flags.ts';
 
 /**
  * MiB that an isolate of 64 may hold in addition. V8 counts the nursery three times: two halves, and young large
@@ -16,6 +17,36 @@ test('one isolate’s large nursery does not change later isolates', () => {
   const usual = youngMib(new ivm.Isolate({ memoryLimit: 64 }));
   expect(youngMib(roomyIsolate(64, 16))).toBe(3 * 16);
   expect(youngMib(new ivm.Isolate({ memoryLimit: 64 }))).toBe(usual);
+});
+
+/** How deep a recursion gets on the main thread, and on one of isolated-vm's. */
+async function depthsIn(isolate: ivm.Isolate): Promise<number[]> {
+  const context = isolate.createContextSync();
+  const dive = '{ let depth = 0; const dive = () => dive(depth++); try { dive(); } catch {} depth; }';
+  const depths = [context.evalSync(dive) as number, (await context.eval(dive)) as number];
+  isolate.dispose();
+  return depths;
+}
+
+test('a hosting isolate, and any later one, ends an endless recursion where others do', async () => {
+  const usual = await depthsIn(new ivm.Isolate());
+  const alike = usual.map((depth) => expect.toSatisfy((found: number) => found > depth / 2 && found < depth * 2));
+  expect(await depthsIn(await hostingIsolate(64, 16, 0))).toEqual(alike);
+  expect(await depthsIn(new ivm.Isolate())).toEqual(alike);
+});
+
+test('a hosting isolate’s optimiser inlines a built-in function on isolated-vm’s threads', async () => {
+  const isolate = await hostingIsolate(64, 16, 0);
+  onTestFinished(() => isolate.dispose());
+  setFlagsFromString('--allow-natives-syntax');
+  onTestFinished(() => setFlagsFromString('--no-allow-natives-syntax'));
+  // Only the inlined function expects numbers, and so loses its optimised code over a text.
+  const tiers = `const square = (number) => Math.imul(number, number);
+    %PrepareFunctionForOptimization(square); square(2); %OptimizeFunctionOnNextCall(square); square(2);
+    const before = %ActiveTierIsTurbofan(square);
+    square('2');
+    [before, %ActiveTierIsTurbofan(square)].join();`;
+  expect(await isolate.createContextSync().eval(tiers)).toBe('true,false');
 });
 
 test('checking V8’s protectors does not expose its native functions to a program', () => {

@@ -1,19 +1,48 @@
 /**
- * Two things that V8 offers only through flags. Flags apply to the whole process, so each is set for one synchronous
- * call.
+ * Things that V8 offers only through flags. Flags apply to the whole process, so each is set for one step in which no
+ * submission runs.
  */
 import { setFlagsFromString } from 'node:v8';
 import ivm from 'isolated-vm';
 import { mismatch } from '#contract/installation/insides.ts';
+import { stackKib } from '../limits.ts';
+
+const heapSizes = (nurseryMib: number, oldMib: number): string =>
+  `--min-semi-space-size=${nurseryMib} --max-semi-space-size=${nurseryMib} --initial-old-space-size=${oldMib}`;
 
 /**
  * An isolate that collects garbage less often. Its nursery takes twice `nurseryMib` of the process's memory. Its first
  * full collection waits for `oldMib`, where 0 leaves that to V8.
  */
 export function roomyIsolate(memoryLimit: number, nurseryMib: number, oldMib = 0): ivm.Isolate {
-  const sizes = (nursery: number, old: number): string =>
-    `--min-semi-space-size=${nursery} --max-semi-space-size=${nursery} --initial-old-space-size=${old}`;
-  return withFlags(sizes(nurseryMib, oldMib), sizes(0, 0), () => new ivm.Isolate({ memoryLimit }));
+  return withFlags(heapSizes(nurseryMib, oldMib), heapSizes(0, 0), () => new ivm.Isolate({ memoryLimit }));
+}
+
+/** Just under 2 GiB, beyond which V8's arithmetic overflows. */
+const widestStackKib = 2_000_000;
+
+/** It runs only the line below, and no submission can reach it. */
+let creator: ivm.Context | undefined;
+
+/**
+ * A roomy isolate for Python or Go, in which V8's optimiser does its whole work. That saves 3 % to 7 % of a verdict.
+ *
+ * The optimiser keeps the stack limit of the thread that created the isolate, and inlines almost no call while its stack
+ * is below that. isolated-vm's threads all lie far below the main one. So one of them creates this isolate, with a limit
+ * below the others too. Running code gets its thread's own limit, because isolated-vm then discards the creator's.
+ *
+ * The optimiser is left without its check for deep recursion, so this isolate must never run a learner's JavaScript.
+ */
+export async function hostingIsolate(memoryLimit: number, nurseryMib: number, oldMib: number): Promise<ivm.Isolate> {
+  // There, an idle isolate that collected its garbage meanwhile would keep the wide limit.
+  if (process.platform === 'win32') return roomyIsolate(memoryLimit, nurseryMib, oldMib);
+  creator ??= new ivm.Isolate({ memoryLimit: 8 }).createContextSync();
+  setFlagsFromString(`${heapSizes(nurseryMib, oldMib)} --stack-size=${widestStackKib}`);
+  try {
+    return (await creator.evalClosure('return new $0.Isolate({ memoryLimit: $1 })', [ivm, memoryLimit])) as ivm.Isolate;
+  } finally {
+    setFlagsFromString(`${heapSizes(0, 0)} --stack-size=${stackKib}`);
+  }
 }
 
 /**

@@ -11,7 +11,7 @@ import { sandboxCode } from '../confine/code-paths.ts';
 import { keepLastWords } from '../confine/last-words.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
 import { endsWithParent } from '../confine/steps.ts';
-import type { Limits } from '../limits.ts';
+import { type Limits, stackKib } from '../limits.ts';
 import type { Exhausted, Outcome } from '../outcome.ts';
 import { cutShort, type Settled } from './cut-short.ts';
 import { diedOfMemory } from './died-of-memory.ts';
@@ -190,6 +190,8 @@ async function startChild(): Promise<Confined> {
     '--no-node-snapshot',
     '--no-warnings',
     ...v8Flags,
+    // child/v8-flags.ts changes this for a moment, and cannot ask V8 what it was.
+    `--stack-size=${stackKib}`,
     '--permission',
     '--allow-addons',
     // A new thread could load native code again, so threads are allowed only if one has to watch the parent.
