@@ -85,10 +85,10 @@ export class RecordedLife {
       interpreter.enter(this.#life, event, (call) => {
         different ||= nth === end || digest(call, this.key) !== this.#digests[nth];
         // The judge or the record stopped at the last recorded call, unless that was `done`.
-        if (different || nth === end - 1) throw replayed;
+        if (different || (nth === end - 1 && call[0] !== 'done')) throw replayed;
         return this.#answers[nth++];
       });
-      return true;
+      return nth < end;
     } catch {
       return different;
     }
