@@ -27,6 +27,7 @@ func Serve(create func(*Env) Receiver) {
 	Operation("Node", func(given Arguments) {
 		env := &Env{}
 		given.Into(&env.given)
+		runtime.DojoShareMemory(len(env.given.Peers) + 1)
 		if node = create(env); node == nil {
 			panic("NewNode returned nil instead of a node")
 		}

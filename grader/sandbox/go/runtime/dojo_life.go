@@ -30,6 +30,16 @@ func DojoStart(seed uint64, epochNanos int64) {
 	doInit(dojoDeferred)
 }
 
+// A job has room for this many lives that each let 4 MiB of garbage pile up, as Go does.
+const dojoRoomyLivesMax = 8
+
+// DojoShareMemory takes the number of lives that run side by side. The more they are, the sooner each collects its garbage.
+func DojoShareMemory(lives int) {
+	if lives > dojoRoomyLivesMax {
+		setGCPercent(int32(100 * dojoRoomyLivesMax / lives))
+	}
+}
+
 // dojoDefer keeps the learner's initialisers out of the snapshot. Otherwise a package variable that is seeded with the
 // time would be the same on every node.
 func dojoDefer(task *initTask) bool {
