@@ -176,7 +176,7 @@ const v8Flags = [
   '--no-concurrent-sparkplug',
   '--single-threaded-gc',
   // Each Go program is compiled anew, and only its hottest functions repay a quick optimisation: 5 % of its verdict.
-  '--wasm-tiering-budget=100000000',
+  '--wasm-tiering-budget=300000000',
   '--no-wasm-inlining',
   '--no-wasm-loop-peeling',
   '--no-wasm-loop-unrolling',
