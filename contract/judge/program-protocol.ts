@@ -73,6 +73,8 @@ export interface Transport {
    * `onProgress` grants the search the CPU time of another execution.
    */
   findSharing(onProgress: () => void): string | undefined;
+  /** The memory that it keeps for `findSharing`, which is not the program's. */
+  recordedBytes?(): number;
 }
 
 /** The default export of a kata's `facade/index.ts`, made by `defineFacade`. */

@@ -101,7 +101,7 @@ export function openRealm(
   };
 
   const noteRecords = (bytes: number): void => {
-    const mib = Math.floor(bytes / 2 ** 20);
+    const mib = Math.floor((bytes + (transport?.recordedBytes?.() ?? 0)) / 2 ** 20);
     if (!pulse || mib <= pulse[pulsePlaces.recordsMib]!) return;
     pulse[pulsePlaces.recordsMib] = mib;
     checkPulse?.();

@@ -83,6 +83,7 @@ const openTransport: OpenTransport = ({ module, image, source, own, limits }) =>
     },
     sampleStack: () => interpreter.sampleStack(),
     collapse: () => interpreter.collapse(),
+    recordedBytes: () => replays.bytes,
     findSharing(onProgress) {
       if (limits.isolatedReplays === 0) return undefined;
       // Loading again is cheaper than keeping a copy of the memory, whose size makes V8 collect garbage more often.

@@ -25,6 +25,8 @@ export class RecordedLife {
   /** Parallel arrays, by call. A call is only compared, so its digest serves, however long its texts are. */
   #digests: number[] = [];
   #answers: (Value | undefined)[] = [];
+  /** A node may load one saved state again and again. */
+  #lastText: string | undefined;
 
   /** The record ends with the event or answer that takes it beyond `bytesMax`. `onGrowth` may call `forget`. */
   constructor(life: number, key: number, bytesMax: number, onGrowth: (bytes: number) => void) {
@@ -47,8 +49,11 @@ export class RecordedLife {
       this.#callCounts[turn]! += 1;
       this.#digests.push(digest(call, this.key));
       const nth = this.#answers.push(undefined) - 1;
-      const answer = (this.#answers[nth] = listener(call));
-      this.#grow(bytesPer.call + (answer === undefined ? 0 : bytesIn(answer)));
+      const answer = listener(call);
+      const isRepeat = typeof answer === 'string' && answer === this.#lastText;
+      if (typeof answer === 'string' && !isRepeat) this.#lastText = answer;
+      this.#answers[nth] = isRepeat ? this.#lastText : answer;
+      this.#grow(bytesPer.call + (answer === undefined || isRepeat ? 0 : bytesIn(answer)));
       return answer;
     };
   }
@@ -59,6 +64,7 @@ export class RecordedLife {
     this.#callCounts = [];
     this.#digests = [];
     this.#answers = [];
+    this.#lastText = undefined;
     this.bytes = 0;
     this.#bytesMax = -1;
   }

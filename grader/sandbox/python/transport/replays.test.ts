@@ -87,6 +87,15 @@ test('long events stay within the budget, and the lives that remain are replayed
   expect({ differs, turns }).toEqual({ differs: false, turns: 10 * lives });
 });
 
+test('a saved state that a life loads again and again takes its room once', () => {
+  const replays = new Replays(20);
+  replays.begin(1);
+  const hear = replays.open(0, 1)(['start'], () => longest);
+  for (let left = 100; left > 0; left--) hear(['ask', 'disk', 'load']);
+  expect(replays.bytes).toBeGreaterThan(2 * longest.length);
+  expect(replays.bytes).toBeLessThan(3 * longest.length);
+});
+
 test('a life that would take all the room is replayed in part', () => {
   const { differs, turns, units } = replay([{ nodes: 1, turns: 200, hears: () => longest }]);
   expect({ differs, turns }).toEqual({ differs: false, turns: 24 });
@@ -96,7 +105,7 @@ test('a life that would take all the room is replayed in part', () => {
 test.each<[string, Plan['hears']]>([
   ['before they share', () => longest],
   ['to another life', (nth) => (nth === 0 ? longest : '')],
-])('lives do not escape by sending long messages %s', (_, hears) => {
+])('lives do not escape by sending 20 of the longest messages %s', (_, hears) => {
   const plans = times(100, { nodes: 3, turns: 20, hears, shares: (nth, turn) => nth > 0 && turn === 19 });
   for (const seed of seeds) expect(replay(plans, seed).differs).toBe(true);
 });

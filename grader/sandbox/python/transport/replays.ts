@@ -15,7 +15,7 @@ import { RecordedLife } from './recorded-life.ts';
 /** Returns the listener to use for one of a life's events. */
 export type Recorder = (event: Frame, listener: Listener) => Listener;
 
-/** The records lie in the job's memory, so together they stay within this. */
+/** Together the records stay within this, which is a small part of the judge's budget for records. */
 export const recordedBytesMax = 24 * 2 ** 20;
 /** Making room sorts all lives, so it makes enough to last. */
 const trimmedBytesMax = recordedBytesMax - 2 * 2 ** 20;
@@ -24,7 +24,7 @@ const trimmedBytesMax = recordedBytesMax - 2 * 2 ** 20;
 const executionsPerSizeMin = 3;
 
 interface Execution {
-  /** The first life tells it. */
+  /** Known once the execution's first life has begun. */
   clusterSize?: number;
   /** From 0 to 1. It decides whether the execution is recorded. */
   draw: number;
@@ -52,6 +52,10 @@ export class Replays {
     this.#overall = new Reservoir(count);
   }
 
+  get bytes(): number {
+    return Math.min(this.#bytes, recordedBytesMax);
+  }
+
   /** Another execution begins. */
   begin(seed: number): void {
     const draw = (Math.imul(seed ^ ++this.#executions, 0x9e3779b1) >>> 0) / 2 ** 32;
@@ -69,7 +73,7 @@ export class Replays {
     }
     if (!this.#isRecording) return notRecording;
     const key = mixed(mixed(execution.draw * 2 ** 32, life), 0);
-    // No life may push all others out.
+    // No life may push all others out. So a life can outlast its record by long messages, as it can by many events.
     const recorded = new RecordedLife(life, key, recordedBytesMax / 2, (bytes) => {
       if ((this.#bytes += bytes) > recordedBytesMax) this.#makeRoom();
     });
@@ -99,8 +103,8 @@ export class Replays {
   }
 
   /**
-   * Drops random lives, from the size of cluster that holds the most. If records were cut short instead, or the largest
-   * were dropped, a program could escape the check with a few long messages.
+   * Drops random lives, from the size of cluster that holds the most. If all records were cut short instead, or the
+   * largest were dropped, a single long message would let a life escape the check.
    */
   #makeRoom(): void {
     const kept = new Set([this.#overall, ...this.#bySize.values()].flatMap((reservoir) => reservoir.kept));
