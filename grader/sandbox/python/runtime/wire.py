@@ -19,8 +19,9 @@ _HEARD, _UNREADABLE = 0, 1
 inbox = bytearray(1 << 20)
 
 _CALLS_MAX = 500
-_WAITING_TEXT_MAX = 2_000
-"""A longer message does not wait. Many would fill the learner's heap, and be more than the judge reads at once."""
+_LONG_TEXT_MIN = 2_000
+_WAITING_TEXT_MAX = 800_000
+"""More would fill the learner's heap, and might be more than the judge reads at once."""
 
 life: Any = None
 """The life whose event is running."""
@@ -39,8 +40,12 @@ def call(frame: Frame) -> None:
         calls.append(("line", current_line()))
     calls.append(frame)
     last = frame[-1]
-    if len(calls) > _CALLS_MAX or (type(last) is str and len(last) > _WAITING_TEXT_MAX):
+    if len(calls) > _CALLS_MAX or (type(last) is str and len(last) >= _LONG_TEXT_MIN and _has_much_text()):
         flush()
+
+
+def _has_much_text() -> bool:
+    return sum(len(frame[-1]) for frame in calls if type(frame[-1]) is str) > _WAITING_TEXT_MAX
 
 
 def ask(frame: Frame) -> Any:
