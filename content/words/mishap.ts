@@ -15,7 +15,7 @@ export function mishapWords(verdict: Mishap): [label: string, rest: string] {
     case 'exhausted': {
       const { tooManyEvents, resource, limit } = verdict;
       if (tooManyEvents) return ['Stopped', `: too many events. ${explainTooManyEvents(tooManyEvents)}`];
-      if (verdict.records) return ['Stopped', `: too much sent. ${explainRecords(limit)}`];
+      if (verdict.records) return ['Stopped', `: too much to record. ${explainRecords(limit)}`];
       return ['Stopped', `: ${exhaustion(resource, limit)}${resource === 'time' ? timeAdvice(verdict) : ''}`];
     }
     case 'rejected': {

@@ -44,4 +44,6 @@ export type OnSuiteReport = (report: SuiteReport) => void;
 export interface MemoryUse {
   peakMib: number;
   limitMib: number;
+  /** Set if the verdict needed extra room for the judge's records. Its peak may then exceed its limit. */
+  records?: MemoryUse | undefined;
 }

@@ -29,11 +29,9 @@ export type JudgeRequest = {
   tellsTurns?: true;
   room?: Room;
 };
-/** For the judge's records of up to `recordsMib`: what the limits on memory gain. See processes/records-room.ts. */
+/** What the isolate's heap gains for the judge's records: see processes/records-room.ts. */
 export interface Room {
-  recordsMib: number;
   heapMib: number;
-  residentMib: number;
 }
 /** Asks which function never returned in a job that has already run out of time. */
 type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };

@@ -36,7 +36,7 @@ export const exhaustedHeadings: Record<Extract<Verdict, { kind: 'exhausted' }>['
 export function headingOf(outcome: Verdict | RunReport): string {
   if (outcome.kind === 'exhausted') {
     if (outcome.tooManyEvents) return 'Too many events';
-    return outcome.records ? 'Sent too much' : exhaustedHeadings[outcome.resource];
+    return outcome.records ? 'Too much to record' : exhaustedHeadings[outcome.resource];
   }
   const shown = shownOutcome(outcome);
   return shown === 'ran' ? 'Ran' : signOf(shown, headwayOf(outcome)).word;

@@ -99,6 +99,33 @@ describe('JavaScript', () => {
     });
   });
 
+  test('a wrong program whose data is in its keys gets its rule’s verdict', async () => {
+    const receive = `const hops = Object.values(message)[0];
+      if (hops < 900) env.send(from, { [String(hops).padEnd(9_000)]: hops + 1, ...wide(hops) });`;
+    const source = `${node({ start: 'env.send(env.id, { a: 0 });', receive, answer: 1 })}
+      const wide = (hops) => Object.fromEntries(entries(25).map(({ index }) => [(hops + '.' + index).padEnd(9_000), 0]));`;
+    const verdict = await grade(source, judges.large);
+    expect(verdict).toMatchObject(brokeItsRule);
+    expect(verdict).not.toHaveProperty('remarks');
+  });
+
+  test.each([
+    [800, { kind: 'passed' }],
+    [3_000, overBudget(128)],
+  ])('dead timers are records too, at %i per event', async (timers, expected) => {
+    const receive = `for (let one = 0; one < ${timers}; one++) env.clearTimer(env.setTimer(60_000, entries));
+      env.send(from, 0);`;
+    expect(await grade(node({ start: 'env.send(env.id, 0);', receive }))).toMatchObject(expected);
+  });
+
+  test('a solution’s measured memory says how large its records are', async () => {
+    const source = node({
+      start: 'for (let one = 0; one < 500; one++) env.send(env.id, String(one).padEnd(200_000));',
+    });
+    const memory = await judges.small.measureMemory({ ...request('javascript', source), schedules: 1 });
+    expect(memory).toMatchObject({ limitMib: 96, records: { peakMib: expect.closeTo(92, -1), limitMib: 128 } });
+  });
+
   test('a string that is sent often counts once, as it always has', async () => {
     const start = `const text = 'x'.repeat(9_000); for (let one = 0; one < 20_000; one++) env.send(env.id, text);`;
     expect(await grade(node({ start }))).toMatchObject({ kind: 'passed' });
@@ -107,8 +134,12 @@ describe('JavaScript', () => {
   test.each([
     ['no records', ''],
     ['small records', `for (let one = 0; one < 40; one++) env.send(env.id, String(one).padEnd(200_000));`],
+    [
+      'records of 30 MiB',
+      `const text = 'x'.repeat(200_000); for (let one = 0; one < 160; one++) env.send(env.id, text);`,
+    ],
   ])('a program with %s still runs out of its own memory', async (_, sends) => {
-    const verdict = await grade(node({ start: `${sends} this.own = mebibytes(150);` }));
+    const verdict = await grade(node({ start: `${sends} this.own = mebibytes(220);` }));
     expect(verdict).toMatchObject({
       kind: 'exhausted',
       resource: 'memory',

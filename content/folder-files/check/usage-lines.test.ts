@@ -12,6 +12,7 @@ interface Figures {
   /** Of its verdicts, in order. The last repeats. */
   cpuMs: number[];
   peakMib?: number;
+  recordsMib?: number;
   fails?: true;
 }
 
@@ -28,8 +29,9 @@ async function checked(figures: Record<string, Figures>, seeds = 3) {
       };
     },
     async measureMemory({ source }) {
-      const { peakMib } = figures[source]!;
-      return peakMib === undefined ? undefined : { peakMib, limitMib: 256 };
+      const { peakMib, recordsMib } = figures[source]!;
+      const records = recordsMib === undefined ? undefined : { peakMib: recordsMib, limitMib: 256 };
+      return peakMib === undefined ? undefined : { peakMib, limitMib: 256, records };
     },
   };
   const report = await checkKata({ ...counter, solutions, mutants: [] }, judge, { seeds });
@@ -85,6 +87,16 @@ test('the check warns of each solution that takes three quarters of the memory, 
   expect(await checked(figures)).toMatchObject({
     outcome: 'fit',
     notes: ['Memory is tight: log.py peaks at 192 of the 256 MiB allowed.', expect.stringContaining('may run out')],
+  });
+});
+
+test('the check warns of a solution that fits only with room for the judge’s records', async () => {
+  expect(await checked({ 'log.py': { cpuMs: [900], peakMib: 560, recordsMib: 239 } })).toMatchObject({
+    details: ['A verdict takes 0.9 s of CPU time, and its memory peaks at 560 MiB, with the judge’s records.'],
+    notes: [
+      'Memory is tight: log.py needs extra room for the judge’s records, which take 239 of the 256 MiB allowed.',
+      expect.stringContaining('may run out'),
+    ],
   });
 });
 

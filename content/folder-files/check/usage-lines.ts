@@ -26,8 +26,10 @@ const shareOfLimit = ({ peakMib, limitMib }: MemoryUse): string =>
 const busyCores = (cpuMs: number): number => (usualClass.learners * cpuMs) / usualClass.submitsEveryMs;
 
 export function usageSentence({ cpuMs, memory }: VerdictUsage): string {
-  const peak = memory ? `, and its memory peaks at ${shareOfLimit(memory)}` : '';
-  return `A verdict takes ${seconds(cpuMs)} of CPU time${peak}.`;
+  const time = `A verdict takes ${seconds(cpuMs)} of CPU time`;
+  if (!memory) return `${time}.`;
+  const peak = memory.records ? `${Math.round(memory.peakMib)} MiB, with the judge’s records` : shareOfLimit(memory);
+  return `${time}, and its memory peaks at ${peak}.`;
 }
 
 interface MeasuredSolution extends VerdictUsage {
@@ -65,8 +67,10 @@ function cpuNotes(solutions: readonly MeasuredSolution[]): ReportLine[] {
 }
 
 function memoryNotes({ file, memory }: MeasuredSolution): ReportLine[] {
-  if (!memory || memory.peakMib < warningMemoryShare * memory.limitMib) return [];
-  const text = `Memory is tight: ${file} peaks at ${shareOfLimit(memory)}.`;
+  if (!memory || (!memory.records && memory.peakMib < warningMemoryShare * memory.limitMib)) return [];
+  const text = memory.records
+    ? `Memory is tight: ${file} needs extra room for the judge’s records, which take ${shareOfLimit(memory.records)}.`
+    : `Memory is tight: ${file} peaks at ${shareOfLimit(memory)}.`;
   const advice =
     'A learner’s right program may run out. Lower `nodes.max` in kata.json, or let the requests carry smaller values.';
   return [{ mark: 'note', text, details: [advice] }];

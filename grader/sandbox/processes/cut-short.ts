@@ -16,7 +16,9 @@ const excesses: Record<Exhausted['resource'], (when: string) => string> = {
 };
 
 const excessIn = ({ resource, records, limit }: Exhausted, when: string): string =>
-  records ? `Your nodes’ messages outgrew the judge’s ${limit / 1_024} MiB ${when}.` : excesses[resource](when);
+  records
+    ? `Your nodes’ messages and timers outgrew the judge’s ${limit / 1_024} MiB ${when}.`
+    : excesses[resource](when);
 
 /** Undefined if the job came to its own end, or had no verdict yet. */
 export function cutShort({ outcome, steps }: Settled, ended: Outcome): Outcome | undefined {

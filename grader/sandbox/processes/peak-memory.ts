@@ -55,9 +55,10 @@ const reportingPeak = (process: SandboxProcess, onPeak: (use: MemoryUse) => void
     const polling = setInterval(() => void look(), pollMs);
     const exchanged = await process.exchange(request, limits, onProgress).finally(() => clearInterval(polling));
     await look();
-    // Large records raise the limit, and the peak includes them.
-    const limitMib = limits.memoryMib + (request.room?.residentMib ?? 0);
-    if (exchanged.kind === 'replied') onPeak({ peakMib: residentMibMax - before.residentMib, limitMib });
+    if (exchanged.kind !== 'replied') return exchanged;
+    const { recordsMib } = exchanged;
+    const records = recordsMib === undefined ? undefined : { peakMib: recordsMib, limitMib: limits.recordsMib };
+    onPeak({ peakMib: residentMibMax - before.residentMib, limitMib: limits.memoryMib, records });
     return exchanged;
   },
 });

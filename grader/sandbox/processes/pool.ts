@@ -11,7 +11,6 @@ import {
 } from '../limits.ts';
 import type { Broken, Exhausted, Outcome } from '../outcome.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';
-import { roomFor } from './records-room.ts';
 import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess } from './sandbox-process.ts';
 
 /** A job as the pool takes it. The pool chooses the request's kind, and names the script. */
@@ -203,12 +202,7 @@ export function createPool(
     while (notes.length < 2) {
       const exchanged = await send(slot, script, fresh, request.limits, onProgress);
       if (exchanged.kind === 'needs-room')
-        return judgeFresh(
-          slot,
-          script,
-          { ...request, room: roomFor(exchanged.recordsMib, request.limits) },
-          onProgress,
-        );
+        return judgeFresh(slot, script, { ...request, room: exchanged.room }, onProgress);
       if (exchanged.kind === 'exhausted') return findCulprit(slot, script, request, exchanged);
       if (exchanged.kind === 'replied' && exchanged.reply.kind === 'judged') return exchanged.reply.outcome;
       notes.push(

@@ -1,30 +1,37 @@
 /**
- * The judge's records of an execution share the submission's heap, but are not its memory. So if a job runs out of memory beside
- * large records, the pool judges it again with room for them. In that try a folder kata keeps every message as text, whose
- * size is known, and the parent holds the records to their budget.
+ * The judge's records of an execution share the submission's heap, but are not its memory. An isolate's size is fixed,
+ * so a job whose records are large takes up to three tries:
  *
- * The first try does neither. Text costs CPU time, and it would count a string each time that it is sent, although
- * JavaScript shares it. So a job that fits into the submission's own memory never meets the budget.
- *
- * The room cannot grow with the records, because V8 fills any heap with garbage, and an isolate's size is fixed.
+ * 1. It has only the submission's memory. Nearly every job ends here, and never meets the budget for records.
+ * 2. If it ran out, it gets room for the whole budget. A folder kata now keeps each message as text, whose size is
+ *    known. Text costs more CPU time, and repeats a string that JavaScript would share, so the first try does without.
+ * 3. It gets room for only the records that the second try had, so that the submission cannot use the rest.
  */
-import type { Room } from '../child-protocol.ts';
+import type { JudgeRequest, Room } from '../child-protocol.ts';
 import type { Limits } from '../limits.ts';
 import type { Exhausted, Outcome } from '../outcome.ts';
 
-/** Smaller records get only this share of the room, so that they leave little of it to the submission. */
-const smallShare = 1 / 8;
+/** What the process gains in the second and third try. It exceeds the heap's gain, so that V8 collects garbage in time. */
+export const residentRoomMib = ({ recordsMib }: Limits): number => 2 * recordsMib;
 
-/** Records need more than their own size: for a trace of them, and in the process for the heap's waste too. */
-export function roomFor(seenMib: number, limits: Limits): Room {
-  const smallMib = smallShare * limits.recordsMib;
-  const recordsMib = seenMib < smallMib ? smallMib : limits.recordsMib;
-  return { recordsMib, heapMib: 1.5 * recordsMib, residentMib: 2 * recordsMib };
+/** The room for another try, if the job needs one. `recordsMib` is the most that this try reported, or 0. */
+export function nextRoom(
+  { room, limits, program }: JudgeRequest,
+  ended: Outcome,
+  recordsMib: number,
+): Room | undefined {
+  const wholeMib = 1.5 * limits.recordsMib;
+  if (!room) return recordsMib > 0 && isOutOfMemory(ended, limits) ? { heapMib: wholeMib } : undefined;
+  // Python's and Go's memories lie outside the heap, and have limits of their own.
+  if (room.heapMib < wholeMib || ended.kind === 'exhausted' || program.kind !== 'module') return undefined;
+  // A trace of the records takes as much again.
+  const heapMib = 2 * (recordsMib + 1);
+  return heapMib < wholeMib ? { heapMib } : undefined;
 }
 
 /** Python and Go may also exhaust a smaller limit of their own, which no room would raise. */
-export const isOutOfMemory = (ended: Outcome | undefined, { memoryMib }: Limits): boolean =>
-  ended?.kind === 'exhausted' && ended.resource === 'memory' && ended.limit === memoryMib;
+const isOutOfMemory = (ended: Outcome, { memoryMib }: Limits): boolean =>
+  ended.kind === 'exhausted' && ended.resource === 'memory' && ended.limit === memoryMib;
 
 /** The list of resources is closed, and `output` has always meant messages and state too. */
 export const overBudget = ({ recordsMib }: Limits): Exhausted => ({

@@ -5,7 +5,7 @@
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { bundleChild } from '../bundle.ts';
-import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
+import { asLine, type ChildReply, type ChildRequest, type Room } from '../child-protocol.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { sandboxCode } from '../confine/code-paths.ts';
 import { keepLastWords } from '../confine/last-words.ts';
@@ -16,22 +16,24 @@ import type { Exhausted, Outcome } from '../outcome.ts';
 import { cutShort, type Settled } from './cut-short.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import { readUsage } from './process-usage.ts';
-import { isOutOfMemory, overBudget } from './records-room.ts';
+import { nextRoom, overBudget, residentRoomMib } from './records-room.ts';
 import { within, type Excess, type GetsOn } from './watch-process.ts';
 
 export type Exchange =
   /**
    * `swollen`: the process holds much more memory than before. The next submission's limit would then count from too
    * high a baseline. It is also set if the job was cut short, which ends the process.
+   * `recordsMib`: the size of the judge's records, if the job had room for them.
    */
   | {
       kind: 'replied';
       reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'records' | 'turn' | 'settled' }>;
       swollen?: true;
+      recordsMib?: number;
     }
   | Excess
-  /** Its records were larger than its room. If it had none, it also ran out of memory. */
-  | { kind: 'needs-room'; recordsMib: number }
+  /** The job must be judged again, with this room for its records. */
+  | { kind: 'needs-room'; room: Room }
   /** It exceeded a limit within a call of a folder kata's suite. Only a request with `tellsTurns` can end so. */
   | { kind: 'suite-exhausted'; resource: Exhausted['resource'] }
   /** The process ended for an unknown reason; `note` is for the log. */
@@ -74,12 +76,11 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     let getsOn: GetsOn = () => undefined;
     let isSuitesTurn = false;
     let settled: Settled | undefined;
-    const room = 'room' in request ? request.room : undefined;
+    const hasRoom = 'room' in request;
     let recordsMib = 0;
     const noteRecords = (mib: number): void => {
       recordsMib = mib;
-      if (!room || mib < room.recordsMib) return;
-      end.resolve(mib < limits.recordsMib ? { kind: 'needs-room', recordsMib } : overBudget(limits));
+      if (hasRoom && mib >= limits.recordsMib) end.resolve(overBudget(limits));
     };
     const onLine = (line: string) => {
       const reply = parseReply(line);
@@ -92,14 +93,14 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       else if (reply.kind === 'progress') {
         getsOn();
         onProgress?.(reply.schedules, reply.of);
-      } else end.resolve({ kind: 'replied', reply });
+      } else end.resolve({ kind: 'replied', reply, ...(hasRoom && { recordsMib }) });
     };
     replies.on('line', onLine);
     const onGone = (how: string): void => end.resolve(deathOf(how, complaints(), limits));
     if (goneBy === undefined) waiting.add(onGone);
     else onGone(goneBy);
     const before = await readUsage(pid);
-    const exchanged = await within(pid, { ...limits, roomMib: room?.residentMib }, (gotOn) => {
+    const exchanged = await within(pid, { ...limits, roomMib: hasRoom ? residentRoomMib(limits) : 0 }, (gotOn) => {
       getsOn = gotOn;
       child.stdin.write(asLine(request));
       return end.promise;
@@ -107,9 +108,10 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     replies.off('line', onLine);
     waiting.delete(onGone);
     const ended = outcomeOf(exchanged);
-    if (!room && recordsMib > 0 && isOutOfMemory(ended, limits)) {
+    const room = ended && request.kind === 'judge' && nextRoom(request, ended, recordsMib);
+    if (room) {
       confined.kill();
-      return { kind: 'needs-room', recordsMib };
+      return { kind: 'needs-room', room };
     }
     const kept = settled && ended && cutShort(settled, ended);
     if (kept) {

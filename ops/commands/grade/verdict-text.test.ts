@@ -173,7 +173,7 @@ test.each([
   ],
   [
     { kind: 'exhausted', resource: 'output', limit: 262_144, records: true },
-    '○ Stopped: too much sent. The judge keeps each message while it may still arrive, and has 256 MiB for that in one execution. Your nodes sent more. Send fewer or shorter messages, such as only the entries that a peer lacks.',
+    '○ Stopped: too much to record. The judge has 256 MiB for an execution’s events, its timers and the messages that may still arrive. Your nodes needed more. Send fewer or shorter messages, such as only the entries that a peer lacks, or set fewer timers.',
   ],
   [{ kind: 'crashed', error: 'TypeError: no', line: 3 }, '○ Crashed at line 3: TypeError: no'],
   [{ kind: 'rejected', reason: 'syntax', message: 'No.', line: 1, column: 2 }, '○ Not judged at line 1, column 2: No.'],

@@ -9,8 +9,8 @@ import { clippedMessage, clippedState, shownUnitsMax } from './clipped.ts';
 import type { Sender, Weighed } from './json.ts';
 import type { Letter, Turn } from './scene.ts';
 
-/** What V8 needs for an event with its timer, and for a message without its body. Measured on the heap. */
-const overheadBytes = { event: 250, message: 300 };
+/** About what V8 needs for each, measured on the heap. A message's body comes on top, and a dead timer still counts. */
+const overheadBytes = { event: 170, timer: 130, message: 300 };
 /** Clipping a smaller value would save too little. */
 const clippedBytesMin = 512;
 /** The records grow by the larger of these between two sweeps. Most executions never get that far. */
@@ -30,6 +30,7 @@ export class Records {
   #letters: Whole<Letter>[] = [];
   #saves: Whole<Turn>[] = [];
   #messages = 0;
+  #timers = 0;
   /** The size of the message, and of the state, that was read last. */
   readonly #readBytes = { message: 0, state: 0 };
   #sweepAtBytes = growth.bytes;
@@ -63,10 +64,12 @@ export class Records {
     this.#grow(overheadBytes.message + bytes);
   }
 
-  keepTurn(turn: Turn): void {
+  /** `timers` is how many the execution has set so far. */
+  keepTurn(turn: Turn, timers: number): void {
     const bytes = turn.saved === undefined ? 0 : this.#readBytes.state;
     if (bytes >= clippedBytesMin) this.#saves.push({ holder: turn, bytes });
-    this.#grow(overheadBytes.event + bytes);
+    this.#grow(overheadBytes.event + overheadBytes.timer * (timers - this.#timers) + bytes);
+    this.#timers = timers;
   }
 
   #read(raw: unknown, name: string): Weighed<Carried> {
