@@ -26,10 +26,11 @@ const wall = { firstMs: 1.25 * callMs, maxMs: 16_000 };
 type Entry = ivm.Reference<(question: string, module?: unknown) => string>;
 
 /** Runs none of the suite's code until the first question. `onTurn` hears when each call begins and ends. */
-export function openSuiteIsolate({ kit, code }: AdmittedSuite, onTurn?: (isSuites: boolean) => void): SuiteIsolate {
+export function openSuiteIsolate(suite: AdmittedSuite, onTurn?: (isSuites: boolean) => void): SuiteIsolate {
+  const { code } = suite;
   const isolate = new ivm.Isolate({ memoryLimit: memoryMib });
   const context = isolate.createContextSync();
-  const entry = context.evalSync(kit, { filename: 'judge', reference: true }) as Entry;
+  const entry = compileKit(isolate, suite).runSync(context, { reference: true }) as Entry;
   const allowance = new SuiteAllowance();
   let isLoaded = false;
   /** Once the suite has exceeded a limit, this answers every question. */
@@ -87,6 +88,17 @@ export function openSuiteIsolate({ kit, code }: AdmittedSuite, onTurn?: (isSuite
     use: () => ({ share: allowance.peakShare, failure: firstFailure }),
     dispose: () => void (isolate.isDisposed || isolate.dispose()),
   };
+}
+
+/** V8's compiled form of each kit, made before any suite has run beside it. */
+const compiledKits = new WeakMap<AdmittedSuite, ivm.ExternalCopy<ArrayBuffer>>();
+
+function compileKit(isolate: ivm.Isolate, suite: AdmittedSuite): ivm.Script {
+  const cachedData = compiledKits.get(suite);
+  if (cachedData) return isolate.compileScriptSync(suite.kit, { filename: 'judge', cachedData });
+  const script = isolate.compileScriptSync(suite.kit, { filename: 'judge', produceCachedData: true });
+  compiledKits.set(suite, (script as ivm.Script & { cachedData: ivm.ExternalCopy<ArrayBuffer> }).cachedData);
+  return script;
 }
 
 const unknownWork = { searchSteps: 0, text: 'The suite' };

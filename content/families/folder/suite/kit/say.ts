@@ -2,7 +2,7 @@
 import type { Breach } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
 import type { Moment, Operation, Request, Sentence } from '../../kit.d.ts';
-import { momentKey } from './history.ts';
+import { isMarked } from './history.ts';
 import { written } from './values.ts';
 
 type Parts = Breach['sentence'];
@@ -26,7 +26,7 @@ const partUnitsMax = 160;
 const clipped = (text: string): string => (text.length > partUnitsMax ? `${text.slice(0, partUnitsMax)}…` : text);
 
 const isMoment = (part: unknown): part is Moment =>
-  typeof part === 'object' && part !== null && momentKey in part && 'order' in part;
+  typeof part === 'object' && part !== null && isMarked(part) && 'order' in part;
 
 function partsFor(value: unknown): Parts {
   if (value instanceof Said) return value.parts;
