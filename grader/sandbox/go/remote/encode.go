@@ -54,11 +54,6 @@ func appendJSON(text []byte, value any, depth int) []byte {
 			return appendPlain(text, known)
 		}
 		return appendByLibrary(text, value)
-	case *string:
-		if known == nil {
-			return append(text, "null"...)
-		}
-		return appendJSON(text, *known, depth)
 	case Object:
 		return appendMembers(text, known, false, depth)
 	case json.Marshaler, encoding.TextMarshaler, json.Number:
