@@ -35,6 +35,15 @@ test('a hosting isolate, and any later one, ends an endless recursion where othe
   expect(await depthsIn(new ivm.Isolate())).toEqual(alike);
 });
 
+test('an isolate that is entered while a hosting one is on its way ends an endless recursion too', async () => {
+  const [usual] = await depthsIn(new ivm.Isolate());
+  const idle = new ivm.Isolate();
+  const hosting = hostingIsolate(64, 16, 0);
+  const [depth] = await depthsIn(idle);
+  (await hosting).dispose();
+  expect(depth).toBeLessThan(2 * usual!);
+});
+
 test('a hosting isolate’s optimiser inlines a built-in function on isolated-vm’s threads', async () => {
   const isolate = await hostingIsolate(64, 16, 0);
   onTestFinished(() => isolate.dispose());

@@ -21,8 +21,18 @@ export function roomyIsolate(memoryLimit: number, nurseryMib: number, oldMib = 0
 /** Just under 2 GiB, beyond which V8's arithmetic overflows. */
 const widestStackKib = 2_000_000;
 
-/** It runs only the line below, and no submission can reach it. */
+/** It runs only `creating`, and no submission can reach it. */
 let creator: ivm.Context | undefined;
+
+const creating = `const isDone = new Int32Array($2);
+  try {
+    return new $0.Isolate({ memoryLimit: $1 });
+  } finally {
+    Atomics.store(isDone, 0, 1);
+    Atomics.notify(isDone, 0);
+  }`;
+/** Creating takes a millisecond. An isolate made after this would only be slower. */
+const creatingMsMax = 10_000;
 
 /**
  * A roomy isolate for Python or Go, in which V8's optimiser does its whole work. That saves 3 % to 7 % of a verdict.
@@ -37,12 +47,15 @@ export async function hostingIsolate(memoryLimit: number, nurseryMib: number, ol
   // There, an idle isolate that collected its garbage meanwhile would keep the wide limit.
   if (process.platform === 'win32') return roomyIsolate(memoryLimit, nurseryMib, oldMib);
   creator ??= new ivm.Isolate({ memoryLimit: 8 }).createContextSync();
-  setFlagsFromString(`${heapSizes(nurseryMib, oldMib)} --stack-size=${widestStackKib}`);
-  try {
-    return (await creator.evalClosure('return new $0.Isolate({ memoryLimit: $1 })', [ivm, memoryLimit])) as ivm.Isolate;
-  } finally {
-    setFlagsFromString(`${heapSizes(0, 0)} --stack-size=${stackKib}`);
-  }
+  const isDone = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  const given = [ivm, memoryLimit, new ivm.ExternalCopy(isDone.buffer).copyInto({ release: true })];
+  const during = `${heapSizes(nurseryMib, oldMib)} --stack-size=${widestStackKib}`;
+  return withFlags(during, `${heapSizes(0, 0)} --stack-size=${stackKib}`, () => {
+    const made = creator!.evalClosure(creating, given) as Promise<ivm.Isolate>;
+    // An isolate that this thread entered meanwhile would keep the wide limit, and a recursion would crash the process.
+    Atomics.wait(isDone, 0, 0, creatingMsMax);
+    return made;
+  });
 }
 
 /**
