@@ -2,8 +2,8 @@ import { recordsMibMax } from '#contract/folder/limits.ts';
 import { executionCpuMs } from '#contract/judge/execution-cpu.ts';
 
 /**
- * What one submission may use. The parent process enforces all of it from outside; nothing here relies on isolated-vm's
- * own limits.
+ * What one submission may use. The parent process enforces all of it from outside. Only within the room for records
+ * does it leave the finer limit to isolated-vm.
  */
 export interface Limits {
   /** Milliseconds of CPU time for one execution, or for 1,000 events of a longer one, over all threads. */
@@ -49,7 +49,7 @@ export const hostedCpuFactor = 9;
 
 /** This many events earn a second of CPU time: several times what they cost, so that no ticker meets the clock. */
 export const eventsPerCpuSecond = 10_000;
-/** Bounds how long a hostile program can hold a slot. */
+/** Bounds how long a hostile program can hold a slot in one try. */
 export const earnedMsMax = 300_000;
 
 /** The backstop for a whole job that has had this many events. Only heavy work within handlers reaches it. */

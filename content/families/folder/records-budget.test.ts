@@ -159,6 +159,11 @@ describe('JavaScript', () => {
     expect(await grade(source)).toMatchObject(overBudget(128));
   });
 
+  test('a flood of timers within one event is told of the budget', async () => {
+    const source = node({ start: 'for (;;) env.clearTimer(env.setTimer(1, entries));' });
+    expect(await grade(source)).toMatchObject(overBudget(128));
+  });
+
   test('a run is told of the budget too', async () => {
     const source = node({ start: 'for (;;) env.send(env.id, 0);' });
     expect(await judges.small.run(request('javascript', source))).toMatchObject(overBudget(128));

@@ -27,7 +27,7 @@ export async function findEndless(
   request: JudgeRequest,
   stepMs = firstStepMs,
 ): Promise<Endless | Crash | undefined> {
-  const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
+  const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib + (request.room?.heapMib ?? 0) });
   // The pool replaces this process afterwards, so nothing here needs disposing.
   const { entry, compiled } = await enterWith(isolate, script, request, script.suite && openSuiteIsolate(script.suite));
   if (compiled.kind === 'uncompilable') return undefined;
@@ -72,7 +72,7 @@ interface Stopped {
 function stoppedStep(
   entry: Entry,
   module: ivm.Reference,
-  { seed, limits, job }: JudgeRequest,
+  { seed, limits, job, room }: JudgeRequest,
   stepMs: number,
   watcher: Watcher,
 ): Stopped | undefined {
@@ -88,10 +88,8 @@ function stoppedStep(
     return JSON.parse(text) as RealmReply;
   };
   try {
-    if (
-      ask({ kind: 'open', seed, consoleUnits: 0, memoryMib: limits.memoryMib, stepwise: true }, module).kind !==
-      'opened'
-    )
+    const memory = { memoryMib: limits.memoryMib, hasRoom: room !== undefined };
+    if (ask({ kind: 'open', seed, consoleUnits: 0, ...memory, stepwise: true }, module).kind !== 'opened')
       return undefined;
     if (job.kind === 'run') {
       ask({ kind: 'run', seed });

@@ -5,7 +5,8 @@
  * 1. It has only the submission's memory. Nearly every job ends here, and never meets the budget for records.
  * 2. If it ran out, it gets room for the whole budget. A folder kata now keeps each message as text, whose size is
  *    known. Text costs more CPU time, and repeats a string that JavaScript would share, so the first try does without.
- * 3. It gets room for only the records that the second try had, so that the submission cannot use the rest.
+ * 3. It gets room in proportion to the second try's largest records. The submission can use that room while the records
+ *    are smaller, because nothing tells its objects from ours.
  */
 import type { JudgeRequest, Room } from '../child-protocol.ts';
 import type { Limits } from '../limits.ts';

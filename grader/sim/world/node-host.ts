@@ -21,8 +21,6 @@ export const nothing: readonly never[] = [{} as never].slice(1);
 export abstract class NodeHost<M, D> implements Host<M, D> {
   /** The virtual clock, in milliseconds. */
   now = 0;
-  /** By all nodes in this schedule. */
-  timersSet = 0;
   readonly slots: Slot<M, D>[] = [];
   readonly step: NodeStep<M, D> = {
     at: 0,
@@ -91,7 +89,7 @@ export abstract class NodeHost<M, D> implements Host<M, D> {
       live: true,
     };
     this.queue.push(this.now + milliseconds, timer);
-    this.timersSet++;
+    this.protocol.referee?.noteTimer();
     return slot.timers.push(timer);
   }
 

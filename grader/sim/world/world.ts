@@ -149,7 +149,6 @@ export class World<M, D> extends StepRunner<M, D> {
     this.#secondAt = 0;
     this.#eventsBefore = 0;
     this.flights = 0;
-    this.timersSet = 0;
     this.stepIndex = -1;
     this.slots.length = 0;
     for (let index = 0; index < schedule.ids.length; index++)

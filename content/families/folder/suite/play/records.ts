@@ -30,7 +30,6 @@ export class Records {
   #letters: Whole<Letter>[] = [];
   #saves: Whole<Turn>[] = [];
   #messages = 0;
-  #timers = 0;
   /** The size of the message, and of the state, that was read last. */
   readonly #readBytes = { message: 0, state: 0 };
   #sweepAtBytes = growth.bytes;
@@ -64,12 +63,14 @@ export class Records {
     this.#grow(overheadBytes.message + bytes);
   }
 
-  /** `timers` is how many the execution has set so far. */
-  keepTurn(turn: Turn, timers: number): void {
+  keepTimer(): void {
+    this.#grow(overheadBytes.timer);
+  }
+
+  keepTurn(turn: Turn): void {
     const bytes = turn.saved === undefined ? 0 : this.#readBytes.state;
     if (bytes >= clippedBytesMin) this.#saves.push({ holder: turn, bytes });
-    this.#grow(overheadBytes.event + overheadBytes.timer * (timers - this.#timers) + bytes);
-    this.#timers = timers;
+    this.#grow(overheadBytes.event + bytes);
   }
 
   #read(raw: unknown, name: string): Weighed<Carried> {
