@@ -6,7 +6,7 @@
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour. With `--only mix` it compares one pass to two failures instead, in every language.
- *   With `--only folders` it compares the passes of three katas in folders, in about five minutes. `--language` narrows
+ *   With `--only folders` it compares the passes of three katas in folders, in about three minutes. `--language` narrows
  *   those to typescript, python or go.
  * - `--each` adds a row for the first counterexample of each mutant's verdicts: its length, and twice the shortest known.
  * - `--only languages` measures only what Python, Go and `grade --exec` cost, in a few minutes per kata.

@@ -71,7 +71,7 @@ test('an author who wrote neither Python nor Go learns what those would cost', a
   expect((await checked({ 'log.ts': { cpuMs: [900] } })).notes).toEqual([
     'Verdicts may be expensive in Python and Go, although log.ts takes only 0.9 s of CPU time.',
     expect.stringContaining('0.3 cores busy'),
-    'Python and Go cost about 6 times as much, so 1.8 cores. Add a solution in either to measure that.',
+    'Python and Go cost up to 6 times as much, so 1.8 cores. Add a solution in either to measure that.',
     expect.stringContaining('Ask your operator'),
   ]);
   const { notes } = await checked({ 'log.js': { cpuMs: [3_000] } });

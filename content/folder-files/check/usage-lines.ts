@@ -14,7 +14,7 @@ const usualClass = { learners: 100, submitsEveryMs: 5 * minuteMs };
  */
 const warningCores = 1;
 
-/** A pass in Python or Go costs five to eight times one in TypeScript, in the folders that we benchmark. */
+/** A pass in Python or Go costs three to six times one in TypeScript, in the folders that we benchmark. */
 const pythonOrGoFactor = 6;
 
 /** Half would be too little: Python takes nearly that much for any program. The rest is for heavier programs. */
@@ -60,7 +60,7 @@ function cpuNotes(solutions: readonly MeasuredSolution[]): ReportLine[] {
   const load = `If ${usualClass.learners} learners each submit such a program every five minutes, they keep ${cores.toFixed(1)} cores busy.`;
   const estimate =
     estimatedCores &&
-    `Python and Go cost about ${pythonOrGoFactor} times as much, so ${estimatedCores.toFixed(1)} cores. Add a solution in either to measure that.`;
+    `Python and Go cost up to ${pythonOrGoFactor} times as much, so ${estimatedCores.toFixed(1)} cores. Add a solution in either to measure that.`;
   const advice =
     'Ask your operator whether the site has those cores to spare. If not, lower `nodes.max` in kata.json, or allow only TypeScript and JavaScript in the assignment.';
   return [{ mark: 'note', text, details: [load, ...(estimate ? [estimate] : []), advice] }];
