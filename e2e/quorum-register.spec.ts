@@ -47,3 +47,25 @@ test('a learner fails the quorum register, steps through the stale read, and pas
   await expect(passed).toContainText(/[\d.]+ messages per operation, on 3 nodes without faults/);
   await takeScreenshots(page, 'quorum-register-passed');
 });
+
+test('a learner whose nodes flood the network is told of the judge’s budget, not of memory', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
+  const flooding = `export class Node {
+  constructor(environment) {
+    for (let one = 0; ; one++) environment.send(environment.id, String(one).padEnd(200_000));
+  }
+  read() {}
+  write() {}
+  receive() {}
+}`;
+  const workbench = new Workbench(page);
+  await someAttempt(database, account.id, { kata });
+  await workbench.open(`/katas/${kata}?language=javascript`);
+  const verdict = await workbench.judge(flooding, 'exhausted');
+  await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Too much to record');
+  await expect(verdict).toContainText('The judge has 256 MiB for an execution’s events');
+  await takeScreenshots(page, 'quorum-register-flood');
+});
