@@ -31,19 +31,24 @@ export class EventQueue<T> {
     return this.#times.subarray(0, this.#size).reduce((last, at) => Math.max(last, at), 0);
   }
 
-  push(at: number, item: T): void {
+  /** Takes the next place in the insertion order, for an item whose time is not known yet. */
+  reserve(): number {
+    return this.#pushed++;
+  }
+
+  push(at: number, item: T, order: number = this.#pushed++): void {
     if (this.#size === this.#items.length) this.#grow();
     const times = this.#times;
     const orders = this.#orders;
     const heap = this.#heap;
-    const order = this.#pushed++;
     const place = this.#free[this.#size] as number;
     this.#items[place] = item;
     let hole = this.#size++;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
-      if ((times[parent] as number) <= at) break;
-      times[hole] = times[parent] as number;
+      const parentAt = times[parent] as number;
+      if (parentAt < at || (parentAt === at && (orders[parent] as number) < order)) break;
+      times[hole] = parentAt;
       orders[hole] = orders[parent] as number;
       heap[hole] = heap[parent] as number;
       hole = parent;

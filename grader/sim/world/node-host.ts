@@ -89,7 +89,7 @@ export abstract class NodeHost<M, D> implements Host<M, D> {
       live: true,
     };
     this.queue.push(this.now + milliseconds, timer);
-    this.protocol.referee?.noteTimer();
+    this.protocol.referee?.noteTimer(milliseconds);
     return slot.timers.push(timer);
   }
 

@@ -29,7 +29,7 @@ export interface Referee<M, D> {
   /** The running node is about to send or save. It may be crashed first, with `World.cutShort`. */
   before(action: 'send' | 'save'): void;
   /** The running node has set a timer, which the world keeps on record for the rest of that life. */
-  noteTimer(): void;
+  noteTimer(milliseconds: number): void;
   /** Replaces the network: the message arrives only through `World.arrive`. */
   carry(flight: Flight<M, D>): void;
 }

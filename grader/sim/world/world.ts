@@ -85,9 +85,14 @@ export class World<M, D> extends StepRunner<M, D> {
     this.#agenda.add({ what: 'moment', at, index, fault: null });
   }
 
-  /** Lets a message that a referee carries, or a copy of it, arrive at this time. */
-  arrive(flight: Flight<M, D>, at: number): void {
-    this.queue.push(at, flight);
+  /** Keeps a message's place among the events of its time, while its referee has yet to decide on that time. */
+  reserve(): number {
+    return this.queue.reserve();
+  }
+
+  /** Lets a message that a referee carries, or a copy of it, arrive at this time. `order` is a reserved place. */
+  arrive(flight: Flight<M, D>, at: number, order?: number): void {
+    this.queue.push(at, flight, order);
   }
 
   /** How many messages, timers and added events are waiting for their time. */

@@ -6,6 +6,7 @@ import { Follower } from './schedules/follower.ts';
 import { Improviser } from './schedules/improviser/improviser.ts';
 import { Rounds } from './schedules/improviser/rounds.ts';
 import { Traffic } from './schedules/improviser/traffic.ts';
+import { LongCut } from './schedules/long-cuts.ts';
 import { Marathon } from './schedules/marathon.ts';
 import { mixOf } from './schedules/mix.ts';
 import { Relay } from './schedules/relay.ts';
@@ -17,6 +18,7 @@ export function adversaryOf(kata: Kata, schedule: Seeded | Script): Adversary {
   const mix = mixOf(kata.description, schedule);
   if (schedule.requests !== undefined) return new Improviser(mix, new Rounds(mix, kata.author, schedule.requests));
   const { style, faults } = mix;
+  if (style === 'isolation') return new LongCut(kata, mix);
   if (style === 'chain' && (faults.has('reordering') || faults.has('loss'))) return new Chain(kata, mix);
   if (style === 'relay' && faults.has('loss') && (faults.has('crashes') || faults.has('restarts')))
     return new Relay(kata, mix);

@@ -36,7 +36,7 @@ test('a seed gives one trace and one cost, in a warm isolate and in a fresh one 
   for (const verdict of verdicts)
     expect(verdict).toMatchObject({
       kind: 'passed',
-      traceHash: 'f87f5ffd111e75e4',
+      traceHash: '013fc587c9617e03',
       cost: { messagesPerOperation: 8, nodes: 3 },
     });
 });

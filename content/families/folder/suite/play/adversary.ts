@@ -3,13 +3,15 @@ import type { Clients, Entry } from './clients.ts';
 import type { Mail } from './mail.ts';
 import type { Outages } from './outages.ts';
 import type { Action, Letter, Scene, Turn } from './scene.ts';
-import type { Cluster, Decision, DownMs, Fate } from './script.ts';
+import type { Cluster, Decision, DownMs, Fate, Links } from './script.ts';
 
 /** An execution, as its adversary sees it. */
 export interface Controls extends Scene {
   readonly mail: Mail;
   readonly clients: Clients;
   readonly outages: Outages;
+  /** The longest timer that the program has set so far, within `settleMs`. A fault that should outlast one goes by this. */
+  readonly timeoutMs: number;
   /** Runs the task at this time, but no sooner than the next whole millisecond, so that a script can repeat it. */
   at(time: number, task: () => void): void;
   /**
@@ -17,6 +19,8 @@ export interface Controls extends Scene {
    * thing that it decides. `letter` is the message that the decision names.
    */
   decide(decision: Decision, letter?: Letter): boolean;
+  /** Decides on a cut whose length is still open. Only a task may call this, or the function that it returns. */
+  cutUntilHealed(links: Links): () => void;
   /** There will be no more requests or faults, so the time to settle runs. */
   finish(): void;
   /** Ends the execution without that time, so only the `always` rules apply. */
@@ -31,7 +35,7 @@ export interface Adversary {
   /** Whether to play out the time to settle, even once all rules hold. */
   readonly isPatient: boolean;
   begin(controls: Controls): void;
-  /** Neither this nor `trap` is asked after the calm has begun. */
+  /** It is asked once `after` has seen the message's event. Neither this nor `trap` is asked in the calm. */
   fateOf(letter: Letter): Fate;
   /** Whether to crash the running node before this call. `done` are the calls that its event has made. */
   trap(event: number, done: readonly Action[], next: Action): DownMs | undefined;

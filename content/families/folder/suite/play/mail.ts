@@ -2,7 +2,7 @@
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { calmDelayMsMax } from '#contract/folder/limits.ts';
 import type { Letter, Scene } from './scene.ts';
-import { cutsAs, type Decision, type Fate } from './script.ts';
+import { type CutDecision, cutsAs, type Fate, type Links } from './script.ts';
 
 export class Mail {
   /** By the id of each one's flight. */
@@ -33,8 +33,7 @@ export class Mail {
   post(letter: Letter, fate: Fate | 'cut'): void {
     const { world, faults } = this.#scene;
     letter.fate = fate;
-    this.letters.push(letter);
-    if (typeof fate === 'number') this.#deliver(letter, this.#inOrder(letter, world.now + fate));
+    if (typeof fate === 'number') this.#deliver(letter, this.#inOrder(letter, world.now + fate), letter.order);
     else if (fate !== 'cut') faults.note(fate === 'slow' ? 'reordering' : 'loss', world.now + calmDelayMsMax);
     if (fate === 'slow') this.slow++;
   }
@@ -68,7 +67,7 @@ export class Mail {
     return received < arrivals.length && now <= Math.max(arrivals.at(-1)!, this.#resumesAt[flight.to]!);
   }
 
-  cut(decision: Decision & { kind: 'cut' }): void {
+  cut(decision: CutDecision): void {
     const { world, faults, kata } = this.#scene;
     const until = world.now + decision.ms;
     for (const [from, to] of linksOf(decision)) {
@@ -76,6 +75,18 @@ export class Mail {
       this.#cutUntil[link] = Math.max(this.#cutUntil[link]!, until);
     }
     faults.note(cutsAs(kata.description.faults), until + calmDelayMsMax);
+  }
+
+  /** Ends the cuts of these links now. */
+  heal(links: Links): void {
+    this.cut({ kind: 'cut', ...links, ms: 0 });
+    for (const [from, to] of linksOf(links)) this.#cutUntil[from * this.#size + to] = this.#scene.world.now;
+  }
+
+  /** Cuts these links until they are healed. */
+  cutOpenEnded(links: Links): void {
+    this.cut({ kind: 'cut', ...links, ms: 0 });
+    for (const [from, to] of linksOf(links)) this.#cutUntil[from * this.#size + to] = Infinity;
   }
 
   #inOrder({ flight: { from, to } }: Letter, due: number): number {
@@ -88,17 +99,17 @@ export class Mail {
   }
 
   /** A message waits for a node that has yet to start for the first time. */
-  #deliver(letter: Letter, due: number): void {
+  #deliver(letter: Letter, due: number, order?: number): void {
     const { world, cluster } = this.#scene;
     const at = Math.max(due, cluster.startsAt[letter.flight.to]!);
     // `push` would reserve room for 17.
     letter.arrivals = letter.arrivals.length === 0 ? [at] : [...letter.arrivals, at];
-    world.arrive(letter.flight, at);
+    world.arrive(letter.flight, at, order);
   }
 }
 
 /** A node can always reach itself. */
-export const linksOf = ({ from, to, isMutual }: Decision & { kind: 'cut' }): (readonly [from: number, to: number])[] =>
+export const linksOf = ({ from, to, isMutual }: Links): (readonly [from: number, to: number])[] =>
   from
     .flatMap((one) => to.filter((other) => other !== one).map((other) => [one, other] as const))
     .flatMap(([one, other]) => (isMutual ? [[one, other] as const, [other, one] as const] : [[one, other] as const]));

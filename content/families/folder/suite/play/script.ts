@@ -41,6 +41,19 @@ export interface RequestDecision extends Asked {
   id: number;
 }
 
+/** The links from these nodes to those. If `isMutual`, the links back as well. */
+export interface Links {
+  from: readonly number[];
+  to: readonly number[];
+  isMutual: boolean;
+}
+
+/** The messages on these links are lost. */
+export interface CutDecision extends Links {
+  kind: 'cut';
+  ms: number;
+}
+
 /** Something that the judge does between two events. If it no longer fits when its time comes, it is skipped. */
 export type Decision =
   | RequestDecision
@@ -48,8 +61,7 @@ export type Decision =
   | { kind: 'release' | 'repeat'; message: number }
   | { kind: 'crash'; node: number; downMs: DownMs }
   | { kind: 'pause'; node: number; ms: number }
-  /** These nodes' messages to those nodes are lost. If `isMutual`, so are the answers. */
-  | { kind: 'cut'; from: readonly number[]; to: readonly number[]; isMutual: boolean; ms: number }
+  | CutDecision
   /** No more faults begin. */
   | { kind: 'calm' };
 

@@ -27,7 +27,7 @@ const confusableIds = [1, 11, 2, 12, 21, 10, 3];
 
 export function mixOf(description: Description, { stage, style, size, seed }: Seeded): Mix {
   const random = randomOf(seed);
-  if (style === 'tour') {
+  if (style === 'tour' || style === 'isolation') {
     const ids = range(size);
     const cluster = { ids, tags: ids, startsAt: ids.map(() => 0), seed };
     return { style, cluster, faults: new Set(), isUneven: false, isPatient: false, random };

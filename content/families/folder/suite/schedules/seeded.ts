@@ -13,7 +13,19 @@ import { weighted } from './weighted.ts';
  * - `long`: enough requests to outgrow a counter's digit or a bounded memory.
  * - `siege`: one fault that outlasts any patience.
  */
-export const styles = ['tour', 'short', 'chain', 'relay', 'marathon', 'burst', 'long', 'siege'] as const;
+export const styles = [
+  'tour',
+  'short',
+  'chain',
+  'relay',
+  'marathon',
+  'burst',
+  'long',
+  'siege',
+  'isolation',
+  'partition',
+  'rounds',
+] as const;
 export type Style = (typeof styles)[number];
 
 export interface Seeded {
