@@ -162,9 +162,7 @@ async function decide(
   if (admission.kind === 'rejected') return admission;
 
   const job = isStaticReplay(asked, statics) ? { kind: 'grade' as const, schedules: 1 } : asked;
-  // The time limit is meant for the kata's own number of schedules, so it grows if the request asks for more.
-  const stretch = job.kind === 'grade' ? Math.max(1, job.schedules / kata.schedules) : 1;
-  const stretched = { ...limits, cpuMs: limits.cpuMs * stretch, cpuFactor: engine.cpuFactor };
+  const stretched = stretchedLimits({ ...limits, cpuFactor: engine.cpuFactor }, kata, job);
   const outcome = await pool.judge(script, { program: admission.program, seed, limits: stretched, job }, onProgress);
   if (outcome.kind === 'broken') return outcome;
   if (outcome.kind === 'kata-error') throw blame(outcome);
@@ -186,6 +184,13 @@ async function decide(
   const findings = checked?.kind === 'checked' ? checked.findings : null;
   const whole = withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);
   return asked.kind === 'grade' && asked.replay ? asReplay(whole, asked.replay.invariant) : whole;
+}
+
+/** The time limit is meant for a usual number of schedules, so it grows if the job plays more. */
+function stretchedLimits(limits: Limits, kata: JudgedKata, job: Job): Limits {
+  if (job.kind === 'run') return limits;
+  if (kata.folder) return { ...limits, earningExecutions: Math.max(job.schedules, kata.schedules) };
+  return { ...limits, cpuMs: limits.cpuMs * Math.max(1, job.schedules / kata.schedules) };
 }
 
 /** A static rule's violation has no schedule, so replaying it means checking the source again. */

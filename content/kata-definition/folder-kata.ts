@@ -1,6 +1,6 @@
 /** Turns a folder's kata.json into an entry of the catalogue. Browsers load this, so it imports no schema. Pure. */
 import type { Description } from '#contract/folder/description.ts';
-import { schedules } from '#contract/folder/limits.ts';
+import { schedulesMax } from '#contract/folder/limits.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
 import type { ConceptId } from '../concepts/concept.ts';
 import type { Kata } from './kata.ts';
@@ -25,7 +25,7 @@ export const folderKata = (described: Described): Kata => ({
   stages: stagesFor(described.faults).map(({ id }) => id),
   languages: ['typescript', 'javascript', 'python', 'go'],
   ...(described.source !== undefined && { source: described.source }),
-  schedules,
+  schedules: schedulesMax,
   // katas.test.ts holds the shipped folders to the glossary's ids.
   concepts: (described.concepts ?? []) as readonly ConceptId[],
   required: false,

@@ -43,7 +43,7 @@ export interface Kata {
   prose?: 'argument' | 'analysis';
   /** The technique's original source, as cited below the prompt. */
   source?: string;
-  /** The default number of schedules per submission. */
+  /** The most schedules that a pass plays. A budget of events may end it sooner, and in a folder it always does. */
   schedules: number;
   lineLimit?: LineLimit;
   /**

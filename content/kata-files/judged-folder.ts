@@ -1,7 +1,7 @@
 /** Tells the judge how to take a kata in a folder. All such katas share one family's code. */
 import { join } from 'node:path';
 import type { Description } from '#contract/folder/description.ts';
-import { schedules } from '#contract/folder/limits.ts';
+import { schedulesMax } from '#contract/folder/limits.ts';
 import { checksPart, type FolderCheck } from '#contract/folder/steps.ts';
 import type { FolderKata, GoKata, JudgedKata, PythonKata } from '#contract/judge/judged-kata.ts';
 import { languages } from '#contract/language/languages.ts';
@@ -16,7 +16,7 @@ const family = join(import.meta.dirname, '../families/folder');
 /** `suite` is the text of the folder's suite.ts, and `checks` come from its steps.md. */
 export const judgedFolder = (description: Description, suite: string, checks?: readonly FolderCheck[]): JudgedKata => ({
   slug: description.slug,
-  schedules,
+  schedules: schedulesMax,
   suiteFile: join(family, 'suite/index.ts'),
   facadeFile: join(family, 'facade/index.ts'),
   folder: { description, suite, checks, kitFile: join(family, 'suite/kit/index.ts') },

@@ -23,7 +23,7 @@ const running = z.object({
   kind: z.literal('running'),
   /** Schedules explored. */
   schedules: z.number().int().nonnegative(),
-  /** Schedules to explore; 0 while unknown. */
+  /** Schedules to explore; 0 while unknown. For a kata in a folder, it is an estimate that may change. */
   of: z.number().int().nonnegative(),
 });
 

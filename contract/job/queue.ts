@@ -1,5 +1,6 @@
 /** What passes between the site and the workers: jobs through pg-boss, and news through NOTIFY. */
 import { z } from 'zod';
+import { schedulesMax } from '../folder/limits.ts';
 import { announcementSchema } from '../teaching/announcements.ts';
 import { daySeconds, hourSeconds } from '../time-units.ts';
 
@@ -85,8 +86,11 @@ export const queues = [
     retryLimit: 3,
     retryDelay: 0,
     heartbeatSeconds: 10,
-    /** Over twice the CPU time that a job can earn, and thirty times what a ticker needs, so such a job is lost. */
-    expireInSeconds: 900,
+    /**
+     * Over twice the CPU time that a job can earn, and thirty times what a ticker needs, so such a job is lost. Each
+     * execution of a folder kata earns less than a quarter of a second.
+     */
+    expireInSeconds: 900 + Math.ceil(schedulesMax / 2),
     deleteAfterSeconds: hourSeconds,
   },
 ];

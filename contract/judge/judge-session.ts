@@ -316,6 +316,8 @@ export type KataWorld = Pick<Suite, 'exports' | 'instead' | 'promises' | 'hearsR
 export interface Explored {
   /** Total schedules explored. */
   schedules: number;
+  /** An estimate of how many a pass will have explored, if its budget decides that. */
+  planned?: number | undefined;
   /** How many rules they broke, excluding bonuses. */
   broken: number;
   /** Nothing is left to explore. */

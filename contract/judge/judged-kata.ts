@@ -6,7 +6,7 @@ import type { Wording } from '../language/vocabulary.ts';
 /** What the judge needs to know of a kata. */
 export interface JudgedKata {
   slug: string;
-  /** The number of schedules, unless a request names another. */
+  /** The most schedules that a pass plays, unless a request names a number. */
   schedules: number;
   /** The absolute path of the module that default-exports its `Suite`. */
   suiteFile: string;

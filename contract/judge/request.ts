@@ -18,7 +18,7 @@ export const gradeRequestSchema = z.object({
    * one installation, the same submission always gets the same verdict.
    */
   seed: seedSchema.optional(),
-  /** Default: the kata's number, or fewer for a program that spends its budget of events. */
+  /** Default: the kata's number, or as many as the program's budget of events pays for. */
   schedules: z.number().int().min(1).max(10_000_000).optional(),
   /** Plays this one schedule as it is, instead of exploring and shrinking. `seed` must then be its verdict's. */
   replay: replaySchema.optional(),

@@ -6,6 +6,12 @@ export const seededMin = 200;
 /** It then plays on until it has had this many events in all. Only one that ticks or polls gets that far. */
 export const eventBudget = 250_000;
 
+/** What a pass may spend. An execution costs its events, plus `perExecution`. */
+export interface Budget {
+  events: number;
+  perExecution: number;
+}
+
 /** The most events in the schedules that every program plays, unless a suite sets its own. A prompt must state it. */
 export const usualCeiling = 2_000_000;
 

@@ -20,7 +20,7 @@ import { type Concluding, conclusionOf, type Found, provisionalResult } from './
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { keptCrash } from './counterexample/counterexample.ts';
 import { stageBehindCrash } from './crash-stage.ts';
-import { eventBudget, seededMin } from './event-limits.ts';
+import { type Budget, eventBudget, seededMin } from './event-limits.ts';
 import { maskedBreach } from './masked-breach.ts';
 import { repeatSheet } from './repeats.ts';
 import { rebuilt } from './replay.ts';
@@ -38,8 +38,9 @@ import { unstartedOf } from './world/started.ts';
 export interface SessionOptions extends Concluding, Exploration {
   /** Worst first. */
   rules: readonly ListedRule[];
-  /** See `SuiteDefinition` for these three. */
+  /** See `SuiteDefinition` for these four. */
   ceiling: number;
+  budget?: Budget | undefined;
   eventsAfterFailure: number;
   isSeededOnly?: boolean | undefined;
   /** See `Suite.open`. */
@@ -52,10 +53,13 @@ export interface SessionOptions extends Concluding, Exploration {
  */
 const schedulesAfterFailure = 100;
 /**
- * If all schedules are seeded, few belong to the early stages. So the stages before a broken one get all that a pass
- * would give them, and then more, until either of these shares of a pass's schedules is reached.
+ * If all schedules are seeded, few belong to the early stages. So the stages before a broken one get all that the
+ * planned schedules give them, and then more, until either of these shares of that number is reached. They also stop at
+ * `spentMax` of a pass's budget.
  */
-const belowFailure = { playedMax: 0.5, drawnMax: 5 };
+const belowFailure = { playedMax: 0.5, drawnMax: 5, spentMax: 0.5 };
+/** Most submissions fail, so a failure cuts the plan to this many schedules, however many the budget could pay for. */
+const plannedWithFailure = 500;
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
 
@@ -66,8 +70,10 @@ const unproven = (stage: SessionStage): SessionStage =>
 /** Opens a session, which does not run the program until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
   const { rules, harms, ceiling, budgeted = false, effort = 1, replay } = options;
+  const { budget = { events: eventBudget, perExecution: 0 } } = options;
   const replayed = replay && rebuilt(options, replay);
   const schedules = replayed ? 1 : options.schedules;
+  const schedulesWithFailure = budgeted ? Math.min(schedules, plannedWithFailure) : schedules;
   const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
   const sheet = ruleSheet(rules);
   const log = sessionLog(options.subject.meter);
@@ -89,7 +95,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   let concluded: SessionResult | undefined;
   let checked: CheckedSteps = { finished: false };
   let firstFailure: number | undefined;
-  let eventsAtFailure = 0;
+  let atFailure = { events: 0, explored: 0 };
   /** By stage: how many of the drawn schedules were played. */
   const playedIn = stages.map(() => 0);
 
@@ -99,31 +105,42 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
 
   const searchEnd = (): number => Math.max(firstFailure ?? 0, directed) + effort * schedulesAfterFailure;
 
-  const isBudgetSpent = (): boolean => budgeted && next >= compulsory && log.events >= eventBudget;
+  const spentShare = (): number => (log.events + explored * budget.perExecution) / budget.events;
+
+  const hasSpent = (share: number): boolean => budgeted && next >= compulsory && spentShare() >= share;
+
+  /** Assumes that the remaining executions cost as much as those so far. */
+  function planned(): number | undefined {
+    if (!budgeted || !options.budget || explored === 0) return undefined;
+    const done = Math.min(1, next / compulsory, spentShare());
+    return Math.min(schedules, Math.round(explored / done));
+  }
 
   /** Whether the search for broken rules is over. */
   const searched = (): boolean => {
     if (crashed) return true;
-    if (firstFailure === undefined) return isBudgetSpent();
-    if (log.events - eventsAtFailure >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
+    if (firstFailure === undefined) return hasSpent(1);
+    if (log.events - atFailure.events >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
     // Chance needs many breaches to find a short one.
-    if (options.isSeededOnly) return explored >= schedules;
+    if (options.isSeededOnly) return explored >= Math.min(schedules, atFailure.explored + schedulesWithFailure);
     if (next < directed) return false;
     return full() || next >= searchEnd();
   };
 
-  function isOutOfSchedules(staging: StageSheet): boolean {
-    if (next < schedules) return false;
+  function isOutOfSchedules(staging: StageSheet, count: number): boolean {
+    if (next < count) return false;
     if (!options.isSeededOnly || staging.firstBroken() === Infinity) return true;
     const played = playedIn.slice(0, staging.firstBroken()).reduce((sum, count) => sum + count, 0);
-    return played >= belowFailure.playedMax * schedules || next >= belowFailure.drawnMax * schedules;
+    return played >= belowFailure.playedMax * count || next >= belowFailure.drawnMax * count;
   }
 
   /** The stages before the first broken one lose none of their schedules, however badly a later one fails. */
   const finished = (staging: StageSheet): boolean => {
-    if (reached || isOutOfSchedules(staging)) return true;
+    if (reached || isOutOfSchedules(staging, schedules)) return true;
     if (!searched()) return false;
-    return staging.firstBroken() === 0 || (options.isSeededOnly ? isBudgetSpent() : next >= searchEnd());
+    if (staging.firstBroken() === 0) return true;
+    if (!options.isSeededOnly) return next >= searchEnd();
+    return hasSpent(belowFailure.spentMax) || isOutOfSchedules(staging, schedulesWithFailure);
   };
 
   function isWanted({ play }: Scheduled, staging: StageSheet): boolean {
@@ -207,7 +224,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;
       firstFailure = next;
-      eventsAtFailure = log.events;
+      atFailure = { events: log.events, explored };
     }
   }
 
@@ -239,7 +256,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
         yield* exploreOne(scheduled, staging);
       }
       const broken = [...failures.keys()].filter((id) => !bonus.has(id)).length;
-      return { schedules: explored, broken, finished: finished(staging) };
+      return { schedules: explored, planned: planned(), broken, finished: finished(staging) };
     },
     *concluding(): Steps<SessionResult> {
       const staged = (yield* begun()).staging.results();

@@ -1,6 +1,6 @@
 import type { Program, JudgeSession, Suite } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
-import { eventBudget, executionCeilingOf, usualCeiling } from './event-limits.ts';
+import { type Budget, eventBudget, executionCeilingOf, usualCeiling } from './event-limits.ts';
 import type { Scenario } from './scenario/scenario.ts';
 import { directedCountOf } from './scenario/schedules.ts';
 import { openSession } from './session.ts';
@@ -16,6 +16,8 @@ export interface SuiteDefinition extends WorldDefinition {
   scenarios: readonly Scenario[];
   /** Replaces `usualCeiling`, if the prompt allows a ticker or a poller that would reach it. */
   ceiling?: number;
+  /** Replaces `eventBudget`, if the budget and not a number of schedules is meant to end every pass. */
+  budget?: Budget;
   /** The budget of events for finding more broken rules, once a session has one. Default: `eventBudget`. */
   eventsAfterFailure?: number;
   /** Set if chance finds its bugs. The stages below a broken one then get further seeded schedules. */
@@ -83,6 +85,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
         evidence: definition.evidence,
         ceiling,
         eventsAfterFailure,
+        budget: definition.budget,
         isSeededOnly: definition.isSeededOnly,
         // A stored counterexample may be longer than an execution may be now.
         subject: subjectOf(program, options.replay ? ceiling : executionCeilingOf(ceiling)),

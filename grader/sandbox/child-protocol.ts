@@ -33,8 +33,8 @@ export type JudgeRequest = {
 export interface Room {
   heapMib: number;
 }
-/** Asks which function never returned in a job that has already run out of time. */
-type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
+/** Asks which function never returned in a job that has already run out of time. Its first `finished` schedules did. */
+export type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless'; finished: number };
 /** Tries the job in the warm isolate, which retires after `submissionsMax` submissions. */
 export type WarmRequest = Omit<JudgeRequest, 'kind'> & { kind: 'judge-warm'; submissionsMax: number };
 /** The parent creates `folder`, and the process tries to write in it. */
@@ -44,10 +44,12 @@ export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessReq
 export type ChildReply =
   | { kind: 'progress'; schedules: number; of: number }
   /**
-   * The job has got on, so the time limit for one execution starts again. `events`: all of the job's so far.
-   * `suiteMs`: the CPU time so far in a folder kata's suite, which does not count against the submission's total.
+   * The job has got on, so the time limit for one execution starts again. The counts are all of the job's so far.
+   * `suiteMs` is the CPU time in a folder kata's suite, which does not count against the submission's total.
    */
-  | { kind: 'pulse'; events: number; suiteMs: number }
+  | { kind: 'pulse'; events: number; executions: number; suiteMs: number }
+  /** A folder kata's search has finished this many schedules, so the finder of endless loops need not watch them. */
+  | { kind: 'finished'; schedules: number }
   /** The judge's records have grown to this many MiB in one execution. Small ones are not reported. */
   | { kind: 'records'; mib: number }
   /** A folder kata's suite begins or ends a call. */

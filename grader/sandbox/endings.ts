@@ -186,7 +186,13 @@ function crashEnding(crash: Crash, positions: SourcePositions, limits: Limits): 
   if (crash.tooManyEvents) {
     const { line, column, ...reached } = crash.tooManyEvents;
     const tooManyEvents = { ...reached, ...lineOf({ line, column }, positions) };
-    return { ...tally, kind: 'exhausted', resource: 'time', limit: totalCpuMsOf(limits, events), tooManyEvents };
+    return {
+      ...tally,
+      kind: 'exhausted',
+      resource: 'time',
+      limit: totalCpuMsOf(limits, events, schedules),
+      tooManyEvents,
+    };
   }
   const site = unfinished ? crash : explained(crash, crash.missed ?? []);
   const told = printable(positions.rewrite(site.error), errorUnitsMax);

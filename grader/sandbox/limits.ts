@@ -10,6 +10,8 @@ export interface Limits {
   cpuMs: number;
   /** How many times `cpuMs` a whole job starts with, if its engine needs more than `usualCpuFactor`. */
   cpuFactor?: number | undefined;
+  /** How many of a job's executions earn CPU time. Only a folder kata's do, because its search has no fixed length. */
+  earningExecutions?: number | undefined;
   /**
    * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission
    * never waits for anything. A busy machine only makes a job take longer.
@@ -49,15 +51,27 @@ export const hostedCpuFactor = 9;
 
 /** This many events earn a second of CPU time: several times what they cost, so that no ticker meets the clock. */
 export const eventsPerCpuSecond = 10_000;
-/** Bounds how long a hostile program can hold a slot in one try. */
+/** With what executions can earn, this bounds how long a hostile program can hold a slot in one try. */
 export const earnedMsMax = 300_000;
+/**
+ * This many executions earn as much CPU time as the job started with. Released versions allowed that much for 200 to 500
+ * executions with half the events, and a program that passed there must still pass, however long its search is.
+ */
+export const executionsPerAllowance = 200;
 
-/** The backstop for a whole job that has had this many events. Only heavy work within handlers reaches it. */
-export function totalCpuMsOf(limits: Pick<Limits, 'cpuMs' | 'cpuFactor'>, events: number): number {
-  const { cpuMs, cpuFactor = usualCpuFactor } = limits;
+/** The backstop for a whole job that has had so many events and executions. Only heavy work within handlers reaches it. */
+export function totalCpuMsOf(
+  limits: Pick<Limits, 'cpuMs' | 'cpuFactor' | 'earningExecutions'>,
+  events: number,
+  executions = 0,
+): number {
+  const { cpuMs, cpuFactor = usualCpuFactor, earningExecutions = 0 } = limits;
   if (cpuFactor === Infinity) return Infinity;
-  const earnedMs = (1_000 * events * cpuFactor) / (eventsPerCpuSecond * usualCpuFactor);
-  return cpuFactor * cpuMs + Math.min(Math.floor(earnedMs), earnedMsMax);
+  const firstMs = cpuFactor * cpuMs;
+  const perExecutionMs = firstMs / executionsPerAllowance;
+  const byEventsMs = (1_000 * events * cpuFactor) / (eventsPerCpuSecond * usualCpuFactor);
+  const byExecutionsMs = Math.min(executions, earningExecutions) * perExecutionMs;
+  return firstMs + Math.floor(Math.min(byEventsMs + byExecutionsMs, earnedMsMax + earningExecutions * perExecutionMs));
 }
 
 /**

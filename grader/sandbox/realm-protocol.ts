@@ -2,7 +2,7 @@
  * The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON.
  */
 import type { Game, Steered } from '#contract/game/steering.ts';
-import type { CheckedSteps, Exploration, ExportKind, Missed } from '#contract/judge/judge-session.ts';
+import type { CheckedSteps, Exploration, Explored, ExportKind, Missed } from '#contract/judge/judge-session.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */
@@ -56,7 +56,7 @@ export type RealmReply =
   | SuiteDescription
   /** `texts`: the values of the string exports, for static checks. */
   | { kind: 'opened'; texts: Record<string, string> }
-  | { kind: 'advanced'; schedules: number; finished: boolean }
+  | ({ kind: 'advanced' } & Omit<Explored, 'broken'>)
   /** See `Suite.open`. */
   | { kind: 'provisional'; outcome: Outcome }
   | ({ kind: 'checked' } & CheckedSteps)

@@ -27,7 +27,7 @@ async function handle(request: ChildRequest): Promise<ChildReply> {
     case 'judge-warm':
       return scriptOf(request.hash).judgeWarm(request, reply);
     case 'find-endless':
-      return { kind: 'found', endless: await findEndless(scriptOf(request.hash), { ...request, kind: 'judge' }) };
+      return { kind: 'found', endless: await findEndless(scriptOf(request.hash), request, reply) };
     case 'probe':
       return { kind: 'probed', facts: await probeWalls(scriptOf(request.hash), request.folder) };
   }

@@ -1,7 +1,7 @@
 /** The commands that judge one submission, in order. Fresh isolates, warm ones and browsers get the same ones. */
 import type ivm from 'isolated-vm';
-import type { Missed } from '#contract/judge/judge-session.ts';
-import type { ChildReply, Job, JudgeRequest } from '../child-protocol.ts';
+import type { Exploration, Missed } from '#contract/judge/judge-session.ts';
+import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
 import { withoutVariables } from '../own-variables.ts';
 import type { RealmCommand, RealmReply } from '../realm-protocol.ts';
@@ -15,6 +15,8 @@ export type Ask<Submission = ivm.Reference> = (command: RealmCommand, submission
 const progressPauseMs = 50;
 /** Calls into the realm per job: enough to show progress, and the same number on any machine. */
 const slices = 40;
+/** Schedules per call for a folder kata, whose number of schedules is not known beforehand. */
+const folderSlice = 5;
 /** More UTF-16 units than variables add to any reply: see `extents` in the kit. */
 const variablesUnitsMax = 1_000_000;
 
@@ -40,7 +42,11 @@ export async function driveRealm<Submission>(
     }
     return reply;
   };
-  const play = () => (job.kind === 'run' ? ask({ kind: 'run', seed }) : grade(askThrough, seed, job, progress, report));
+  const play = (): Promise<RealmReply> => {
+    if (job.kind === 'run') return ask({ kind: 'run', seed });
+    const count = suite ? folderSlice : Math.ceil(job.schedules / slices);
+    return grade(askThrough, { ...job, seed, count }, progress, report);
+  };
   const output = async () => (job.kind === 'run' ? { console: await printed(ask) } : {});
   const tooLong: Outcome = { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
   try {
@@ -82,12 +88,10 @@ function fitting(reply: RealmReply, unitsMax: number): RealmReply | undefined {
 
 async function grade(
   ask: Ask<never>,
-  seed: number,
-  { schedules, budgeted, replay }: Job & { kind: 'grade' },
+  { seed, schedules, budgeted, replay, count }: Exploration & { seed: number; count: number },
   progress: { schedules: number },
   report: (progress: ChildReply) => void,
 ): Promise<RealmReply> {
-  const count = Math.ceil(schedules / slices);
   let reportedAt = performance.now();
   for (;;) {
     const reply = await ask({ kind: 'explore', seed, schedules, budgeted, replay, count });
@@ -96,8 +100,9 @@ async function grade(
     if (reply.finished) return ask({ kind: 'conclude' });
     if (performance.now() - reportedAt < progressPauseMs) continue;
     reportedAt = performance.now();
+    const { planned = schedules } = reply;
     // A failure may call for more executions than were planned.
-    report({ kind: 'progress', schedules: Math.min(reply.schedules, schedules), of: schedules });
+    report({ kind: 'progress', schedules: Math.min(reply.schedules, planned), of: planned });
   }
 }
 

@@ -5,7 +5,7 @@
  */
 import ivm from 'isolated-vm';
 import type { Crash } from '#contract/judge/judge-session.ts';
-import type { JudgeRequest } from '../child-protocol.ts';
+import type { ChildReply, EndlessRequest } from '../child-protocol.ts';
 import type { Endless } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
 import { openSuiteIsolate } from './suite-isolate.ts';
@@ -24,15 +24,18 @@ const retriesMin = 500;
 /** Undefined if every step finished, or if no single function stands out. */
 export async function findEndless(
   script: LoadedScript,
-  request: JudgeRequest,
+  request: EndlessRequest,
+  report: (progress: ChildReply) => void,
   stepMs = firstStepMs,
 ): Promise<Endless | Crash | undefined> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib + (request.room?.heapMib ?? 0) });
   // The pool replaces this process afterwards, so nothing here needs disposing.
   const { entry, compiled } = await enterWith(isolate, script, request, script.suite && openSuiteIsolate(script.suite));
   if (compiled.kind === 'uncompilable') return undefined;
+  const isOpen = request.finished > 0;
+  if (isOpen) playFinished(entry, compiled.module, request, report);
   const watcher = watcherOf(request.program, isolate, compiled.module);
-  const stopped = stoppedStep(entry, compiled.module, request, stepMs, watcher);
+  const stopped = stoppedStep(entry, isOpen ? undefined : compiled.module, request, stepMs, watcher);
   if (stopped === undefined) return undefined;
   const { schedule, cpuMs, wallMs } = stopped;
   const suspect = await watcher.suspect();
@@ -40,7 +43,7 @@ export async function findEndless(
     if (wallMs < stepMs || stepMs !== firstStepMs) return undefined;
     // The machine is busy and gave the step too little CPU time to tell. It gets one longer try.
     isolate.dispose();
-    return findEndless(script, request, Math.min(Math.ceil((2 * busyMs * stepMs) / cpuMs), stepMsMax));
+    return findEndless(script, request, report, Math.min(Math.ceil((2 * busyMs * stepMs) / cpuMs), stepMsMax));
   }
   return retriedInVain(entry, stepMs) ?? (suspect && { ...suspect, schedule });
 }
@@ -61,6 +64,43 @@ function retriedInVain(entry: Entry, timeout: number): Crash | undefined {
   }
 }
 
+type Step = (command: string, argument?: ivm.Reference) => string;
+
+function askBySteps(step: Step, command: RealmCommand, argument?: ivm.Reference): RealmReply {
+  let text = step(JSON.stringify(command), argument);
+  while (text === waiting) text = step(goOn);
+  return JSON.parse(text) as RealmReply;
+}
+
+const openCommand = ({ seed, limits, room }: EndlessRequest): RealmCommand => ({
+  kind: 'open',
+  seed,
+  consoleUnits: 0,
+  memoryMib: limits.memoryMib,
+  hasRoom: room !== undefined,
+  stepwise: true,
+});
+
+/** Plays the schedules that are known to finish, unwatched, because the profiler would fill the memory. Each earns its time again. */
+function playFinished(
+  entry: Entry,
+  module: ivm.Reference,
+  request: EndlessRequest,
+  report: (progress: ChildReply) => void,
+): void {
+  const { seed, job, finished } = request;
+  if (job.kind === 'run') return;
+  const step: Step = (command, argument) =>
+    entry.applySync(undefined, [command, argument?.derefInto()]) as unknown as string;
+  askBySteps(step, openCommand(request), module);
+  for (let schedules = 0; schedules < finished;) {
+    const reply = askBySteps(step, { ...job, kind: 'explore', seed, count: 1 });
+    if (reply.kind !== 'advanced' || reply.finished) return;
+    schedules = reply.schedules;
+    report({ kind: 'progress', schedules, of: finished });
+  }
+}
+
 /** A step that did not finish: its schedule's number, from 1, and how long it ran. */
 interface Stopped {
   schedule: number;
@@ -68,35 +108,29 @@ interface Stopped {
   wallMs: number;
 }
 
-/** Judges one schedule at a time. Undefined if all finished. */
+/** Judges one schedule at a time. Undefined if all finished. `module` is absent if the realm has opened it already. */
 function stoppedStep(
   entry: Entry,
-  module: ivm.Reference,
-  { seed, limits, job, room }: JudgeRequest,
+  module: ivm.Reference | undefined,
+  request: EndlessRequest,
   stepMs: number,
   watcher: Watcher,
 ): Stopped | undefined {
-  let schedule = 1;
+  const { seed, job, finished } = request;
+  let schedule = finished + 1;
   let began = { cpuMs: 0, wallMs: 0 };
-  const step = (command: string, argument?: ivm.Reference): string => {
+  const step: Step = (command, argument) => {
     began = { cpuMs: watcher.cpuMs(), wallMs: performance.now() };
     return entry.applySync(undefined, [command, argument?.derefInto()], { timeout: stepMs }) as unknown as string;
   };
-  const ask = (command: RealmCommand, argument?: ivm.Reference): RealmReply => {
-    let text = step(JSON.stringify(command), argument);
-    while (text === waiting) text = step(goOn);
-    return JSON.parse(text) as RealmReply;
-  };
   try {
-    const memory = { memoryMib: limits.memoryMib, hasRoom: room !== undefined };
-    if (ask({ kind: 'open', seed, consoleUnits: 0, ...memory, stepwise: true }, module).kind !== 'opened')
-      return undefined;
+    if (module && askBySteps(step, openCommand(request), module).kind !== 'opened') return undefined;
     if (job.kind === 'run') {
-      ask({ kind: 'run', seed });
+      askBySteps(step, { kind: 'run', seed });
       return undefined;
     }
     for (;;) {
-      const reply = ask({ ...job, kind: 'explore', seed, count: 1 });
+      const reply = askBySteps(step, { ...job, kind: 'explore', seed, count: 1 });
       if (reply.kind !== 'advanced' || reply.finished) return undefined;
       schedule = reply.schedules + 1;
     }

@@ -9,7 +9,7 @@ import { programFile } from '../module-wrapper.ts';
 import type { Outcome } from '../outcome.ts';
 import { type RealmCommand, type RealmReply, rejected, type SuiteDescription, waiting } from '../realm-protocol.ts';
 import { openSuiteIsolate, type SuiteIsolate } from './suite-isolate.ts';
-import { driveRealm } from './drive-realm.ts';
+import { type Ask, driveRealm } from './drive-realm.ts';
 import { hostProgram } from './host-program.ts';
 import { type Pulse, startPulse } from './pulse.ts';
 import { describeThrownOut } from './thrown-out.ts';
@@ -65,14 +65,12 @@ export async function judgeInIsolate(
   try {
     const { entry, compiled } = await enterWith(isolate, script, request, suite);
     if (compiled.kind === 'uncompilable') return compiled;
-    return await driveRealm(
-      isolate,
-      (command, module) => ask(isolate, entry, command, module, pulse),
-      compiled.module,
-      request,
-      report,
-      suite,
-    );
+    const askRealm: Ask = async (command, module) => {
+      const reply = await ask(isolate, entry, command, module, pulse);
+      if (suite && reply.kind === 'advanced') report({ kind: 'finished', schedules: reply.schedules });
+      return reply;
+    };
+    return await driveRealm(isolate, askRealm, compiled.module, request, report, suite);
   } catch (error) {
     if (isolate.isDisposed) return { kind: 'exhausted', resource: 'memory', limit: request.limits.memoryMib };
     throw error;
@@ -104,7 +102,7 @@ async function isolateFor({ suite }: LoadedScript, { program, limits, room }: Ju
 export async function enterWith(
   isolate: ivm.Isolate,
   script: LoadedScript,
-  { program, limits }: JudgeRequest,
+  { program, limits }: Pick<JudgeRequest, 'program' | 'limits'>,
   suite: SuiteIsolate | undefined,
 ): Promise<{ entry: Entry; compiled: Compiled }> {
   const { context, entry } = await enter(isolate, script);

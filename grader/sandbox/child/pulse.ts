@@ -32,10 +32,11 @@ export function startPulse(report: (reply: ChildReply) => void, suite?: { totalM
     const mib = counts[pulsePlaces.recordsMib]!;
     if (mib > reportedMib) report({ kind: 'records', mib: (reportedMib = mib) });
     const events = counts[pulsePlaces.events]!;
-    const sum = counts[pulsePlaces.executions]! + events;
+    const executions = counts[pulsePlaces.executions]!;
+    const sum = executions + events;
     if (sum === reported.sum || performance.now() - reported.at < pauseMs) return;
     reported = { sum, at: performance.now() };
-    report({ kind: 'pulse', events, suiteMs: suite?.totalMs ?? 0 });
+    report({ kind: 'pulse', events, executions, suiteMs: suite?.totalMs ?? 0 });
   };
   const timer = setInterval(check, pauseMs);
   return {

@@ -6,8 +6,12 @@
 
 /** For one call. */
 export const callMs = 1_000;
-/** For all calls. Each earns more, and its question's length pays for building the history and the kit's small checks. */
-const earnings = { firstMs: 2_000, perCallMs: 1, perThousandUnitsMs: 0.5 };
+/**
+ * For all calls. Each earns more, and its question's length pays for building the history and the kit's small checks.
+ * Released versions gave `firstMs` and 1 ms each to 400 calls or more, about executions of half the length. So each call
+ * earns its share of both, in a search of any length.
+ */
+const earnings = { firstMs: 2_000, perCallMs: 7, perThousandUnitsMs: 0.5 };
 /**
  * A failure brings a few times as many calls as a pass. With this much more, a suite that can judge a pass also gets to
  * the end of the shrinking, whose budget is counted, so a slower machine shows the same counterexample.
@@ -17,7 +21,7 @@ const afterFailureMs = 15_000;
  * The search for a linearization is free, up to this much time per step. A hostile suite can search in a loop, so
  * there is also a bound for each call, and one for the job, which rises with each call.
  */
-const search = { perStepMs: 0.002, callMsMax: 1_500, firstMs: 15_000, perCallMs: 50 };
+const search = { perStepMs: 0.002, callMsMax: 1_500, firstMs: 15_000, perCallMs: 140 };
 
 export const tooSlow =
   `The suite is too slow. For one verdict, its own code may use ${earnings.firstMs / 1_000} s of CPU time, ` +

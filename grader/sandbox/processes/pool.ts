@@ -161,8 +161,10 @@ export function createPool(
     script: JudgeScript,
     request: PoolRequest,
     exhausted: Exhausted,
+    finished: number,
   ): Promise<Outcome> => {
-    const found = await send(slot, script, { kind: 'find-endless', hash: keyOf(script), ...request }, request.limits);
+    const asked = { kind: 'find-endless', hash: keyOf(script), ...request, finished } as const;
+    const found = await send(slot, script, asked, request.limits);
     const endless = found.kind === 'replied' && found.reply.kind === 'found' ? found.reply.endless : undefined;
     return endless && 'error' in endless ? endless : { ...exhausted, endless };
   };
@@ -172,13 +174,13 @@ export function createPool(
     slot: Slot,
     script: JudgeScript,
     request: PoolRequest,
-    exhausted: Exhausted,
+    { finished = 0, ...exhausted }: Exhausted & { finished?: number },
   ): Promise<Outcome> => {
     if (exhausted.records) return exhausted;
     const isTime = exhausted.resource === 'time';
     // Nothing stands out if the job as a whole ran out of time, rather than a single execution.
     if (isTime && exhausted.limit > request.limits.cpuMs) return exhausted;
-    const outcome: Outcome = isTime ? await findEndless(slot, script, request, exhausted) : exhausted;
+    const outcome: Outcome = isTime ? await findEndless(slot, script, request, exhausted, finished) : exhausted;
     if (!script.suite || outcome.kind !== 'exhausted' || outcome.endless) return outcome;
     const told = await send(
       slot,
@@ -255,8 +257,11 @@ export function createPool(
 
 /** A second try starts from the first schedule, and the learner's progress bar should not. */
 function risingOnly(report?: OnProgress): OnProgress {
-  let most = 0;
-  return (schedules, of) => report?.((most = Math.max(most, schedules)), of);
+  let furthest = { schedules: 0, of: 0 };
+  return (schedules, of) => {
+    if (schedules >= furthest.schedules) furthest = { schedules, of };
+    report?.(furthest.schedules, furthest.of);
+  };
 }
 
 /** Whether a process has seen nothing that could outlast the submission. */

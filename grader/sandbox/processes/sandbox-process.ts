@@ -27,11 +27,12 @@ export type Exchange =
    */
   | {
       kind: 'replied';
-      reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'records' | 'turn' | 'settled' }>;
+      reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' | 'finished' | 'records' | 'turn' | 'settled' }>;
       swollen?: true;
       recordsMib?: number;
     }
-  | Excess
+  /** `finished`: how many schedules are known to have finished, if any are. */
+  | (Excess & { finished?: number })
   /** The job must be judged again, with this room for its records. */
   | { kind: 'needs-room'; room: Room }
   /** It exceeded a limit within a call of a folder kata's suite. Only a request with `tellsTurns` can end so. */
@@ -78,6 +79,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     let settled: Settled | undefined;
     const hasRoom = 'room' in request;
     let recordsMib = 0;
+    let finished = 0;
     const noteRecords = (mib: number): void => {
       recordsMib = mib;
       if (hasRoom && mib >= limits.recordsMib) end.resolve(overBudget(limits));
@@ -86,12 +88,13 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       const reply = parseReply(line);
       if (!reply)
         end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
-      else if (reply.kind === 'pulse') getsOn(reply.events, reply.suiteMs);
+      else if (reply.kind === 'pulse') getsOn(reply);
+      else if (reply.kind === 'finished') finished = reply.schedules;
       else if (reply.kind === 'records') noteRecords(reply.mib);
       else if (reply.kind === 'turn') isSuitesTurn = reply.isSuites;
       else if (reply.kind === 'settled') settled = { ...settled, ...reply };
       else if (reply.kind === 'progress') {
-        getsOn();
+        getsOn({ executions: reply.schedules });
         onProgress?.(reply.schedules, reply.of);
       } else end.resolve({ kind: 'replied', reply, ...(hasRoom && { recordsMib }) });
     };
@@ -120,8 +123,9 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     }
     if (exchanged.kind !== 'replied') {
       confined.kill();
-      const isSuites = isSuitesTurn && exchanged.kind === 'exhausted';
-      return isSuites ? { kind: 'suite-exhausted', resource: exchanged.resource } : exchanged;
+      if (exchanged.kind !== 'exhausted') return exchanged;
+      if (isSuitesTurn) return { kind: 'suite-exhausted', resource: exchanged.resource };
+      return finished > 0 ? { ...exchanged, finished } : exchanged;
     }
     const after = await readUsage(pid);
     const hosts = 'program' in request && request.program.kind !== 'module';

@@ -39,7 +39,7 @@ test.each([
       return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
     });
     const outcome = await within(0, { cpuMs: 100, cpuFactor: own, idleMs: 60_000, memoryMib: 1024 }, (report) => {
-      getsOn = () => report(events);
+      getsOn = () => report({ events });
       return new Promise(() => {});
     });
     expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit });
@@ -55,22 +55,46 @@ test('time in a folder kata’s suite does not count against the submission’s 
     return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
   });
   const outcome = await within(0, { cpuMs: 100, idleMs: 60_000, memoryMib: 1024 }, (report) => {
-    getsOn = () => report(0, Math.min(cpuMs, 600));
+    getsOn = () => report({ suiteMs: Math.min(cpuMs, 600) });
     return new Promise(() => {});
   });
   expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 300 });
   expect(cpuMs).toBeGreaterThan(900);
 });
 
-test('events earn nothing for an endless loop', async () => {
+test('events and executions earn nothing for an endless loop', async () => {
   let cpuMs = 0;
   onTestFinished(() => void vi.mocked(readUsage).mockReset());
   vi.mocked(readUsage).mockImplementation(() => Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 }));
-  const outcome = await within(0, { cpuMs: 100, idleMs: 60_000, memoryMib: 1024 }, (report) => {
-    report(1_000_000);
+  const outcome = await within(
+    0,
+    { cpuMs: 100, earningExecutions: 1_000, idleMs: 60_000, memoryMib: 1024 },
+    (report) => {
+      report({ events: 1_000_000, executions: 1_000 });
+      return new Promise(() => {});
+    },
+  );
+  expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
+});
+
+test.each([
+  [undefined, 400, 300],
+  [1_000, 400, 900],
+  [1_000, 5_000, 1_800],
+])('if %s executions earn time, a process that reports %i is stopped after %i ms', async (most, executions, limit) => {
+  let cpuMs = 0;
+  let getsOn = (): void => undefined;
+  onTestFinished(() => void vi.mocked(readUsage).mockReset());
+  vi.mocked(readUsage).mockImplementation(() => {
+    getsOn();
+    return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
+  });
+  const allowance = { cpuMs: 100, earningExecutions: most, idleMs: 60_000, memoryMib: 1024 };
+  const outcome = await within(0, allowance, (report) => {
+    getsOn = () => report({ executions });
     return new Promise(() => {});
   });
-  expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
+  expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit });
 });
 
 test('events earn at most five minutes', () => {

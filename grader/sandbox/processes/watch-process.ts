@@ -9,8 +9,9 @@ import { supply } from './supply.ts';
 export interface Allowance {
   /** Milliseconds of CPU time, over all its threads, since it last reported progress. */
   cpuMs: number;
-  /** See `Limits`. */
+  /** See `Limits` for these two. */
   cpuFactor?: number | undefined;
+  earningExecutions?: number | undefined;
   /** Wall-clock milliseconds with almost no CPU time used, which indicates a stopped or starved process. */
   idleMs: number;
   /** MiB of resident memory. */
@@ -26,8 +27,15 @@ export type Excess =
   /** The process neither answered nor used CPU time. A submission cannot cause this. */
   | { kind: 'stalled'; note: string };
 
-/** Reports progress, and perhaps how many events the job has had in all, and how much CPU time was its suite's. */
-export type GetsOn = (events?: number, suiteMs?: number) => void;
+/** What a job has done in all. `suiteMs` is the CPU time that was its suite's. */
+interface Work {
+  events: number;
+  executions: number;
+  suiteMs: number;
+}
+
+/** Reports progress, with any counts that are known. */
+export type GetsOn = (work?: Partial<Work>) => void;
 
 /** CPU time that a process may spend on housekeeping and still count as idle. */
 const idleCpuMs = 20;
@@ -56,10 +64,12 @@ export async function within<T>(
   allowance: Allowance,
   action: (getsOn: GetsOn) => Promise<T>,
 ): Promise<T | Excess> {
-  const seen: Seen = { over: false, gotOnAtMs: 0, events: 0, suiteMs: 0 };
+  const seen: Seen = { over: false, gotOnAtMs: 0, events: 0, executions: 0, suiteMs: 0 };
   const watching = watch(pid, allowance, seen);
-  const acting = action((events = seen.events, suiteMs = seen.suiteMs) => {
+  const acting = action(({ events = seen.events, executions = 0, suiteMs = seen.suiteMs } = {}) => {
     seen.events = events;
+    // A pulse counts every execution, and a progress report only those of the search.
+    seen.executions = Math.max(seen.executions, executions);
     seen.suiteMs = suiteMs;
     if (seen.first && seen.last) seen.gotOnAtMs = seen.last.cpuMs - seen.first.cpuMs;
   });
@@ -73,12 +83,10 @@ export async function within<T>(
 }
 
 /** The watch's state: the process's usage at the start and at the latest poll. */
-interface Seen {
+interface Seen extends Work {
   over: boolean;
   /** CPU time used at the last progress report, as of the poll before it. */
   gotOnAtMs: number;
-  events: number;
-  suiteMs: number;
   first?: Usage;
   last?: Usage;
 }
@@ -106,7 +114,7 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     if (grownMib > allowance.memoryMib) return { kind: 'exhausted', resource: 'memory', limit: allowance.memoryMib };
     if (cpuMs - seen.gotOnAtMs > allowance.cpuMs)
       return { kind: 'exhausted', resource: 'time', limit: allowance.cpuMs };
-    const totalMs = totalCpuMsOf(allowance, seen.events);
+    const totalMs = totalCpuMsOf(allowance, seen.events, seen.executions);
     if (cpuMs - seen.suiteMs > totalMs) return { kind: 'exhausted', resource: 'time', limit: totalMs };
     const cpuMsMax = Math.min(seen.gotOnAtMs + allowance.cpuMs, totalMs + seen.suiteMs);
     left = { cpuMs: cpuMsMax - cpuMs, residentMib: allowance.memoryMib - grownMib };

@@ -100,6 +100,11 @@ export function openRealm(
     checkPulse?.();
   };
 
+  /** Only a folder kata blocks the pulse's timer, and the call would cost the others a change of threads. */
+  const checkBlockedPulse = (): void => {
+    if (suite.link) checkPulse?.();
+  };
+
   const noteRecords = (bytes: number): void => {
     const mib = Math.floor((bytes + (transport?.recordedBytes?.() ?? 0)) / 2 ** 20);
     if (!pulse || mib <= pulse[pulsePlaces.recordsMib]!) return;
@@ -127,13 +132,13 @@ export function openRealm(
     reseed(seed) {
       escaped = undefined;
       countExecution();
+      checkBlockedPulse();
       platform.restart();
       counted.reseed(seed);
     },
     earn(events) {
       if (pulse) pulse[pulsePlaces.events]! += events;
-      // Only a folder kata blocks the pulse's timer, and the call would cost the others a change of threads.
-      if (suite.link) checkPulse?.();
+      checkBlockedPulse();
     },
     records: { note: noteRecords, hasBudget: hasRoom },
   });
@@ -203,7 +208,12 @@ export function openRealm(
           throw thrown;
         }
         const explored = session.exploring ? yield* session.exploring(count) : session.explore(count);
-        return { kind: 'advanced', schedules: explored.schedules, finished: explored.finished };
+        return {
+          kind: 'advanced',
+          schedules: explored.schedules,
+          planned: explored.planned,
+          finished: explored.finished,
+        };
       }
       case 'conclude': {
         const result = session!.concluding ? yield* session!.concluding() : session!.conclude();

@@ -24,7 +24,13 @@ import { usualCeiling } from '#grader/kit/event-limits.ts';
 import { eventsPerReport } from '#grader/kit/world/meter.ts';
 import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
 import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
-import { earnedMsMax, eventsPerCpuSecond, totalCpuMsOf, defaultLimits } from '#grader/sandbox/limits.ts';
+import {
+  earnedMsMax,
+  eventsPerCpuSecond,
+  executionsPerAllowance,
+  totalCpuMsOf,
+  defaultLimits,
+} from '#grader/sandbox/limits.ts';
 import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
 import { exitCodes } from '#ops/commands/grade/exit-code.ts';
@@ -65,6 +71,7 @@ test('the manual states the limits that the judge enforces', () => {
     'output: the traces in a verdict': mib(answerKib / 1024),
     'console output kept from a run': `${consoleKib} KiB`,
   });
+  expect(sectionOf('docs/reference/settings.md', 'Limits')).toContain(`every ${executionsPerAllowance} executions`);
   expect(textOf('README.md')).toContain(
     `${kib(sourceLimitBytes)}, up to ${mib(memoryMib)} of memory, and at least ${total} of CPU time`,
   );
@@ -145,10 +152,9 @@ test('the manual gives each required kata’s time limit', () => {
   );
 });
 
-test('the manual lists each kata, variant and sequel with its schedules', () => {
+test('the manual lists each hand-built kata, variant and sequel with its schedules', () => {
   const counts = pairsOf('docs/reference/settings.md', 'Schedules');
-  // A folder may ship without a row, but a row must be right.
-  const katas = catalogue.filter(({ slug, inFolder }) => !inFolder || slug in counts);
+  const katas = catalogue.filter(({ inFolder }) => !inFolder);
   expect(katas.map(({ slug }) => [slug, counts[slug] ?? '0'])).toEqual(
     katas.map(({ slug, schedules }) => [slug, schedules.toLocaleString('en-GB')]),
   );

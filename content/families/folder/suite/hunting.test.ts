@@ -1,7 +1,6 @@
 /** The adversaries find kinds of mistake that no shipped mutant has, and spare a right program that is merely costly. @slow */
 import { expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
-import { schedules } from '#contract/folder/limits.ts';
 import type { Suite } from '../kit.d.ts';
 import { answered, findRepeat } from './kit/checks.ts';
 import type { Played } from './play/findings.ts';
@@ -12,7 +11,7 @@ import { described, echoing, lenient, toy } from './testing/toy.ts';
 function* ofStyle(
   style: Seeded['style'],
   { scheduleAt, played }: ReturnType<typeof toy>,
-  count = schedules,
+  count = 500,
 ): Generator<Played> {
   for (const index of range(count)) if ((scheduleAt(index).schedule as Seeded).style === style) yield played(index);
 }

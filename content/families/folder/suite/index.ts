@@ -1,5 +1,6 @@
 /** The judge's side of every folder kata. */
 import type { Description } from '#contract/folder/description.ts';
+import { searchBudget } from '#contract/folder/limits.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
 import type { FolderCheck } from '#contract/folder/steps.ts';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
@@ -22,6 +23,7 @@ export default function suiteOf(description: Description, checks?: readonly Fold
   const suite = defineSuite({
     ...world,
     isSeededOnly: true,
+    budget: searchBudget,
     eventsAfterFailure: 20_000,
     scenarios: [cluster],
     stages: stagesFor(description.faults).map(({ id, title }, index) => ({

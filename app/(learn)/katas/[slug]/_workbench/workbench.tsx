@@ -257,7 +257,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
       ask={ask}
       inExam={Boolean(exam)}
       submissions={jobs.submissions}
-      schedules={kata.schedules}
+      schedules={kata.inFolder ? undefined : kata.schedules}
       linksOf={commands.linksOf}
       onSubmitAgain={commands.submit}
       bodyRef={commands.verdictBody}

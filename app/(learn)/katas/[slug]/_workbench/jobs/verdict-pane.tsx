@@ -24,8 +24,8 @@ interface VerdictPaneProps {
   ask: ReactNode;
   submissions: readonly SubmissionRow[];
   inExam: boolean;
-  /** How many schedules a submission is judged on. */
-  schedules: number;
+  /** How many schedules a submission is judged on, unless that depends on the program. */
+  schedules: number | undefined;
   linksOf: LinksOf;
   onSubmitAgain(): void;
   bodyRef: Ref<HTMLDivElement>;
@@ -41,7 +41,7 @@ export function VerdictPane(props: VerdictPaneProps) {
       first="sending"
       linksOf={linksOf}
       onAgain={rest.onSubmitAgain}
-      empty={`Submit sends your code to the judge, a program that tests it in ${schedules.toLocaleString('en')} executions, each with its own order of events. Its verdict appears here. If your code breaks a rule, you get a counterexample: a short execution that shows how.`}
+      empty={`Submit sends your code to the judge, a program that tests it in ${schedules?.toLocaleString('en') ?? 'hundreds of'} executions, each with its own order of events. Its verdict appears here. If your code breaks a rule, you get a counterexample: a short execution that shows how.`}
       render={({ state, subject }, links) =>
         state.kind === 'done' && (
           <VerdictView
