@@ -10,6 +10,10 @@ export const notStartedId = 'not-started';
 export const isUnfinished = (result: { kind: string; unfinished?: true | undefined }): boolean =>
   result.unfinished === true;
 
+/** A stage that does not say so earns its share if it held. The stages before it must earn theirs too. */
+export const earnsShare = ({ outcome, earns }: { outcome: string; earns?: boolean | undefined }): boolean =>
+  earns ?? outcome === 'held';
+
 /** "`simulate` and `verify` are not started." Empty if all are started. */
 export function notStartedSentence(stages: readonly { title: string; outcome: string }[]): string {
   const titles = stages.filter(({ outcome }) => outcome === 'not-started').map(({ title }) => title);

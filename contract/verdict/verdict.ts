@@ -108,6 +108,11 @@ export const stageResultSchema = z.object({
   title: z.string(),
   /** `broken` includes a crash. A run judges nothing, so there a stage is only `started` or `not-started`. */
   outcome: z.enum([...ruleOutcomes, 'started', 'not-started']),
+  /**
+   * Whether it earns its share of the points, which a broken stage may. Only a folder kata's stages say so, and not in
+   * older verdicts. Read it with `earnsShare`.
+   */
+  earns: z.boolean().optional(),
 });
 export type StageResult = z.infer<typeof stageResultSchema>;
 

@@ -1,5 +1,12 @@
 /** Turns what a session has found into its result: shrinks the counterexamples that it shows, and finds their lines. */
-import type { Program, LocatedViolation, SessionResult, SessionStage, Tally } from '#contract/judge/judge-session.ts';
+import type {
+  KeepResult,
+  Program,
+  LocatedViolation,
+  SessionResult,
+  SessionStage,
+  Tally,
+} from '#contract/judge/judge-session.ts';
 import { chooseLead } from '#contract/verdict/lead.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
 import { notStartedId, notStartedSentence } from '#contract/verdict/stages.ts';
@@ -17,6 +24,7 @@ import {
   type Shrinking,
   type Told,
 } from './counterexample/counterexample.ts';
+import { countEarnedStages, withEarnings } from './earned-stages.ts';
 import { hiddenByDate, missingBehind } from './missing-facility.ts';
 import { type First, firstShown, noSample, sampleOf } from './sample.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
@@ -40,6 +48,10 @@ export interface Concluding {
   effort?: number;
   /** A counterexample to play instead of exploring. `seed` is then the seed of the verdict that it comes from. */
   replay?: Replay;
+  /** See `SuiteDefinition`. */
+  ceiling: number;
+  /** See `Suite.open`. */
+  keep?: KeepResult | undefined;
 }
 
 /** What the schedules showed. */
@@ -61,7 +73,8 @@ const thorough = { triesMax: 1_000, eventsMax: 40_000 };
 const brief = { triesMax: 12, eventsMax: 1_000 };
 
 /** A crash or a broken rule comes before any stage that is not started. A replay is never unfinished. */
-export function* conclusionOf(options: Concluding, found: Found): Steps<SessionResult> {
+export function* conclusionOf(options: Concluding, explored: Found): Steps<SessionResult> {
+  const found = yield* credited(options, explored);
   const { tally, crashed } = found;
   if (crashed) {
     const crash = yield* crashOf(shrinkingOf(options), crashed.play, crashed.seed, crashed.crash);
@@ -83,9 +96,19 @@ export function* conclusionOf(options: Concluding, found: Found): Steps<SessionR
   return { ...tally, ...result, ...(result.kind === 'explored' ? yield* evidenceOf(options) : {}) };
 }
 
+/** Points come before shrinking, and the sandbox hears of each gain, so a limit costs no stage that is already earned. */
+function* credited(options: Concluding, found: Found): Steps<Found> {
+  const earning = (count: number): Found => ({ ...found, tally: withEarnings(options.stages, found.tally, count) });
+  const earned = yield* countEarnedStages(options, found.tally, function* (count) {
+    if (options.keep) yield* options.keep(provisionalResult(options, earning(count)));
+  });
+  return earning(earned);
+}
+
 /** The result of a program that has failed, without any further execution. It shows the first breach, unshrunk. */
 export function provisionalResult(options: Concluding, found: Found): SessionResult {
-  const { tally, failures, crashed } = found;
+  const { failures, crashed } = found;
+  const tally = withEarnings(options.stages, found.tally);
   if (crashed) return { kind: 'crashed', ...crashAsFound(crashed, crashed.crash), ...tally };
   const broken = brokenRules(options, found);
   const lead = chooseLead(broken, options.stages);

@@ -6,6 +6,7 @@
  */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
 import type { Finding } from '../check/finding.ts';
+import type { Random } from '../sim/random.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
 import type { WorldStage } from './world/started.ts';
 
@@ -28,6 +29,14 @@ export interface Stage<Schedule = unknown> extends WorldStage {
   needs?: readonly string[];
   /** One for each of its steps but the last, in steps.md's order. A kata has steps if any stage has this list. */
   checks?: readonly StepCheck[];
+  /** What earns its share although it does not hold: see earned-stages.ts. All stages of a ladder have this, or none. */
+  quotas?(random: Random): readonly Quota[];
+}
+
+/** Schedules of which at least `heldMin` must break no required rule. */
+export interface Quota {
+  plays: readonly Play[];
+  heldMin: number;
 }
 
 /** What a step asks, although its stage does not hold yet. Every right program must pass it. */

@@ -9,6 +9,7 @@ import { scenario } from '#grader/kit/scenario/scenario.ts';
 import type { StepCheck } from '#grader/kit/stages.ts';
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
 import { clusterOf, type Schedule } from './cluster.ts';
+import { quotasFor } from './quotas.ts';
 import { schedulesOfCheck } from './schedules/of-check.ts';
 import { stageOf } from './schedules/stages.ts';
 
@@ -32,6 +33,11 @@ export default function suiteOf(description: Description, checks?: readonly Fold
       scenarios: [cluster],
       brings: (schedule: Schedule) => stageOf(schedule, description.faults) === index,
       checks: checks?.filter(({ stage }) => stage === id).map(stepCheckOf),
+      quotas: (random) =>
+        quotasFor(description, index, random).map(({ schedules, heldMin }) => ({
+          plays: schedules.map((schedule) => cluster.playOf(schedule)),
+          heldMin,
+        })),
     })),
     rules: plan.rules,
   });
