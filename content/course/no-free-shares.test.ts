@@ -5,7 +5,7 @@ import { byDepth } from '#contract/testing/depth.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
-import { heldStages } from './shares.ts';
+import { earnedStages } from './shares.ts';
 
 type Pretence = [kata: string, does: string, inStarter: string | RegExp, instead: string];
 
@@ -34,5 +34,5 @@ test.each<Pretence>([
   expect(source).not.toBe(starter);
   const stages = stagesOf(await judge.grade({ kata, language: 'javascript', source, seed: 1 }));
   expect(stages[0]?.outcome).toBe('broken');
-  expect(heldStages(kata, stages)).toBe(0);
+  expect(earnedStages(kata, stages)).toBe(0);
 });

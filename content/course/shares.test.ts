@@ -13,7 +13,7 @@ import {
   submission,
 } from '../testing/work-items.ts';
 import { totalOf } from './points.ts';
-import { heldStages } from './shares.ts';
+import { earnedStages } from './shares.ts';
 
 const raft = 'raft-election';
 const redis = 'payments-on-redis';
@@ -26,7 +26,7 @@ const explained = (kata: string) => explanation(kata, { review: accepted });
 test('stages count up to the first that did not hold', () => {
   const clocks = findKata('logical-clocks')!;
   const held = (...outcomes: string[]) =>
-    heldStages(
+    earnedStages(
       clocks.slug,
       outcomes.map((outcome, index) => ({ id: clocks.stages![index]!, outcome })),
     );
@@ -36,13 +36,13 @@ test('stages count up to the first that did not hold', () => {
 });
 
 test('an older verdict holds nothing until it has today’s stages', () => {
-  expect(heldStages(raft, [])).toBe(0);
-  expect(heldStages('idempotent-payments', [{ id: 'handler', outcome: 'held' }])).toBe(0);
+  expect(earnedStages(raft, [])).toBe(0);
+  expect(earnedStages('idempotent-payments', [{ id: 'handler', outcome: 'held' }])).toBe(0);
 });
 
 test.for(judgedKatas)('only a pass earns every stage of $slug', (kata) => {
   const allHeld = kata.stages!.map((id) => ({ id, outcome: 'held' }));
-  expect(heldStages(kata.slug, allHeld)).toBe(kata.stages!.length - 1);
+  expect(earnedStages(kata.slug, allHeld)).toBe(kata.stages!.length - 1);
 });
 
 test('a variant’s best submission earns a fifth for each stage, but only with the tick', () => {

@@ -1,5 +1,6 @@
 /** Partial credit: an equal share for each stage, and one more for all else that a kata asks for. Pure. */
 import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { earnsShare } from '#contract/verdict/stages.ts';
 import { findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countsInTime } from '../standing/evidence.ts';
@@ -12,7 +13,7 @@ export interface Shares {
   stages: number;
   /** The share for required writing and repeated passes. Null if the kata asks for neither. */
   rest: 'earned' | 'open' | null;
-  /** The id of the submission in which they held. Null if none did. */
+  /** The id of the submission that earned them. Null if none did. */
   submission: string | null;
   /** Present if accepting the sentence would earn one more share. */
   awaitsReview?: true;
@@ -23,13 +24,16 @@ export const fractionOf = ({ held, stages, rest }: Shares): number =>
 
 /**
  * For a verdict that did not pass, and so cannot have every stage's share. Stages count by id: an older verdict that
- * lacks today's first stage holds none until `regrade` supplies them. An own kata keeps its stages once learners have
+ * lacks today's first stage earns none until `regrade` supplies them. An own kata keeps its stages once learners have
  * begun, so its verdicts list today's.
  */
-export function heldStages(kata: string, results: readonly { id: string; outcome: string }[]): number {
+export function earnedStages(
+  kata: string,
+  results: readonly { id: string; outcome: string; earns?: boolean | undefined }[],
+): number {
   const stages = isOwnKata(kata) ? results.map(({ id }) => id) : (findKata(kata)?.stages ?? []);
   const earning = stages.slice(0, -1);
-  const first = earning.findIndex((id) => !results.some((result) => result.id === id && result.outcome === 'held'));
+  const first = earning.findIndex((id) => !results.some((result) => result.id === id && earnsShare(result)));
   return first === -1 ? earning.length : first;
 }
 

@@ -43,7 +43,7 @@ export interface SubmissionItem {
   headway?: string;
   /** Only in practice, and unless every step passes. */
   steps?: StepsPassed;
-  /** How many of today's stages held, up to the first that did not. Absent if it passed, or none did. */
+  /** How many of today's stages earn their share. Absent if it passed, or none does. */
   held?: number;
   /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */
   headline: string | null;

@@ -11,7 +11,7 @@ import { createJudge } from '#grader/judge.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
 import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { lengthOf, readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
-import { heldStages } from '../course/shares.ts';
+import { earnedStages } from '../course/shares.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
@@ -152,7 +152,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     const request = { kata: slug, part: kata.fromMemory?.part, language, source, seed: 1 };
     const verdict = await judge.grade({ ...request, schedules: byDepth(schedulesForSignatures, kata.schedules) });
     expect(['failed', 'crashed'], outcomeOf(verdict)).toContain(verdict.kind);
-    expect(heldStages(kata.slug, stagesOf(verdict))).toBe(0);
+    expect(earnedStages(kata.slug, stagesOf(verdict))).toBe(0);
     // Otherwise further schedules could still make the first stage hold.
     if (!isUnfinished(verdict)) expect(stagesOf(verdict)[0]?.outcome).not.toBe('not-reached');
   }

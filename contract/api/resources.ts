@@ -56,7 +56,7 @@ const sharesSchema = z.object({
   held: z.int().describe('How many of the `stages` earn a share.'),
   stages: z.int(),
   rest: z.enum(['earned', 'open']).nullable().describe('The share for writing and repeated passes, if there is one.'),
-  submission: z.uuid().nullable().describe('The one in which those stages held.'),
+  submission: z.uuid().nullable().describe('The one that earned those shares.'),
   awaitsReview: z.boolean().optional().describe('True if an acceptance would earn one more share.'),
 });
 

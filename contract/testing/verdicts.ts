@@ -1,5 +1,5 @@
 /** Small verdicts with a list of rules, for tests. */
-import type { RuleResult, Verdict, Violation } from '../verdict/verdict.ts';
+import type { RuleResult, StageResult, Verdict, Violation } from '../verdict/verdict.ts';
 
 export const ruleThat = (outcome: RuleResult['outcome'], id: string, bonus = false): RuleResult => ({
   id,
@@ -52,6 +52,12 @@ export const failedWith = (rules: RuleResult[], shown: string[]): Extract<Verdic
   kind: 'failed',
   violations: shown.map((id) => violationOf(id, false)),
 });
+
+/** The verdict as a folder kata's, in which the first `earned` stages earn their share. */
+export const earning = <Staged extends Verdict & { stages?: StageResult[] | undefined }>(
+  earned: number,
+  verdict: Staged,
+): Staged => ({ ...verdict, stages: verdict.stages?.map((stage, index) => ({ ...stage, earns: index < earned })) });
 
 /** The first `held` of three stages hold. The `broken` rules break the next, and the last of them leads. */
 export function failedAt(

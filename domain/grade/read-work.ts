@@ -3,7 +3,7 @@ import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { homeworkOf, outsideOf, type Scopes } from '#content/course/scope.ts';
-import { heldStages } from '#content/course/shares.ts';
+import { earnedStages } from '#content/course/shares.ts';
 import type { AttemptItem, InstructorReview, ReviewState, SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { dateOf, type Reading } from '../bulk-sql.ts';
@@ -137,8 +137,13 @@ export function passItem(row: PassRow): SubmissionItem {
 
 function submissionItem(row: SubmissionRow): SubmissionItem {
   if (row.outcome === 'passed') return passItem(row);
-  const results = (row.outcomes ?? []).map((outcome, index) => ({ id: row.stages![index]!, outcome }));
-  return { ...passItem(row), outcome: row.outcome, held: heldStages(row.kata, results) };
+  const earned = row.earnedStages ?? null;
+  const results = (row.outcomes ?? []).map((outcome, index) => ({
+    id: row.stages![index]!,
+    outcome,
+    earns: earned === null ? undefined : index < earned,
+  }));
+  return { ...passItem(row), outcome: row.outcome, held: earnedStages(row.kata, results) };
 }
 
 function writingItem(rows: readonly WritingRow[]): WorkItem {

@@ -29,13 +29,15 @@ export type SubmissionRow = PassRow & {
   /** The ids of a failure's stages, and their outcomes in the same order. */
   stages?: string[] | null;
   outcomes?: string[] | null;
+  /** How many of them earn their share, if the verdict says so itself. */
+  earnedStages?: number | null;
 };
 
 /** Of the submission `s` and its attempt `a`. To a grade, a running submission is as good as queued. */
 const submissionColumns = Prisma.sql`a."accountId", s.id, s.kata, ${ms('s."createdAt"')} as "atMs", s.language,
   coalesce(s.outcome, 'queued') as outcome, s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}`;
 
-const stageColumns = Prisma.sql`s.outline->'stages' as stages, s.progress->'stages' as outcomes`;
+const stageColumns = Prisma.sql`s.outline->'stages' as stages, s.progress->'stages' as outcomes, s."earnedStages"`;
 
 /**
  * Reads the first pass per language of each attempt that has a clock, because a course may count only some languages.
@@ -51,17 +53,18 @@ export const readPasses = rowsByLearner<SubmissionRow>(
 );
 
 /** The condition of the index `Submission_shares_idx`. */
-const holdsAStage = Prisma.sql`"judgedPart" is null and progress->'stages'->>0 = 'held'`;
+const earnsAShare = Prisma.sql`"judgedPart" is null and progress is not null
+  and (progress->'stages'->>0 = 'held' or "earnedStages" > 0)`;
 
 /**
  * The failures that may earn partial credit: each attempt's first with the same language and stages. Its best would not
  * do, because that may come after the time limit or the close, or after the learner left.
  */
 const failuresAmong = (submissions: Prisma.Sql): Prisma.Sql => Prisma.sql`
-  select distinct on (a.id, s.language, stages, outcomes) ${submissionColumns}, ${stageColumns}
+  select distinct on (a.id, s.language, stages, outcomes, s."earnedStages") ${submissionColumns}, ${stageColumns}
   from ${submissions} join "Attempt" a on a.id = s."attemptId"
-  where a.mode <> 'practice' and ${holdsAStage}
-  order by a.id, s.language, stages, outcomes, s."createdAt", s.id`;
+  where a.mode <> 'practice' and ${earnsAShare}
+  order by a.id, s.language, stages, outcomes, s."earnedStages", s."createdAt", s.id`;
 
 export const readEveryFailure = rowsByLearner<SubmissionRow>((ids) =>
   failuresAmong(Prisma.sql`unnest(${ids}) as learner ("accountId") join "Submission" s using ("accountId")`),
@@ -74,7 +77,7 @@ export const readEveryFailure = rowsByLearner<SubmissionRow>((ids) =>
 export const readFailures = rowsByLearner<SubmissionRow>(
   (ids) => Prisma.sql`
     with unpassed as materialized (
-      select distinct "accountId", kata, language from "Submission" where "accountId" = any(${ids}) and ${holdsAStage}
+      select distinct "accountId", kata, language from "Submission" where "accountId" = any(${ids}) and ${earnsAShare}
       except select s."accountId", s.kata, s.language from "Submission" s join "Attempt" a on a.id = s."attemptId"
       where s."accountId" = any(${ids}) and outcome = 'passed' and "judgedPart" is null
         and a.mode <> 'practice' and s."createdAt" <= coalesce(a."standardDeadlineAt", a."deadlineAt")
@@ -85,10 +88,10 @@ export const readFailures = rowsByLearner<SubmissionRow>(
 /** Reads each sitting's first submission with the same outcome and stages. No pass elsewhere makes them needless. */
 export const readExamined = rowsByLearner<SubmissionRow>(
   (ids) => Prisma.sql`
-    select distinct on (a.id, s.outcome, stages, outcomes) ${submissionColumns}, ${stageColumns}
+    select distinct on (a.id, s.outcome, stages, outcomes, s."earnedStages") ${submissionColumns}, ${stageColumns}
     from "Attempt" a join "Submission" s on s."attemptId" = a.id
     where a."accountId" = any(${ids}) and a.sitting is not null
-    order by a.id, s.outcome, stages, outcomes, s."createdAt", s.id`,
+    order by a.id, s.outcome, stages, outcomes, s."earnedStages", s."createdAt", s.id`,
 );
 
 export interface ReviewRow {

@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { type Gain, gainOf, type Result } from './gain.ts';
 
 const kata = 'idempotent-payments';
@@ -22,4 +23,23 @@ it.each<[string, Result, Result, Gain | null]>([
   ['trades no shares for the pass of a part', holding(1), { kind: 'passed', part: 'one' }, null],
   ['keeps a pass', { kind: 'passed' }, holding(6), null],
   ['settles an internal error', { kind: 'internal-error' }, { kind: 'exhausted' }, 'settled'],
-])('a regrade %s', (_, stored, today, gain) => expect(gainOf(kata, stored, today)).toBe(gain));
+])('a regrade %s', (_, stored, today, gain) => expect(gainOf({ kata, mode: 'timed' }, stored, today)).toBe(gain));
+
+describe('in a folder kata', () => {
+  const folder = 'quorum-register';
+  const strict = (held: number): Result => holding(held, findKata(folder)!.stages!);
+  const earning = (held: number, earned: number): Result => ({
+    kind: 'failed',
+    stages: strict(held).stages!.map((stage, index) => ({ ...stage, earns: index < earned })),
+  });
+
+  it.each<[string, Mode, Result, Result, Gain | null]>([
+    ['takes a verdict that earns more, although it holds fewer', 'timed', strict(3), earning(1, 5), 'stages'],
+    ['keeps an older verdict that earns as many', 'timed', strict(3), earning(1, 3), null],
+    ['keeps an older verdict that earns more', 'timed', strict(4), earning(3, 3), null],
+    ['keeps a newer verdict that earns more, although it holds fewer', 'timed', earning(1, 5), earning(4, 4), null],
+    ['takes no steps from practice, where shares are worth nothing', 'practice', strict(3), earning(1, 5), null],
+  ])('a regrade %s', (_, mode, stored, today, gain) =>
+    expect(gainOf({ kata: folder, mode }, stored, today)).toBe(gain),
+  );
+});

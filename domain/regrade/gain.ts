@@ -1,5 +1,6 @@
 /** Whether today's verdict should replace a stored one. Pure. */
-import { heldStages } from '#content/course/shares.ts';
+import { earnedStages } from '#content/course/shares.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 
@@ -10,13 +11,15 @@ export interface Result {
   stages?: readonly StageResult[] | null | undefined;
 }
 
-/** `settled`: a failure replaces an internal error. `stages`: it replaces a failure that has or holds fewer stages. */
+/** `settled`: a failure replaces an internal error. `stages`: it replaces a failure that has or earns fewer stages. */
 export type Gain = 'pass' | 'settled' | 'stages';
 
 /** Null if the stored verdict stays. It always does if today's could earn fewer points. */
-export function gainOf(kata: string, stored: Result, today: Result): Gain | null {
+export function gainOf({ kata, mode }: { kata: string; mode: Mode }, stored: Result, today: Result): Gain | null {
   if (stored.kind === 'passed' || today.kind === 'internal-error') return null;
-  const sharesIn = (result: Result): number => (result.part ? 0 : heldStages(kata, stagesOf(result)));
+  // Practice earns no points, and its steps rest on the stages that hold, which today's verdict may have fewer of.
+  const compared = (stage: StageResult): StageResult => (mode === 'practice' ? { ...stage, earns: undefined } : stage);
+  const sharesIn = (result: Result): number => (result.part ? 0 : earnedStages(kata, stagesOf(result).map(compared)));
   if (today.kind === 'passed') return today.part && sharesIn(stored) > 0 ? null : 'pass';
   if (stored.kind === 'internal-error') return 'settled';
   if (today.part || sharesIn(today) < sharesIn(stored)) return null;

@@ -10,11 +10,13 @@ import { versionFor } from '../kata/own-rows.ts';
 import { applyVerdicts } from './apply.ts';
 import type { Gain } from './gain.ts';
 import { type PointEffect, pointEffects, readGraded } from './point-effects.ts';
+import { isStrictFailure } from './strict-failure.ts';
 import { readWaiting } from './waiting.ts';
 
 /** The kata's submissions that did not pass, each with the version that would judge it today. */
 const failuresOf = (slug: string): Prisma.Sql => Prisma.sql`
-  select s.id, s.language, s.outcome, s."createdAt", s.verdict, s."rejudgeAt", ${versionFor(Prisma.sql`a.contract`)} as today
+  select s.id, s.language, s.outcome, s."createdAt", s.verdict, s."rejudgeAt", ${versionFor(Prisma.sql`a.contract`)} as today,
+    ${isStrictFailure} as "isStrict"
   from "OwnKata" k join "Submission" s on s.kata = k.slug join "Attempt" a on a.id = s."attemptId"
   where k.slug = ${slug} and s.state = 'done' and s.outcome <> 'passed'`;
 
@@ -33,13 +35,15 @@ export interface FailureLeft {
   isRetried: boolean;
 }
 
-/** What the regrade `task` has yet to judge, oldest first. */
+/** What the regrade `task` has yet to judge, oldest first. A strict failure needs no new version for that. */
 export const listFailuresLeft = (reading: Reading, slug: string, task: string): Promise<FailureLeft[]> =>
   reading.$queryRaw<FailureLeft[]>`
     select f.id, f.language, f.today as version, f."rejudgeAt" is not null as "isRetried"
     from (${failuresOf(slug)}) as f left join "Regrade" r on r."submissionId" = f.id
-    where (f.outcome = 'internal-error' or (f.verdict->>'version')::int is distinct from f.today)
-      and coalesce(r.suite, '') not in ('version ' || f.today, 'task ' || ${task}::text)
+    where r.suite is distinct from 'task ' || ${task}::text and (
+      (f."isStrict" and r."sharesCompared" is not true)
+      or ((f.outcome = 'internal-error' or (f.verdict->>'version')::int is distinct from f.today)
+        and r.suite is distinct from 'version ' || f.today))
     order by f."createdAt", f.id`;
 
 /** How many submissions got an internal error in the regrade `task`. */

@@ -1,5 +1,5 @@
 /** The new verdicts that wait in `Regrade` to be applied. It reads no trace. */
-import { heldStages } from '#content/course/shares.ts';
+import { earnedStages } from '#content/course/shares.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { ms, type Reading, uuids } from '../bulk-sql.ts';
@@ -40,11 +40,11 @@ export async function readWaiting(reading: Reading, ids: readonly string[]): Pro
     where s.id = any(${uuids(ids)}) and s.state = 'done' and r.pass is not null
     order by s."createdAt", s.id`;
   return rows.flatMap(({ stored, today, isMisled, ...row }) => {
-    const gain = gainOf(row.kata, stored, today);
+    const gain = gainOf(row, stored, today);
     if (gain === null) return [];
     const keepsAttempt = gain === 'pass' && isMisled;
     const item = passItem(keepsAttempt ? { ...row, end: 'handed-in' } : row);
-    const held = heldStages(row.kata, stagesOf(today));
+    const held = earnedStages(row.kata, stagesOf(today));
     const submission = gain === 'pass' ? item : { ...item, outcome: today.kind, held };
     return { accountId: row.accountId, gain, was: stored.kind, keepsAttempt, submission };
   });

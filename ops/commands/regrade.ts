@@ -93,7 +93,7 @@ const isDay = (text: string, day: Date): boolean =>
 /** A running site has migrated the database only to its own version, which may be older. */
 async function requireSchema(database: PrismaClient): Promise<void> {
   const [row] = await database.$queryRaw<{ there: boolean }[]>`
-    select exists (select from pg_attribute where attrelid = to_regclass('"Regrade"') and attname = 'stagesCompared') as there`;
+    select exists (select from pg_attribute where attrelid = to_regclass('"Regrade"') and attname = 'sharesCompared') as there`;
   if (!row!.there) throw new OperatorError('the site is running an older version. Restart it with this version first.');
 }
 

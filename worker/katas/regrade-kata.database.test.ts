@@ -1,5 +1,8 @@
 /** From a new version to new points, with the real judge. @slow */
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parseFolder } from '#content/folder-files/parse-folder.ts';
+import { readFolder } from '#content/folder-files/read-folder.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { applyRegrade, previewRegrade } from '#domain/regrade/own-kata.ts';
 import { database } from '#server/database.ts';
@@ -55,4 +58,31 @@ test('a regrade drops the results of a version that has been replaced, and repor
   expect(await previewRegrade(database(), kata)).toEqual({ counts: nothing, points: [] });
   expect(await applyRegrade(database(), kata, (await someActor()).id)).toEqual(nothing);
   expect((await regraded(kata)).lines).toMatchObject([{ text: expect.stringContaining('failed on 2 submissions') }]);
+});
+
+test('a verdict that was scored strictly keeps its points, and a regrade offers its gain without a new version', async () => {
+  const register = readFolder(join(import.meta.dirname, '../../content/katas/quorum-register'));
+  const { source } = parseFolder(register).mutants.find(({ name }) => name === 'lone-node-waits')!;
+  const { kata, learner } = await ownCourse(register);
+  await database().assignment.updateMany({ where: { kata }, data: { partial: true, points: 12 } });
+  const older = await learner();
+  const newer = await learner();
+  const job = await sent(older.attempt, source);
+  const verdict = JSON.stringify(await judged(job), (key, value: unknown) => (key === 'earns' ? undefined : value));
+  await database().submission.update({ where: { id: job.id }, data: { verdict: JSON.parse(verdict) as object } });
+  await judged(await sent(newer.attempt, source));
+  expect([await older.points(), await newer.points()]).toEqual([0, 10]);
+
+  // An earlier release has regraded it with this version, and found nothing.
+  const earlier = { suite: 'version 1', outcome: 'failed', stagesCompared: true, at: new Date() };
+  await database().regrade.create({ data: { submissionId: job.id, ...earlier } });
+  expect(await regraded(kata)).toMatchObject({ steps: 1 });
+  expect(await previewRegrade(database(), kata)).toMatchObject({
+    counts: { stages: 1 },
+    points: [{ from: 0, to: 10 }],
+  });
+  expect(await older.points()).toBe(0);
+  await applyRegrade(database(), kata, (await someActor()).id);
+  expect(await older.points()).toBe(10);
+  expect(await regraded(kata)).toMatchObject({ steps: 0 });
 });

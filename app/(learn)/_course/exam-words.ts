@@ -9,7 +9,7 @@ import { inCohort, quotedLabel, scoreWords } from './grade-words.ts';
 import type { DateWords } from './use-date-words.ts';
 
 export const earningRule = (byStages: boolean): string =>
-  byStages ? 'Each stage earns a share, up to the first that doesn’t pass.' : 'Only a pass earns points.';
+  byStages ? 'Each stage earns a share, up to the first that falls short.' : 'Only a pass earns points.';
 
 /** "today, 10:00 (11:00 Berlin time)" */
 export const bothTimes = ({ when, there }: DateWords): string => (there ? `${when} (${there})` : when);

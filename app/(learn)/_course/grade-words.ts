@@ -75,6 +75,6 @@ export function outlookWords(grade: OwnGrade): string {
 function sharesWords(shares: OwnGrade['shares']): string {
   if (shares === null) return '';
   if (shares.held === shares.stages) return 'You have every stage’s share.';
-  if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that doesn’t pass.';
+  if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that falls short.';
   return `You have the ${shares.held === 1 ? 'share' : 'shares'} for ${shares.held} of ${shares.stages} stages.`;
 }

@@ -3,6 +3,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { earnsShare } from '#contract/verdict/stages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
@@ -64,11 +65,11 @@ export function cautionFor(
 /** Whether a verdict may have raised the points, so that the page must ask for them again. */
 export function mayRaise(grades: readonly OwnGrade[], mode: Mode | undefined, verdict: Verdict): boolean {
   if (mode === 'practice') return false;
-  const held = stagesOf(verdict).filter(({ outcome }) => outcome === 'held').length;
+  const earned = stagesOf(verdict).filter(earnsShare).length;
   return grades
     .filter((grade) => needsClock(grade) || (grade.exam?.state === 'running' && !grade.exam.isResit))
     .some(
       ({ shares, exam }) =>
-        verdict.kind === 'passed' || ((exam?.byStages ?? shares !== null) && held > (shares?.held ?? 0)),
+        verdict.kind === 'passed' || ((exam?.byStages ?? shares !== null) && earned > (shares?.held ?? 0)),
     );
 }

@@ -1,5 +1,5 @@
 /** Reads the work behind a learner's standing and repetition, without any source or trace. */
-import { heldStages } from '#content/course/shares.ts';
+import { earnedStages } from '#content/course/shares.ts';
 import type { RuleWords } from '#content/kata-files/material.ts';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { standingOf } from '#content/standing/standard.ts';
@@ -82,7 +82,7 @@ function submissionItem(
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
   const gist = { outcome, part: row.part, unfinished, stages, steps: checks, lead };
   const { shown, headway, steps, summary } = summaryOf(gist, rules);
-  const held = outcome === null ? 0 : heldStages(row.kata, stages ?? []);
+  const held = outcome === null ? 0 : earnedStages(row.kata, stages ?? []);
   return {
     kind: 'submission',
     ...row,

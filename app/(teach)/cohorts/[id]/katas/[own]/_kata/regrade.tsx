@@ -50,7 +50,7 @@ function summaryOf({ left, unjudged, moved, adjusted }: RegradeState, gains: str
     : [
         left === 0
           ? 'No further verdict would change.'
-          : `${counted(left, 'submission')} failed under an earlier version, or got an internal error. A regrade never lowers points, and you see its results before they apply.`,
+          : `${counted(left, 'submission')} failed under an earlier version of the kata or the site, or got an internal error. A regrade never lowers points, and you see its results before they apply.`,
       ];
   const failed = unjudged > 0 && `The last regrade couldn’t judge ${counted(unjudged, 'submission')}.`;
   return [...sentences, failed].filter(Boolean).join(' ');
