@@ -1,5 +1,5 @@
 /** What pages call a result. An unfinished one keeps its kind for programs, but people never see it as an error. */
-import { isUnfinished } from './stages.ts';
+import { earnsShare, isUnfinished } from './stages.ts';
 import type { StageResult, Verdict } from './verdict.ts';
 
 /** `right-so-far`: a stage held, and the others are not started. `not-started`: there was nothing to judge. */
@@ -29,6 +29,16 @@ export function headwayOf(result: Staged): string | null {
   const held = stages.filter(({ outcome }) => outcome === 'held').length;
   if (result.kind !== 'failed' || result.unfinished || held === 0 || held === stages.length) return null;
   return `${held} of ${stages.length} stages passed`;
+}
+
+/** Explains why more stages earn a share than pass. Null if none does. */
+export function sharesSentence(stages: readonly StageResult[]): string | null {
+  const earning = stages.filter(earnsShare);
+  if (earning.every(({ outcome }) => outcome === 'held')) return null;
+  return (
+    `Partial credit counts ${earning.length} of ${stages.length} stages. A stage earns its share if the code mostly works ` +
+    'under its faults, so it can still have a counterexample. The last needs a pass.'
+  );
 }
 
 /** Only the first broken stage shows as broken. The later ones are simply still to come. */

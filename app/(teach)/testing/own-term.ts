@@ -25,7 +25,7 @@ const rules = {
 };
 
 /** The first `held` of its five stages hold. */
-const holding = (held: number): Verdict => ({
+export const holding = (held: number): Extract<Verdict, { kind: 'failed' }> => ({
   ...failedWith([], [ownRule]),
   version: 1,
   stages: stagesFor(faults).map(({ id, title }, index) => ({ id, title, outcome: index < held ? 'held' : 'broken' })),

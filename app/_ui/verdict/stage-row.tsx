@@ -2,7 +2,7 @@
 import { Check, CircleDashed, CircleDot, type LucideIcon } from 'lucide-react';
 import { type Change, changeWords } from '#contract/verdict/change.ts';
 import type { Lesson } from '#contract/verdict/lesson.ts';
-import { shownStages, stageWords } from '#contract/verdict/shown-outcome.ts';
+import { sharesSentence, shownStages, stageWords } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withCode } from '../execution/story/cited-sentence.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
@@ -50,6 +50,8 @@ export function StageRow({ stages, lesson }: { stages: readonly StageResult[]; l
   const outcomes = lesson
     ? stepOutcomes(lesson.titles.length, lesson.passed, currentOf(lesson))
     : shown.map(({ outcome }) => outcome);
+  // A lesson is practice, which earns no points.
+  const shares = lesson ? null : sharesSentence(stages);
   return (
     <>
       <Meter outcomes={outcomes} />
@@ -64,6 +66,7 @@ export function StageRow({ stages, lesson }: { stages: readonly StageResult[]; l
           );
         })}
       </ol>
+      {shares && <p className="mt-2 text-13 text-ink-2">{shares}</p>}
     </>
   );
 }

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import type { Explained } from '#contract/job/progress.ts';
-import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { earning, failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import { InstructorNotes } from '../announcement/notes-on.tsx';
 import { RuleGuideProvider } from '../prompt/rule-links.tsx';
@@ -170,4 +170,11 @@ it('a verdict with a single stage has no row of stages', () => {
   const pass = passedWith([ruleThat('held', 'a')]);
   expect(textOf(viewOf({ ...pass, stages: stages('held') }))).toContain('Process passed');
   expect(textOf(viewOf({ ...pass, stages: stages('held').slice(0, 1) }))).not.toContain('Process passed');
+});
+
+it('a verdict explains a stage that earns its share although it is broken', () => {
+  const text = textOf(viewOf(earning(2, failedAt(1, ['order']))));
+  expect(text).toMatch(/Crashes broken.*Partial credit counts 2 of 3 stages.*can still have a counterexample/);
+  expect(textOf(viewOf(earning(1, failedAt(1, ['order']))))).not.toContain('Partial credit');
+  expect(textOf(viewOf(failedAt(1, ['order'])))).not.toContain('Partial credit');
 });

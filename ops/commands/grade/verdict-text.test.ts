@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
-import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { earning, failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { verdictText } from './verdict-text.ts';
+
+test('a failure says how many stages earn a share, if that is more than hold', () => {
+  const textOf = (earned: number) => verdictText(earning(earned, failedAt(1, ['order'])), { colours: false });
+  expect(textOf(2)).toMatch(/1 of 3 stages holds.*Partial credit counts 2 of 3 stages/s);
+  expect(textOf(1)).not.toContain('Partial credit');
+});
 
 const provenance = {
   kata: 'toy',

@@ -6,7 +6,7 @@ import { counted } from '#contract/text/counted.ts';
 import { type Change, changeWords } from '#contract/verdict/change.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
-import { headwayOf, shownStages, stagesOf, stageWords } from '#contract/verdict/shown-outcome.ts';
+import { headwayOf, sharesSentence, shownStages, stagesOf, stageWords } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import {
   type Remark,
@@ -81,10 +81,12 @@ const stageSigns = { held: '●', broken: '○', 'not-reached': '◌', started: 
 
 function stageLines(stages: readonly StageResult[], paint: Paint): string[] {
   const width = Math.max(...stages.map(({ title }) => title.length));
-  return shownStages(stages).map(({ title, outcome }) => {
+  const shares = sharesSentence(stages);
+  const lines = shownStages(stages).map(({ title, outcome }) => {
     const style = outcome === 'held' ? 'green' : outcome === 'broken' ? 'red' : 'dim';
     return `  ${paint(style, stageSigns[outcome])} ${title.padEnd(width)}  ${stageLabels[outcome]}`;
   });
+  return shares ? [...lines, '', shares] : lines;
 }
 
 function failedHeading(verdict: Verdict, { replay }: TextOptions, paint: Paint): string {

@@ -14,6 +14,7 @@ import { rulesOf } from '../board/broken-rules.ts';
 import { readClass, readCohortCourse } from '../board/select-board.ts';
 import { distributionOf, type Distribution } from './distribution.ts';
 import { lacksPoints, mistakesOf, type Mistake, type Result } from './mistakes.ts';
+import { countScoredStrictly } from './mixed-scoring.ts';
 import { readDeciding } from './read-deciding.ts';
 import { timesOf, type Times } from './times.ts';
 import { readWritten, type Written } from './written.ts';
@@ -33,6 +34,8 @@ export interface Results {
   distribution: Distribution;
   /** How many learners share too little to be counted. */
   unshared: number;
+  /** See `countScoredStrictly`. */
+  scoredStrictly: number;
   mistakes: readonly Mistake[];
   times: Times;
   /** Null for an exam, and for written work. */
@@ -71,6 +74,7 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
       assignment.points,
     ),
     unshared: listed.length - results.length,
+    scoredStrictly: await countScoredStrictly(cohortId, assignment, results),
     mistakes: mistakesOf(
       lacking.map((result) => ({ ...result, deciding: deciding.get(result.id) })),
       titleOf,

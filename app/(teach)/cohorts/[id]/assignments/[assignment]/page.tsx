@@ -13,6 +13,7 @@ import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { LineMarks } from './_results/line-marks.tsx';
 import { Mistakes } from './_results/mistakes.tsx';
+import { MixedScoring } from './_results/mixed-scoring.tsx';
 import { PassTimes } from './_results/pass-times.tsx';
 import { Points } from './_results/points.tsx';
 import { ResultsHead } from './_results/results-head.tsx';
@@ -47,6 +48,7 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
     <Page actor={actor}>
       <KeepFresh />
       <ResultsHead {...results} />
+      <MixedScoring {...results} />
       <div className="panels mt-6">
         <div>
           <Panel title="Points" note="as they stand now">
