@@ -4,6 +4,8 @@ import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { removeAccount, signIn } from './harness/data/account.ts';
+import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -11,6 +13,11 @@ const kata = 'quorum-register';
 const { mutants, solutions } = parseFolder(readFolder(join(import.meta.dirname, '../content/katas', kata)));
 const noWriteBack = mutants.find(({ name }) => name === 'no-write-back')!;
 const solution = solutions.find(({ file }) => file === 'two-phases.ts')!;
+
+test.afterEach(async ({ database, account, other }) => {
+  for (const person of [other, account]) await removeAccount(database, person);
+  await removeCohorts(database);
+});
 
 test('a learner fails the quorum register, steps through the stale read, and passes', async ({
   signedIn: page,
@@ -46,6 +53,37 @@ test('a learner fails the quorum register, steps through the stale read, and pas
   const passed = await workbench.judge(solution.source, 'passed');
   await expect(passed).toContainText(/[\d.]+ messages per operation, on 3 nodes without faults/);
   await takeScreenshots(page, 'quorum-register-passed');
+});
+
+test('a subtle bug earns all but the last share, and the instructor hears of a verdict that was scored strictly', async ({
+  signedIn: page,
+  account,
+  other: instructor,
+  anotherBrowser,
+  database,
+  installation,
+}) => {
+  const cohortId = await makeCohort(database, instructor, account);
+  await database.assignment.create({ data: { cohortId, kata, title: 'Register', points: 12, partial: true } });
+  const workbench = new Workbench(page);
+  await workbench.open(`/katas/${kata}?language=typescript`, 'timed');
+  const failed = await workbench.judge(mutants.find(({ name }) => name === 'lone-node-waits')!.source, 'failed');
+  await expect(failed).toContainText('Partial credit counts 5 of 6 stages.');
+  await expect(page.getByText('10 of 12 points').first()).toBeAttached();
+  await takeScreenshots(page, 'quorum-register-shares', expectAccessible);
+
+  const { attemptId, source, verdict } = await database.submission.findFirstOrThrow({
+    where: { accountId: account.id },
+  });
+  const strict = JSON.stringify(verdict, (key, value: unknown) => (key === 'earns' ? undefined : value));
+  const older = { accountId: account.id, kata, attemptId, source, language: 'typescript', state: 'done' } as const;
+  await database.submission.create({ data: { ...older, verdict: JSON.parse(strict) as object } });
+  const office = await anotherBrowser();
+  await signIn(office, installation, instructor);
+  const desk = await office.newPage();
+  await desk.goto(`/cohorts/${cohortId}/assignments/${kata}`);
+  await expect(desk.getByRole('main')).toContainText('This assignment has two kinds of verdict.');
+  await takeScreenshots(desk, 'quorum-register-mixed-verdicts');
 });
 
 test('a learner whose nodes flood the network is told of the judge’s budget, not of memory', async ({
