@@ -49,8 +49,15 @@ class Node:
         self.environment.set_timer(200, self.gossip)
 `;
 
-/** With one solution and no mutants, its check is short. */
-const small: FolderFiles = new Map([...zebraFolder()].filter(([path]) => !/mutants|\.js$/.test(path)));
+const mutants = {
+  'counts-zebras-twice': (JSON.parse(zebraFolder().get('mutants.json')!) as Record<string, object>)['merge-adds'],
+  'harmless-zebra': { of: 'gossip.ts', bug: 'None.', edits: [['export class Node', 'export  class Node']] },
+};
+
+/** With one solution and two mutants, its check is short. */
+const small: FolderFiles = new Map(
+  [...zebraFolder({}, { 'mutants.json': JSON.stringify(mutants) })].filter(([path]) => !path.endsWith('.js')),
+);
 
 /** Writes the folder as Windows saves it, beside a repository and packages. */
 function saved(folder: string, files: FolderFiles): string {
@@ -124,6 +131,7 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
     await expect(desk.getByText('Fit to set')).toBeVisible(patiently);
     await expect(desk.getByRole('main')).toContainText('The solution gossip.ts passes with 3 seeds.');
     await expect(desk.getByRole('main')).toContainText(/s of CPU time, and its memory peaks at \d+ of the 256 MiB/);
+    await expect(desk.getByRole('main')).toContainText('Passed with at least one seed: harmless-zebra.');
     await takeScreenshots(desk, 'own-kata', expectAccessible);
   });
 

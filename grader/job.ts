@@ -6,7 +6,7 @@
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import type { OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
+import type { HitCount, OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
 import type { StaticRule } from '#contract/judge/static-checks.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
@@ -132,6 +132,18 @@ export async function carryOut<Result>(
         : fail([`${request.kata.slug}: ${error.message}`], neutralFailure);
     return fail([String(error instanceof Error ? error.stack : error)]);
   }
+}
+
+/** Plays a job with `hitsMax`. Undefined if it ends otherwise, as at a limit. */
+export async function countHits(request: JobRequest, context: JobContext): Promise<HitCount | undefined> {
+  const { kata, language, source, job } = request;
+  const { script, description, seed } = await prepare(request, context);
+  const engine = context.engineOf(language);
+  const admission = await engine.admit({ kata, language, source, exports: description.exports });
+  if (admission.kind === 'rejected') return undefined;
+  const limits = stretchedLimits({ ...context.limits, cpuFactor: engine.cpuFactor }, kata, job);
+  const outcome = await context.pool.judge(script, { program: admission.program, seed, limits, job });
+  return outcome.kind === 'counted' ? { hits: outcome.hits, share: outcome.share } : undefined;
 }
 
 async function prepare(request: JobRequest, context: JobContext): Promise<PreparedJob> {

@@ -4,13 +4,13 @@
  * pages. This file sets the parts up, and job.ts takes each request through them.
  */
 import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
-import type { GradeRequest, MemoryUse, OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
+import type { GradeRequest, HitCount, MemoryUse, OnSuiteReport, RunRequest } from '#contract/judge/request.ts';
 import { type Inspection, inspectionSchema } from '#contract/language/inspection.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createEngines } from './engines.ts';
 import { inLanguage } from './in-language.ts';
-import { asReport, asVerdict, carryOut, type JobContext } from './job.ts';
+import { asReport, asVerdict, carryOut, countHits, type JobContext } from './job.ts';
 import { hashModule, stopBundling } from './sandbox/bundle.ts';
 import { createParser, type Parser } from './sandbox/javascript/parser.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
@@ -32,7 +32,7 @@ export type { Wall } from './sandbox/trials/walls.ts';
 export type KataJudge = Pick<Judge, 'grade' | 'run' | 'inspect'>;
 
 /** What it does for a kata's author. */
-export type AuthorsJudge = KataJudge & Pick<Judge, 'measureMemory'>;
+export type AuthorsJudge = KataJudge & Pick<Judge, 'measureMemory' | 'countHits'>;
 
 export interface Judge {
   /**
@@ -51,6 +51,11 @@ export interface Judge {
   inspect(request: RunRequest): Promise<Inspection>;
   /** Judges a submission in a process of its own, for its peak memory. Undefined if the submission never ran. */
   measureMemory(request: GradeRequest): Promise<MemoryUse | undefined>;
+  /**
+   * Plays the schedules of a pass, whatever they break, until `hitsMax` of them have failed. Undefined if the program
+   * exceeds a limit on the way.
+   */
+  countHits(request: RunRequest, hitsMax: number): Promise<HitCount | undefined>;
   /**
    * The same processes, for a kata that the judge was not created with. It judges `kata` whichever a request names, and
    * is `forAuthor`. Keep `kata` for further jobs, because its suite is admitted once per object.
@@ -181,6 +186,12 @@ function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext, mete
       if (!inspect) throw new RangeError(`The judge does not inspect ${language}`);
       const { exports } = await context.pool.describe((await context.scriptOf(kata)).script);
       return inspectionSchema.parse(await inspect({ kata, language, source, exports }));
+    },
+
+    async countHits(request, hitsMax) {
+      const kata = narrowedTo(request.part, kataOf(request.kata));
+      const job = { kind: 'grade', schedules: kata.schedules, budgeted: true, hitsMax } as const;
+      return countHits({ ...request, kata, job }, context);
     },
 
     measureMemory: (request) => meter.measure((pool) => judgeOf(kataOf, { ...context, pool }, meter).grade(request)),

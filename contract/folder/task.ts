@@ -14,6 +14,10 @@ export const reportLineSchema = z.object({
 });
 export type ReportLine = z.infer<typeof reportLineSchema>;
 
+/** A mutant that passed the check with some seed, or that few executions hit. Only the kata's staff may see it. */
+export const weakSpotSchema = z.object({ mutant: z.string(), kind: z.enum(['missed', 'rare']) });
+export type WeakSpot = z.infer<typeof weakSpotSchema>;
+
 /** A check ends as `fit` or `unfit`, and a regrade as `judged`. `judge-failed` is our own failure. */
 export const taskOutcomeSchema = z.enum(['fit', 'unfit', 'judged', 'judge-failed']);
 export type TaskOutcome = z.infer<typeof taskOutcomeSchema>;

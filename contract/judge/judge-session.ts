@@ -263,6 +263,8 @@ export interface Exploration {
   /** Whether a budget of events may end the session sooner. It does unless a request names a number of schedules. */
   budgeted?: boolean;
   replay?: Replay;
+  /** The session plays a pass's schedules whatever they break, and only counts its `hits`, up to this many. */
+  hitsMax?: number | undefined;
 }
 
 export type KeepResult = (provisional: SessionResult) => Generator<void, void>;
@@ -320,6 +322,8 @@ export interface Explored {
   planned?: number | undefined;
   /** How many rules they broke, excluding bonuses. */
   broken: number;
+  /** With `hitsMax`: how many of them crashed or broke a required rule. */
+  hits?: number | undefined;
   /** Nothing is left to explore. */
   finished: boolean;
 }

@@ -40,6 +40,13 @@ export interface SuiteReport {
 
 export type OnSuiteReport = (report: SuiteReport) => void;
 
+/** A *hit* is an execution that crashes or breaks a required rule. */
+export interface HitCount {
+  hits: number;
+  /** How much of a pass's search was played, which is 1 unless the count stopped early. */
+  share: number;
+}
+
 /** The most memory that a verdict took, and its limit. Both count from what the process held before the job. */
 export interface MemoryUse {
   peakMib: number;

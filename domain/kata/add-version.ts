@@ -7,6 +7,7 @@ import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { ownPrefix } from '#contract/folder/own-slug.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
+import type { WeakSpot } from '#contract/folder/task.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { now } from '../clock.ts';
@@ -23,6 +24,7 @@ export async function addVersion(
   transaction: Prisma.TransactionClient,
   kata: string,
   files: FolderFiles,
+  weakSpots: readonly WeakSpot[] = [],
 ): Promise<AddedVersion> {
   const { description } = parseJudgedParts(files);
   await transaction.$executeRaw`select from "OwnKata" where slug = ${kata} for update`;
@@ -37,7 +39,9 @@ export async function addVersion(
   const number = (newest?.number ?? 0) + 1;
   const contract = contractToJoin(newestOfEach, description) ?? number;
   const at = now();
-  await transaction.kataVersion.create({ data: { kata, number, contract, files: encodeFiles(files), createdAt: at } });
+  await transaction.kataVersion.create({
+    data: { kata, number, contract, files: encodeFiles(files), weakSpots, createdAt: at },
+  });
   await transaction.ownKata.update({
     where: { slug: kata },
     data: { version: number, listing: listingOf(description) },

@@ -75,6 +75,16 @@ test('a request’s number of schedules replaces the budget', () => {
   expect(last).toMatchObject({ schedules: 400, planned: undefined });
 });
 
+test('a count plays the schedules of a pass, whatever they break, and stops once it has enough hits', () => {
+  const isWrong = (schedule: number): boolean => schedule % 100 === 99;
+  expect(progressOf(open(50, isWrong, { hitsMax: 50 })).at(-1)).toMatchObject({ hits: 30, schedules: 3_000 });
+  expect(progressOf(open(50, isWrong, { hitsMax: 5 })).at(-1)).toMatchObject({
+    hits: 5,
+    schedules: 500,
+    planned: 3_000,
+  });
+});
+
 test.each([
   ['in the first stage', 10, 0, 501],
   ['in a later stage', 10, 1, 502],

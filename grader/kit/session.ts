@@ -69,7 +69,7 @@ const unproven = (stage: SessionStage): SessionStage =>
 
 /** Opens a session, which does not run the program until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
-  const { rules, harms, ceiling, budgeted = false, effort = 1, replay } = options;
+  const { rules, harms, ceiling, budgeted = false, effort = 1, replay, hitsMax } = options;
   const { budget = { events: eventBudget, perExecution: 0 } } = options;
   const replayed = replay && rebuilt(options, replay);
   const schedules = replayed ? 1 : options.schedules;
@@ -92,6 +92,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   /** The index of the next schedule. It runs ahead of `explored` if a stage is not played. */
   let next = 0;
   let explored = 0;
+  let hits = 0;
   let concluded: SessionResult | undefined;
   let checked: CheckedSteps = { finished: false };
   let firstFailure: number | undefined;
@@ -136,7 +137,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
 
   /** The stages before the first broken one lose none of their schedules, however badly a later one fails. */
   const finished = (staging: StageSheet): boolean => {
-    if (reached || isOutOfSchedules(staging, schedules)) return true;
+    if (reached || hits === hitsMax || isOutOfSchedules(staging, schedules)) return true;
     if (!searched()) return false;
     if (staging.firstBroken() === 0) return true;
     if (!options.isSeededOnly) return next >= searchEnd();
@@ -167,6 +168,13 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (broken.length === 0 || reached || replayed || stageOf(stages, scheduled.play) >= staging.firstBroken()) return;
     const plainer = yield* maskedBreach(options, scheduled, Math.min(...broken), staging);
     if (plainer) yield* playAndNote(plainer, staging);
+  }
+
+  /** It notes no failure, so the session goes on as it would for a right program. */
+  function* countOne({ play, seed }: Scheduled): Steps<void> {
+    const outcome = yield* unlessSuiteFails(playOnce(options, play, seed, log));
+    explored += 1;
+    if (outcome && (outcome.kind === 'crashed' || [...outcome.findings.keys()].some((id) => !bonus.has(id)))) hits += 1;
   }
 
   /** See `Plan.earlier`. */
@@ -253,10 +261,16 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
         next += 1;
         if (!isPlayed) continue;
         playedIn[stageOf(stages, scheduled.play)]! += 1;
-        yield* exploreOne(scheduled, staging);
+        yield* hitsMax === undefined ? exploreOne(scheduled, staging) : countOne(scheduled);
       }
       const broken = [...failures.keys()].filter((id) => !bonus.has(id)).length;
-      return { schedules: explored, planned: planned(), broken, finished: finished(staging) };
+      return {
+        schedules: explored,
+        planned: planned(),
+        broken,
+        ...(hitsMax !== undefined && { hits }),
+        finished: finished(staging),
+      };
     },
     *concluding(): Steps<SessionResult> {
       const staged = (yield* begun()).staging.results();

@@ -36,7 +36,7 @@ const remarkUnitsMax = 1_000;
 /** The realm has already cut each event's output to half of this. */
 const eventConsoleUnitsMax = 4_000;
 
-/** Throws for `unplayable` and `kata-error`, which say nothing of the submission, and for anything that is not an outcome. */
+/** Throws for `unplayable`, `kata-error` and `counted`, which are no verdicts, and for anything that is not an outcome. */
 export function endingOf(outcome: Outcome, positions: SourcePositions, limits: Limits): Ending {
   switch (outcome.kind) {
     case 'explored': {
@@ -84,7 +84,9 @@ export function endingOf(outcome: Outcome, positions: SourcePositions, limits: L
       return { kind: 'rejected', reason: 'syntax', message, ...originalOf(outcome, positions) };
     }
     default:
-      throw new Error(`Unexpected reply from the sandbox: ${outcome.kind satisfies 'unplayable' | 'kata-error'}`);
+      throw new Error(
+        `Unexpected reply from the sandbox: ${outcome.kind satisfies 'unplayable' | 'kata-error' | 'counted'}`,
+      );
   }
 }
 

@@ -13,11 +13,14 @@ import type {
   SessionResult,
 } from '#contract/judge/judge-session.ts';
 import type { Refusal } from '#contract/judge/program-protocol.ts';
+import type { HitCount } from '#contract/judge/request.ts';
 import type { resources } from '#contract/verdict/verdict.ts';
 
 export type Outcome =
   /** The suite's own result, or a crash that the suite never saw, such as an unhandled rejection. */
   | ((Exclude<SessionResult | RunResult, { kind: 'crashed' }> | Crash) & Observations)
+  /** The answer to a job with `hitsMax`. */
+  | ({ kind: 'counted' } & HitCount)
   /** An export is not what the contract says. */
   | { kind: 'unfit'; message: string }
   /** The engine cannot compile something that the parser accepted, such as a malformed regular expression. */

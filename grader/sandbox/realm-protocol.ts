@@ -56,7 +56,7 @@ export type RealmReply =
   | SuiteDescription
   /** `texts`: the values of the string exports, for static checks. */
   | { kind: 'opened'; texts: Record<string, string> }
-  | ({ kind: 'advanced' } & Omit<Explored, 'broken'>)
+  | ({ kind: 'advanced' } & Explored)
   /** See `Suite.open`. */
   | { kind: 'provisional'; outcome: Outcome }
   | ({ kind: 'checked' } & CheckedSteps)

@@ -56,4 +56,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270104164500_judging_groups': 'Lets exams and cohorts share the judge equally.',
   '20270104165000_worker_cpu_share': 'Lets a worker report that other programs starve the judge.',
   '20270104223000_earned_stages': 'Lets a stage of a kata in a folder earn its share although it has a counterexample.',
+  '20270104230000_weak_spots': 'Keeps the mutants that the judge may miss with each version of an uploaded kata.',
 };

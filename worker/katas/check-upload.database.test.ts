@@ -75,6 +75,19 @@ test('the report warns of a suite that comes near its allowance', async () => {
   expect(lines.at(-1)).toMatchObject({ mark: 'note', text: expect.stringContaining('80% of its allowance') });
 });
 
+test('a mutant that the judge misses leaves an upload fit, and stays on record with its version', async () => {
+  const { kata } = await ownCourse();
+  const { 'merge-adds': plain } = JSON.parse(zebraFolder().get('mutants.json')!) as Record<string, object>;
+  const harmless = { of: 'gossip.ts', bug: 'None.', edits: [['export class Node', 'export  class Node']] };
+  const mutants = JSON.stringify({ plain, harmless });
+  const files = new Map([...withOneSolution(zebraFolder()), ['mutants.json', mutants]]);
+  const { outcome, lines } = await checked(kata, files);
+  expect(outcome).toBe('fit');
+  expect(lines.map(({ text }) => text).join('\n')).toMatch(/plain .* It is hit .*\n.*harmless passes with 3 seeds/);
+  const { weakSpots } = await database().kataVersion.findFirstOrThrow({ where: { kata, number: 2 } });
+  expect(weakSpots).toContainEqual({ mutant: 'harmless', kind: 'missed' });
+});
+
 test('a version that would move points is unfit', async () => {
   const { kata, learner } = await ownCourse();
   await learner();

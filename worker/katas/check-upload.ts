@@ -1,10 +1,18 @@
 /** `kata check` for an upload. One that is fit becomes its kata's newest version. */
-import { checkKata, type Grading, programsOf, usualSeeds, withoutGo } from '#content/folder-files/check/check-kata.ts';
+import {
+  checkKata,
+  type Grading,
+  programsOf,
+  type Report,
+  usualSeeds,
+  weakSpotIn,
+  withoutGo,
+} from '#content/folder-files/check/check-kata.ts';
 import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
-import type { ReportLine } from '#contract/folder/task.ts';
+import type { ReportLine, WeakSpot } from '#contract/folder/task.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { addVersion } from '#domain/kata/add-version.ts';
 import { decodeFiles } from '#domain/kata/stored-files.ts';
@@ -20,14 +28,15 @@ const problemLine = (problem: string): ReportLine => {
 
 /** No judgement begins once the check has used `cpuMsMax`. */
 export const checkUpload =
-  (cpuMsMax = 10 * minuteMs): TaskWork =>
+  (cpuMsMax = 60 * minuteMs): TaskWork =>
   async (task, working) => {
     const files = decodeFiles(task.files!);
     const lines: ReportLine[] = [];
     try {
       const kata = judgeablePart(parseFolder(files), working, lines);
-      const isFit = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
-      if (isFit) return (transaction) => accept(transaction, task.kata, files, lines);
+      const { outcome, findings } = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
+      const weakSpots = findings.flatMap((finding) => weakSpotIn(finding) ?? []);
+      if (outcome === 'fit') return (transaction) => accept(transaction, task.kata, files, lines, weakSpots);
     } catch (error) {
       if (!(error instanceof FolderError)) throw error;
       lines.push(...error.problems.map(problemLine));
@@ -49,11 +58,12 @@ async function judgePrograms(
   kata: WholeKata,
   { judge, takeTurn, cpuMsMax }: Working & { cpuMsMax: number },
   lines: ReportLine[],
-): Promise<boolean> {
+): Promise<Report> {
   const ofKata = judge.on(judgedForAuthor(kata));
   const steps = programsOf(kata).length;
   let stepsDone = 0;
   let usedMs = 0;
+  let countingMs = 0;
 
   const grade: Grading['grade'] = async (request, onSuiteReport) => {
     if (usedMs > cpuMsMax)
@@ -73,9 +83,18 @@ async function judgePrograms(
     return ofKata.measureMemory(request);
   };
 
+  // For the same reason it has a budget of its own, after which the mutants go without a count.
+  const countHits: Grading['countHits'] = async (request, hitsMax) => {
+    if (countingMs > cpuMsMax / 4) return undefined;
+    await takeTurn({ stepsDone, steps, lines });
+    const { result, cpuMs } = await billed(() => ofKata.countHits(request, hitsMax));
+    countingMs += cpuMs;
+    return result;
+  };
+
   const report = await checkKata(
     kata,
-    { grade, measureMemory },
+    { grade, measureMemory, countHits },
     {
       seeds: usualSeeds,
       onFinding(finding) {
@@ -85,7 +104,7 @@ async function judgePrograms(
     },
   );
   lines.push(...closingNotes(report));
-  return report.outcome === 'fit';
+  return report;
 }
 
 const newContract = noteLine(
@@ -97,8 +116,9 @@ async function accept(
   kata: string,
   files: FolderFiles,
   lines: readonly ReportLine[],
+  weakSpots: readonly WeakSpot[],
 ): Promise<Ending> {
-  const added = await addVersion(transaction, kata, files);
+  const added = await addVersion(transaction, kata, files, weakSpots);
   if (added.kind === 'refused') return { outcome: 'unfit', lines: [...lines, problemLine(added.message)] };
   return { outcome: 'fit', lines: added.changesContract ? [...lines, newContract] : lines };
 }

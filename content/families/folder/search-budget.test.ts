@@ -71,6 +71,31 @@ test('a late failure replays, and the judge names an endless loop that is as lat
   expect(endless).toMatchObject({ kind: 'exhausted', resource: 'time', limit: 500, endless: { name: 'get' } });
 });
 
+const inPython = `class Node:
+    def __init__(self, env):
+        self.env = env
+
+    def get(self, request):
+        self.env.reply(request, 1 // (self.env.random() > 0.02) - 1)
+
+    def receive(self, sender, message):
+        pass
+`;
+
+test.each([
+  ['breaks a rule in JavaScript', request('this.env.reply(request, Math.random() < 0.02 ? 1 : 0);')],
+  ['throws in Python', { ...request(''), language: 'python' as const, source: inPython }],
+])('the sandbox counts the hits of a program that %s, and stops early', async (_, asked) => {
+  const count = await judge.countHits(asked, 20);
+  expect(count).toEqual({ hits: 20, share: expect.any(Number) });
+  expect(count!.share * schedulesMax).toBeGreaterThan(40);
+  expect(count!.share).toBeLessThan(1);
+});
+
+test('a right program has no hits in its whole search', async () => {
+  expect(await judge.countHits(request('this.env.reply(request, 0);'), 20)).toEqual({ hits: 0, share: 1 });
+});
+
 test('each execution earns CPU time, though too little for a very slow program', async () => {
   const cpuMs = 800;
   const strict = judgeWith({ katas, limits: { cpuMs }, submissionsPerIsolate: 0 });

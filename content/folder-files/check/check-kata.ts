@@ -1,7 +1,9 @@
 /** Finds out whether a kata is fit to set, by judging its solutions, its starter and its mutants. */
 import { checksPart, schedulesPerCheck } from '#contract/folder/steps.ts';
-import type { GradeRequest, MemoryUse, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
+import type { WeakSpot } from '#contract/folder/task.ts';
+import type { GradeRequest, HitCount, MemoryUse, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { earnsShare } from '#contract/verdict/stages.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
 import { rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { starterOf } from '../../families/folder/contracts/index.ts';
@@ -13,6 +15,7 @@ export interface Grading {
   /** Resolves to the verdict and its CPU time, as the judge's `billed` does. */
   grade(request: GradeRequest, onSuiteReport?: OnSuiteReport): Promise<{ result: Verdict; cpuMs: number }>;
   measureMemory(request: GradeRequest): Promise<MemoryUse | undefined>;
+  countHits(request: GradeRequest, hitsMax: number): Promise<HitCount | undefined>;
 }
 
 /** What a passing verdict costs on this machine. */
@@ -24,6 +27,11 @@ export interface VerdictUsage {
 /** How many seeds a check plays, unless its author asks for another number. */
 export const usualSeeds = 3;
 
+/** A mutant's count stops at this many hits. */
+export const enoughHits = 20;
+/** With fewer hits per verdict, more than one verdict in 150 has none. */
+const rareHits = 5;
+
 export type Role = 'solution' | 'starter' | 'mutant';
 
 /** How one program fared. */
@@ -34,7 +42,7 @@ export interface Finding {
   verdicts: Verdict[];
   /** One per verdict. */
   cpuTimesMs: number[];
-  /** The verdicts that this program should not have got. */
+  /** The verdicts that make the kata unfit. */
   wrong: Verdict[];
   /** One for each verdict that a session reached. */
   suiteReports: SuiteReport[];
@@ -42,6 +50,8 @@ export interface Finding {
   part?: typeof checksPart;
   /** Set for a solution that passes. */
   usage?: VerdictUsage;
+  /** Set for a mutant, unless it has `wrong` verdicts or its count exceeds a limit. It stops at `enoughHits`. */
+  hitsPerVerdict?: number | undefined;
 }
 
 export interface Report {
@@ -65,6 +75,8 @@ export async function checkKata(kata: WholeKata, judge: Grading, options: CheckO
   for (const [role, program] of programsOf(kata)) {
     const finding = await tryProgram(kata, role, program, judge, options);
     if (role === 'solution' && finding.wrong.length === 0) finding.usage = await measureUsage(kata, finding, judge);
+    if (role === 'mutant' && finding.wrong.length === 0)
+      finding.hitsPerVerdict = await measureHits(kata, finding, judge);
     findings.push(finding);
     options.onFinding?.(finding);
     const last = finding.wrong.at(-1);
@@ -77,7 +89,7 @@ export async function checkKata(kata: WholeKata, judge: Grading, options: CheckO
   return {
     findings,
     unbrokenRules: Object.keys(kata.description.rules).filter((rule) => !broken.includes(rule)),
-    outcome: findings.some(({ wrong }) => wrong.length > 0) ? 'unfit' : 'fit',
+    outcome: findings.some(({ wrong }) => wrong.length > 0) || catchesNoMutant(findings) ? 'unfit' : 'fit',
   };
 }
 
@@ -97,12 +109,14 @@ export async function tryProgram(
     const { result: verdict, cpuMs } = await grade({ ...request, seed });
     finding.verdicts.push(verdict);
     finding.cpuTimesMs.push(cpuMs);
-    if (isRight(finding, verdict)) continue;
+    if (isAcceptable(role, verdict)) continue;
     finding.wrong.push(verdict);
-    // Only a mutant that runs may fare better with another seed, and its author wants to know how often.
-    if (role !== 'mutant' || !['passed', 'failed', 'crashed'].includes(verdict.kind)) break;
+    return finding;
   }
-  if (role !== 'solution' || finding.wrong.length > 0 || checks.length === 0) return finding;
+  // A rare bug may break another rule first with some seeds, but not with all.
+  if (role === 'mutant' && finding.verdicts.every((verdict) => verdict.kind !== 'passed' && !kills(verdict, program)))
+    return { ...finding, wrong: finding.verdicts };
+  if (role !== 'solution' || checks.length === 0) return finding;
   const schedules = checks.length * schedulesPerCheck;
   const { result: verdict } = await grade({ ...request, part: checksPart, seed: 1, schedules });
   return verdict.kind === 'passed' ? finding : { ...finding, wrong: [verdict], part: checksPart };
@@ -117,6 +131,22 @@ async function measureUsage({ description }: WholeKata, finding: Finding, judge:
   const request = { kata: description.slug, language: program.language, source: program.source, seed: 1 };
   const repeatedMs = cpuTimesMs.length < 2 ? (await judge.grade(request)).cpuMs : Infinity;
   return { cpuMs: Math.min(...cpuTimesMs, repeatedMs), memory: await judge.measureMemory(request) };
+}
+
+/** A verdict that passed has had no hit, so only the other seeds are played again. */
+async function measureHits({ description }: WholeKata, finding: Finding, judge: Grading): Promise<number | undefined> {
+  const { language, source } = finding.program;
+  let hits = 0;
+  let verdicts = 0;
+  for (const { kind, seed } of finding.verdicts) {
+    const request = { kata: description.slug, language, source, seed };
+    const count = kind === 'passed' ? { hits: 0, share: 1 } : await judge.countHits(request, enoughHits - hits);
+    if (!count) return undefined;
+    hits += count.hits;
+    verdicts += count.share;
+    if (hits >= enoughHits) break;
+  }
+  return Math.min(enoughHits, hits / verdicts);
 }
 
 /** The starters of all languages do the same, so one stands for them. */
@@ -136,14 +166,39 @@ export function withoutGo(whole: WholeKata): { kata: WholeKata; left: string[] }
   };
 }
 
-function isRight({ role, program: { killedBy } }: Finding, verdict: Verdict): boolean {
-  if (role === 'solution') return verdict.kind === 'passed';
-  if (verdict.kind !== 'failed' && verdict.kind !== 'crashed') return false;
-  if (role === 'starter') return !earnsStage(verdict) && !stepsPassed(verdict)?.passed;
-  return killedBy === undefined || brokenRules(verdict).includes(killedBy);
+const hasFailed = ({ kind }: Verdict): boolean => kind === 'failed' || kind === 'crashed';
+
+/** A mutant may pass, because that is the search's weakness or a harmless edit. */
+function isAcceptable(role: Role, verdict: Verdict): boolean {
+  switch (role) {
+    case 'solution':
+      return verdict.kind === 'passed';
+    case 'starter':
+      return hasFailed(verdict) && !earnsStage(verdict) && !stepsPassed(verdict)?.passed;
+    case 'mutant':
+      return hasFailed(verdict) || verdict.kind === 'passed';
+  }
 }
 
-export const earnsStage = (verdict: Verdict): boolean => stagesOf(verdict).some(({ outcome }) => outcome === 'held');
+/** Whether the mutant died as its author expects. */
+export const kills = (verdict: Verdict, { killedBy }: Finding['program']): boolean =>
+  hasFailed(verdict) && (killedBy === undefined || brokenRules(verdict).includes(killedBy));
+
+/** Nothing then shows that the suite can fail a wrong program. A kata need not have mutants, however. */
+export function catchesNoMutant(findings: readonly Finding[]): boolean {
+  const verdicts = findings.flatMap((finding) => (finding.role === 'mutant' ? finding.verdicts : []));
+  return verdicts.length > 0 && verdicts.every(({ kind }) => kind === 'passed');
+}
+
+/** Undefined unless it is a mutant that a learner might get past the judge. */
+export function weakSpotIn({ role, program, verdicts, wrong, hitsPerVerdict }: Finding): WeakSpot | undefined {
+  if (role !== 'mutant' || wrong.length > 0) return undefined;
+  const mutant = program.name ?? program.file;
+  if (verdicts.some(({ kind }) => kind === 'passed')) return { mutant, kind: 'missed' };
+  return hitsPerVerdict !== undefined && hitsPerVerdict < rareHits ? { mutant, kind: 'rare' } : undefined;
+}
+
+export const earnsStage = (verdict: Verdict): boolean => stagesOf(verdict).some(earnsShare);
 
 export const brokenRules = (verdict: Verdict): string[] => [
   ...new Set([

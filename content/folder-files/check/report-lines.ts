@@ -7,7 +7,17 @@ import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import type { KataFailure, Verdict } from '#contract/verdict/verdict.ts';
 import { mishapWords } from '../../words/mishap.ts';
-import { brokenRules, earnsStage, type Finding, type Report, type Role } from './check-kata.ts';
+import {
+  brokenRules,
+  catchesNoMutant,
+  earnsStage,
+  enoughHits,
+  type Finding,
+  kills,
+  type Report,
+  type Role,
+  weakSpotIn,
+} from './check-kata.ts';
 import { usageNotes, usageSentence } from './usage-lines.ts';
 
 const homes: Record<Role, string> = { solution: 'solutions', starter: 'generated', mutant: 'generated/mutants' };
@@ -16,20 +26,62 @@ const homes: Record<Role, string> = { solution: 'solutions', starter: 'generated
 export function findingLine(finding: Finding): ReportLine {
   const { role, program, wrong, part, usage } = finding;
   const name = role === 'starter' ? 'The starter' : `The ${role} ${printableLine(program.name ?? program.file)}`;
+  const file = `${homes[role]}/${program.file}`;
   const verdict = wrong.at(-1);
+  if (!verdict && role === 'mutant') return mutantLine(name, file, finding);
   if (!verdict)
     return { mark: 'good', text: `${name} ${success(finding)}`, details: usage ? [usageSentence(usage)] : [] };
   const [text, ...details] =
     verdict.kind === 'internal-error' ? errorLines(name, verdict) : failureLines(name, finding, verdict);
-  const repeat = { file: `${homes[role]}/${program.file}`, seed: verdict.seed, ...(part && { part }) };
+  const repeat = { file, seed: verdict.seed, ...(part && { part }) };
   return { mark: 'bad', text: text!, details, repeat };
 }
 
-function success({ role, program, verdicts }: Finding): string {
+function mutantLine(name: string, file: string, finding: Finding): ReportLine {
+  const { program, verdicts, hitsPerVerdict } = finding;
+  const survived = verdicts.findLast(({ kind }) => kind === 'passed');
+  const repeat = survived && { repeat: { file, seed: survived.seed } };
+  if (verdicts.every(({ kind }) => kind === 'passed')) {
+    const text = `${name} passes with ${counted(verdicts.length, 'seed')}: the search misses its bug, or its edit is harmless.`;
+    return { mark: 'note', text, details: [], ...repeat };
+  }
+  const killed = verdicts.filter((verdict) => kills(verdict, program));
+  const others = verdicts.filter((verdict) => verdict.kind !== 'passed' && !kills(verdict, program));
+  const hits = hitsPerVerdict === undefined ? '' : ` It is hit ${timesHit(hitsPerVerdict)} per verdict.`;
+  const weakSpot = weakSpotIn(finding);
+  const warnings = {
+    missed: 'The search sometimes misses this bug.',
+    rare: 'That is rare, so the search may miss this bug with other seeds.',
+  };
+  return {
+    mark: weakSpot ? 'note' : 'good',
+    text: `${name} ${deaths(program, killed.length, verdicts.length)}.${hits}`,
+    details: [...(weakSpot ? [warnings[weakSpot.kind]] : []), ...others.slice(-1).map(otherDeath)],
+    ...repeat,
+  };
+}
+
+function timesHit(hits: number): string {
+  if (hits >= enoughHits) return `${enoughHits} or more times`;
+  // Rounding up could show a rare bug as if it were none.
+  const rounded = hits < 10 ? Math.max(0.1, Math.floor(10 * hits) / 10) : Math.round(hits);
+  return rounded === 1 ? 'about once' : `about ${rounded} times`;
+}
+
+function deaths({ killedBy }: Finding['program'], count: number, seeds: number): string {
+  const verb = killedBy ? `breaks ${killedBy}` : 'dies';
+  if (count === seeds) return `${verb} with ${counted(seeds, 'seed')}`;
+  if (count > 0) return `${verb} with only ${count} of ${seeds} seeds`;
+  return `${verb} with ${seeds === 1 ? 'no seed' : `none of ${seeds} seeds`}`;
+}
+
+const otherDeath = (verdict: Verdict): string =>
+  `With seed ${verdict.seed}, it ${verdict.kind === 'crashed' ? 'crashes' : `breaks ${brokenRules(verdict).join(' and ')}`} instead. ${whatHappened(verdict)}`;
+
+function success({ role, verdicts }: Finding): string {
   const [first] = verdicts;
   const seeds = counted(verdicts.length, 'seed');
   if (role === 'starter') return 'earns no stage.';
-  if (role === 'mutant') return `${program.killedBy ? `breaks ${program.killedBy}` : 'dies'} with ${seeds}.`;
   const cost = first?.kind === 'passed' && first.cost;
   const price = cost ? ` It sends ${+cost.messagesPerOperation.toFixed(1)} messages per operation.` : '';
   return `passes with ${seeds}.${price}`;
@@ -43,7 +95,7 @@ function errorLines(name: string, { kataError, id }: Extract<Verdict, { kind: 'i
 const suiteFailure = ({ line, message }: KataFailure): string =>
   `suite.ts fails${line ? ` at line ${line}` : ''}: ${printableLine(message)}`;
 
-function failureLines(name: string, { role, program, verdicts, wrong, part }: Finding, verdict: Verdict): string[] {
+function failureLines(name: string, { role, program, verdicts, part }: Finding, verdict: Verdict): string[] {
   if (part) {
     const step = stagesOf(verdict).find(({ outcome }) => outcome === 'broken')?.id;
     return [
@@ -64,15 +116,7 @@ function failureLines(name: string, { role, program, verdicts, wrong, part }: Fi
       `${name} ${verdict.kind === 'passed' ? 'passes' : 'earns a stage'}, although it does nothing.`,
       'Add an `eventually` rule that demands progress, such as `answered`.',
     ];
-  const kills = verdicts.length - wrong.length;
-  const none = verdicts.length === 1 ? 'with no seed' : `with none of ${verdicts.length} seeds`;
-  const often = kills === 0 ? none : `with only ${kills} of ${verdicts.length} seeds`;
-  return [
-    `${name} ${program.killedBy ? `breaks ${program.killedBy}` : 'dies'} ${often}.`,
-    verdict.kind === 'passed'
-      ? `It passes with seed ${verdict.seed}. Add --schedules 10000 below to see if the harm is merely rare. If not, the bug needs another fault, request or rule.`
-      : `With seed ${verdict.seed}, it ${verdict.kind === 'crashed' ? 'crashes' : `breaks ${brokenRules(verdict).join(' and ')}`} instead. ${whatHappened(verdict)}`,
-  ];
+  return [`${name} ${deaths(program, 0, verdicts.length)}.`, otherDeath(verdict)];
 }
 
 /** The broken rule's sentence, or else what ended the program. */
@@ -88,11 +132,27 @@ export const noteLine = (text: string): ReportLine => ({ mark: 'note', text, det
 
 /** What follows the findings. */
 export const closingNotes = ({ findings, unbrokenRules }: Report): ReportLine[] => [
+  ...searchNotes(findings),
   ...unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`)),
   ...usageNotes(findings),
   ...slownessNotes(findings),
   ...lateFailureNotes(findings),
 ];
+
+function searchNotes(findings: readonly Finding[]): ReportLine[] {
+  if (catchesNoMutant(findings)) {
+    const advice = 'Add a mutant with a plain bug. If that passes too, the suite needs another fault, request or rule.';
+    return [{ mark: 'bad', text: 'The suite catches none of its mutants.', details: [advice] }];
+  }
+  const count = findings.filter(weakSpotIn).length;
+  if (count === 0) return [];
+  const text = `The search may miss the ${count === 1 ? 'bug' : 'bugs'} of ${counted(count, 'mutant')}, so a learner with such a bug may pass.`;
+  const advice = [
+    'Keep such a mutant, as a record of what the search can miss. To see whether its edit does any harm, run `grade` on it with `--schedules 100000`.',
+    'The search sees more if nodes report their decisions through an output, such as `commit`, and a rule checks those.',
+  ];
+  return [{ ...noteLine(text), details: advice }];
+}
 
 /** The machine that judges learners may be twice as slow as the one that checks. */
 const warningShare = 0.5;

@@ -20,6 +20,7 @@ interface Figures {
 async function checked(figures: Record<string, Figures>, seeds = 3) {
   const solutions = Object.keys(figures).map((file) => ({ file, language: languageOfFile(file), source: file }));
   const judge: Grading = {
+    countHits: async () => undefined,
     async grade({ source, seed }) {
       const { cpuMs, fails } = figures[source] ?? { cpuMs: [60_000], fails: true };
       const verdict = fails ? { kind: 'failed', violations: [] } : { kind: 'passed', bonusViolations: [] };

@@ -88,19 +88,20 @@ function fitting(reply: RealmReply, unitsMax: number): RealmReply | undefined {
 
 async function grade(
   ask: Ask<never>,
-  { seed, schedules, budgeted, replay, count }: Exploration & { seed: number; count: number },
+  { seed, schedules, budgeted, replay, hitsMax, count }: Exploration & { seed: number; count: number },
   progress: { schedules: number },
   report: (progress: ChildReply) => void,
 ): Promise<RealmReply> {
   let reportedAt = performance.now();
   for (;;) {
-    const reply = await ask({ kind: 'explore', seed, schedules, budgeted, replay, count });
+    const reply = await ask({ kind: 'explore', seed, schedules, budgeted, replay, hitsMax, count });
     if (reply.kind !== 'advanced') return reply;
     progress.schedules = reply.schedules;
+    const { planned = schedules, hits } = reply;
+    if (reply.finished && hits !== undefined) return { kind: 'counted', hits, share: reply.schedules / planned };
     if (reply.finished) return ask({ kind: 'conclude' });
     if (performance.now() - reportedAt < progressPauseMs) continue;
     reportedAt = performance.now();
-    const { planned = schedules } = reply;
     // A failure may call for more executions than were planned.
     report({ kind: 'progress', schedules: Math.min(reply.schedules, planned), of: planned });
   }

@@ -49,7 +49,7 @@ export function createWarmJudge(script: LoadedScript, ownRealm: string): WarmJud
     try {
       if (suite) link(warm.entry, suite);
       const outcome = await judgeInOwnRealm(warm, module.code, request, report, suite);
-      if (outcome.kind !== 'explored') return { kind: 'declined', reason: 'void' };
+      if (outcome.kind !== 'explored' && outcome.kind !== 'counted') return { kind: 'declined', reason: 'void' };
       if (warm.submissions < request.submissionsMax && isUnworn(warm)) kept = warm;
       return { kind: 'judged-warm', outcome, nth: warm.submissions, shared: module.shared };
     } finally {

@@ -198,10 +198,11 @@ export function openRealm(
         return { kind: 'opened', texts: textsOf(exports, suite.exports) };
       }
       case 'explore': {
-        const { seed, schedules, budgeted, replay, count } = command;
+        const { seed, schedules, budgeted, replay, hitsMax, count } = command;
         try {
           // If a job in a warm isolate ends abruptly, a fresh one starts it again.
-          session ??= suite.open!(program!, { seed, schedules, budgeted, replay, keep: alarm ? undefined : keep });
+          const options = { seed, schedules, budgeted, replay, hitsMax, keep: alarm ? undefined : keep };
+          session ??= suite.open!(program!, options);
         } catch (thrown) {
           // `open` runs none of the program's code, so a submission cannot forge this refusal.
           if (replay && isRefusal(thrown)) return { kind: 'unplayable', message: thrown.message };
@@ -210,9 +211,7 @@ export function openRealm(
         const explored = session.exploring ? yield* session.exploring(count) : session.explore(count);
         return {
           kind: 'advanced',
-          schedules: explored.schedules,
-          planned: explored.planned,
-          finished: explored.finished,
+          ...explored,
         };
       }
       case 'conclude': {

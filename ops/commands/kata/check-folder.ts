@@ -79,6 +79,7 @@ export async function withoutUnjudgeable(whole: WholeKata, say = print, prepare 
 export const billedGrading = (judge: AuthorsJudge): Grading => ({
   grade: (request, onSuiteReport) => billed(() => judge.grade(request, undefined, onSuiteReport)),
   measureMemory: (request) => judge.measureMemory(request),
+  countHits: (request, hitsMax) => judge.countHits(request, hitsMax),
 });
 
 async function judged(kata: WholeKata, folder: string, seeds: number): Promise<Report> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
-import type { GradeRequest, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
+import type { GradeRequest, HitCount, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { painter } from '../grade/paint.ts';
@@ -17,11 +17,12 @@ const passed = { kind: 'passed', bonusViolations: [] };
 const failed = (invariant: string) => ({ kind: 'failed', violations: [{ invariant, message: 'It broke.' }] });
 const stage = { id: 'calm', title: 'No faults', outcome: 'held' };
 
-/** The check's text, if the solutions pass, and the mutant gets these verdicts, one per seed. */
+/** The check's text, if the solutions pass, and the mutant gets these verdicts, one per seed. Each count takes the next of `counts`. */
 async function checked(
   ofMutant: object[],
   ofStarter: object = failed('answered'),
   reports: Partial<Record<'solution' | 'other', SuiteReport>> = {},
+  counts: (HitCount | undefined)[] = [{ hits: 20, share: 0.1 }],
 ): Promise<string> {
   const grade = async ({ source, seed }: GradeRequest, onSuiteReport?: OnSuiteReport) => {
     const isSolution = kata.solutions.some((solution) => solution.source === source);
@@ -29,7 +30,8 @@ async function checked(
     onSuiteReport?.(reports[isSolution ? 'solution' : 'other'] ?? { share: 0 });
     return { result: { seed, ...verdict } as Verdict, cpuMs: 100 };
   };
-  const report = await checkKata(kata, { grade, measureMemory: async () => undefined }, { seeds: ofMutant.length });
+  const judge = { grade, measureMemory: async () => undefined, countHits: async () => counts.shift() };
+  const report = await checkKata(kata, judge, { seeds: ofMutant.length });
   const paint = painter(false);
   const lines = report.findings.flatMap((finding) => findingLines(finding, 'my kata', paint));
   return [...lines, ...closingLines(report, 0, paint)].join('\n');
@@ -55,19 +57,45 @@ test('the check says if the suite failed after a program had', async () => {
   );
 });
 
-test('a mutant that sometimes survives is a problem, with its odds and its seed', async () => {
-  const text = await checked([failed('never-too-high'), passed, failed('never-too-high')]);
-  expect(text).toContain('○ The mutant merge-adds breaks never-too-high with only 2 of 3 seeds.');
+const killed = failed('never-too-high');
+const whole = (hits: number): HitCount => ({ hits, share: 1 });
+
+test.each([
+  [[{ hits: 20, share: 0.1 }], '●', 'hit 20 or more times per verdict.'],
+  [[whole(12), { hits: 8, share: 0.5 }], '●', 'hit about 13 times per verdict.'],
+  [[whole(4), whole(5), whole(6)], '●', 'hit about 5 times per verdict.'],
+  [[whole(4), whole(5), whole(5)], '◌', 'hit about 4.6 times per verdict.\n  That is rare'],
+  [[undefined], '●', 'with 3 seeds.\n'],
+])('the check says how often a mutant is hit, and warns if that is rare: %j', async (counts, sign, words) => {
+  const text = await checked([killed, killed, killed], undefined, {}, counts);
+  expect(text).toContain(`${sign} The mutant merge-adds breaks never-too-high with 3 seeds.`);
+  expect(text).toContain(words);
+  expect(text.includes('The search may miss the bug of 1 mutant')).toBe(sign === '◌');
+  expect(text).toMatch(/\nFit to set\.$/);
+});
+
+test('a mutant that sometimes survives is a warning, with its odds and its seed', async () => {
+  const text = await checked([killed, passed, killed], undefined, {}, [whole(1), whole(2)]);
+  expect(text).toContain('◌ The mutant merge-adds breaks never-too-high with only 2 of 3 seeds. It is hit about once');
   expect(text).toContain("'my kata' 'my kata/generated/mutants/merge-adds.ts' --seed 2");
-  expect(text).toContain('Not fit to set');
+  expect(text).toMatch(/\nFit to set\.$/);
 });
 
-test('a mutant must die by its own rule', async () => {
-  expect(await checked([failed('answered')])).toContain('With seed 1, it breaks answered instead.');
+test('a suite that catches none of its mutants is unfit', async () => {
+  const text = await checked([passed, passed]);
+  expect(text).toContain(
+    '◌ The mutant merge-adds passes with 2 seeds: the search misses its bug, or its edit is harmless.',
+  );
+  expect(text).toMatch(/○ The suite catches none of its mutants\.[^]*Not fit to set: mend the problem above/);
 });
 
-test('a starter may not earn a stage', async () => {
-  const text = await checked([failed('never-too-high')], { ...failed('answered'), stages: [stage] });
+test('a mutant must die by its own rule, though another may break first with some seeds', async () => {
+  expect(await checked([failed('answered')])).toMatch(/With seed 1, it breaks answered instead\.[^]*Not fit to set/);
+  expect(await checked([failed('answered'), killed])).toMatch(/it breaks answered instead\.[^]*\nFit to set/);
+});
+
+test.each([stage, { ...stage, outcome: 'broken', earns: true }])('a starter may not earn a stage: %j', async (one) => {
+  const text = await checked([failed('never-too-high')], { ...failed('answered'), stages: [one] });
   expect(text).toMatch(/○ The starter earns a stage[^]*Not fit to set/);
 });
 

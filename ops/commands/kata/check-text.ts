@@ -29,13 +29,14 @@ export const findingLines = (finding: Finding, folder: string, paint: Paint): st
 
 /** `skipped` counts the programs that this machine could not judge. */
 export function closingLines(report: Report, skipped: number, paint: Paint): string[] {
-  const problems = report.findings.filter(({ wrong }) => wrong.length > 0).length;
+  const notes = closingNotes(report);
+  const problems = [...report.findings.map(findingLine), ...notes].filter(({ mark }) => mark === 'bad').length;
   const conclusions: Record<Report['outcome'], string> = {
     fit: `${paint('green', 'Fit to set')}${skipped > 0 ? `, apart from ${counted(skipped, 'unchecked program')}` : ''}.`,
     unfit: unfitLine(problems, paint),
     'judge-failed': 'The check could not finish.',
   };
-  return [...closingNotes(report).flatMap((note) => paintedLines(note, '', paint)), '', conclusions[report.outcome]];
+  return [...notes.flatMap((note) => paintedLines(note, '', paint)), '', conclusions[report.outcome]];
 }
 
 export const unfitLine = (problems: number, paint: Paint): string =>

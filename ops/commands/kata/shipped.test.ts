@@ -13,7 +13,7 @@ import { createJudge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
 import { painter } from '../grade/paint.ts';
 import { prepareLanguage } from '../grade/prepare-language.ts';
-import { type Grading, programsOf, tryProgram } from '#content/folder-files/check/check-kata.ts';
+import { type Grading, kills, programsOf, tryProgram } from '#content/folder-files/check/check-kata.ts';
 import { billedGrading } from './check-folder.ts';
 import { findingLines } from './check-text.ts';
 import { template } from './new-kata.ts';
@@ -56,6 +56,9 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
       const seeds = role === 'mutant' ? byDepth(1, 10) : 1;
       const finding = await tryProgram(kata, role, program, role === 'solution' ? briefly : fully, { seeds });
       expect(finding.wrong.length, findingLines(finding, folder, painter(false)).join('\n')).toBe(0);
+      // The check only warns of a mutant that survives, and we ship none.
+      const survived = finding.verdicts.filter((verdict) => role === 'mutant' && !kills(verdict, program));
+      expect(survived.map(({ seed }) => seed)).toEqual([]);
     });
 
     if (role === 'solution')

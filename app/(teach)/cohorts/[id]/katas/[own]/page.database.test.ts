@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { addOwnKata, addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { editorOf } from '#server/cohorts/assignment/testing/editor.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { withdrawKata } from '#server/cohorts/kata/manage.ts';
@@ -80,6 +81,23 @@ it('an assistant reads and downloads a kata but changes nothing, and a learner f
   const { text } = await page();
   expect(text).toContain('Download the folder');
   expect(text).not.toMatch(/Set it|Upload|Withdraw|Delete|Regrade/);
+});
+
+it('instructors read which mutants the judge may miss, for as long as that version is in use', async () => {
+  const { kata, learner, page } = await someKata();
+  const weakSpots = [
+    { mutant: 'figure-eight', kind: 'missed' },
+    { mutant: 'forgets-its-vote', kind: 'rare' },
+  ];
+  await database().kataVersion.updateMany({ where: { kata }, data: { weakSpots } });
+  const note = /In version 1, .* one seed: figure-eight\. .* few executions: forgets-its-vote\./;
+  expect((await page()).text).toMatch(note);
+
+  const { id } = await someAttempt(database(), learner.id, { kata, contract: 1 });
+  await addOwnVersion(database(), kata, zebraFolder({ settleMs: 100 }));
+  expect((await page()).text).toMatch(note);
+  await database().attempt.delete({ where: { id } });
+  expect((await page()).text).not.toContain('figure-eight');
 });
 
 it('instructors hear of a failed suite until a version with its contract mends it', async () => {

@@ -8,6 +8,7 @@ import { ownKataAddress } from '#contract/folder/upload.ts';
 import { listSuiteFailures } from '#server/cohorts/kata/select-failures.ts';
 import { selectOptionalManagedKata } from '#server/cohorts/kata/select-managed.ts';
 import { readKataUse } from '#server/cohorts/kata/select-use.ts';
+import { listWeakVersions } from '#server/cohorts/kata/select-weak-spots.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { CheckReport } from './_kata/check-report.tsx';
@@ -15,6 +16,7 @@ import { FailureNote } from './_kata/failure-note.tsx';
 import { KataHead } from './_kata/kata-head.tsx';
 import { KataSettings } from './_kata/kata-settings.tsx';
 import { Regrade } from './_kata/regrade.tsx';
+import { WeakSpotsNote } from './_kata/weak-spots-note.tsx';
 
 interface OwnKataPageProps {
   params: Promise<{ id: string; own: string }>;
@@ -36,7 +38,11 @@ export default async function OwnKataPage({ params }: OwnKataPageProps) {
   const kata = await selectAsked(id, own);
   if (kata === null) notFound();
   const { cohort, version, withdrawn, showsSolutions } = kata;
-  const [use, failures] = await Promise.all([readKataUse(kata), listSuiteFailures(actor, id)]);
+  const [use, failures, weakVersions] = await Promise.all([
+    readKataUse(kata),
+    listSuiteFailures(actor, id),
+    listWeakVersions(kata),
+  ]);
   const editable = cohort.leads && !cohort.archived;
   const settings = { withdrawn, showsSolutions, editable, ...use };
   return (
@@ -48,6 +54,9 @@ export default async function OwnKataPage({ params }: OwnKataPageProps) {
           .map((failure) => (
             <FailureNote key={failure.version} {...failure} address={ownKataAddress(id, own)} />
           ))}
+        {weakVersions.map((weak) => (
+          <WeakSpotsNote key={weak.version} {...weak} />
+        ))}
         {kata.check && <CheckReport check={kata.check} version={version} />}
         {editable && use.hasWork && <Regrade kata={kata} />}
         {editable && (

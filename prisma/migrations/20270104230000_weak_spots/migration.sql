@@ -1,0 +1,1 @@
+ALTER TABLE "KataVersion" ADD COLUMN "weakSpots" JSONB NOT NULL DEFAULT '[]';
