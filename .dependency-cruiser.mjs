@@ -29,7 +29,8 @@ const solutionFiles = '^content/solution-files/';
 /** Reads a whole kata from a folder, with its suite, solutions and mutants. */
 const folderFiles = '^content/folder-files/';
 /** A folder kata's suite is text to us, and runs only in an isolate of its own. */
-const folderSuite = '^(content/(katas/[^/]+|folder-files/counter)|ops/benchmarks/judge/replicated-kv)/suite[.]ts$';
+const folderSuite =
+  '^(content/(katas/[^/]+|folder-files/counter)|ops/benchmarks/judge/(replicated-kv|deep/[^/]+))/suite[.]ts$';
 /** Break it. A level's program is nearly a solution. */
 const levels = `(^content/(levels/(?!counts)|level-sets)|${kata}levels/)`;
 const samples = `${kata}samples/`;
@@ -197,6 +198,7 @@ export default {
     // One exception: the front is part of the site, and asks it which route is at an address, and who goes first.
     { from: { path: '^ops/server/front/' }, to: { path: `${hotRoutes}(find-route|goes-first)[.]ts$` } },
     // The other: a benchmark times the worker's own way of taking a job.
+    may('^ops/benchmarks/judge/count-hits[.]ts$', '^content/families/folder/suite/(kit/)?index[.]ts$'),
     may('^ops/benchmarks/turns/', '^worker/jobs/take-turn[.]ts$'),
     // A live run checks arguments, hashes and charges with the judge's own code.
     may('^ops/commands/live/payments/', world),
@@ -216,6 +218,7 @@ export default {
         '^grader/sandbox/hostile/',
         `${kata}(solutions|generated)/`,
         '^(content/folder-files/counter|ops/benchmarks/judge/replicated-kv)/solutions/',
+        '^ops/benchmarks/judge/deep/.*[.]js$',
         '[.]css$',
       ],
     },

@@ -8,7 +8,7 @@ export default {
     'app/_ui/editor/monaco/create-worker.ts',
     'worker/main.ts',
     'worker/{mail,grades}/main.ts',
-    'ops/benchmarks/judge/{fresh-process,replicated-kv/suite}.ts',
+    'ops/benchmarks/judge/{fresh-process,counting-thread,replicated-kv/suite,deep/*/suite}.ts',
     // Started or bundled by their paths.
     'domain/publication/reading/reader.ts',
     'app/_server/cohorts/roster/reading/reader.ts',

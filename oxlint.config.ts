@@ -41,6 +41,7 @@ export default {
     'content/katas/*/solutions/**',
     'content/folder-files/counter/solutions/**',
     'ops/benchmarks/judge/replicated-kv/solutions/**',
+    'ops/benchmarks/judge/deep/**/*.js',
     'content/katas/*/{starter,memory}.*',
   ],
   rules: {

@@ -3,6 +3,8 @@
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
  *                               [--only languages|python|go|variants|tickers|seeded|mix|folders] [--language NAME]
+ *     npm run --silent bench -- --only search [--json] [--against COMMIT] [--kata SLUG|FOLDER] [--programs PATTERN]
+ *                               [--seeds N|FIRST-LAST] [--measure catches|hits|solutions|cost] [--slow-timers]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour. With `--only mix` it compares one pass to two failures instead, in every language.
@@ -15,6 +17,8 @@
  *   election, in about a minute each.
  *   `--only tickers` measures only how near its limits the fastest allowed ticker comes.
  *   `--only seeded` counts only the mutants that die without the directed schedules.
+ * - `--only search` measures how often the judge catches each mutant of a kata in a folder: see judge/search.ts. It runs
+ *   the folder's programs and suite outside the sandbox. `--measure` defaults to hits, solutions and cost.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -22,6 +26,8 @@
  *
  * It is not a test, because other load on the machine changes the result.
  */
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { isFurtherLanguage } from '#content/testing/solutions.ts';
 import { runCommand } from '#contract/command/failure.ts';
@@ -39,6 +45,8 @@ import { measuredFolders, measuredKatas, type MeasuredKata, type SolvedKata } fr
 import { measureLanguage } from './judge/languages.ts';
 import * as measure from './judge/measure.ts';
 import { measureMix } from './judge/mix.ts';
+import { searchFolders, searchInputs } from './judge/search-inputs.ts';
+import { measureSearch, programTable, searchMeasures } from './judge/search.ts';
 import { measureSeededKills } from './judge/seeded-kills.ts';
 import { searchShortest } from './judge/shortest-known.ts';
 import * as speed from './judge/speed.ts';
@@ -56,6 +64,10 @@ const { flags } = await runCommand(() =>
       kata: 'list',
       language: 'list',
       only: 'text',
+      programs: 'text',
+      seeds: 'text',
+      measure: 'list',
+      'slow-timers': 'switch',
     },
   }),
 );
@@ -65,7 +77,7 @@ const print = (figures: readonly Figure[]) =>
   console.log(flags.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const furtherLanguages = languages.filter(isFurtherLanguage);
-const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix', 'folders'];
+const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix', 'folders', 'search'];
 if (flags.only !== undefined && !parts.includes(flags.only)) {
   say(`There is no part "${flags.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
@@ -82,6 +94,12 @@ if (flags.language !== undefined) {
   say('--language narrows only --only folders. Add that, or use --only python or --only go.');
   process.exit(2);
 }
+if (flags.only === 'search') {
+  await runCommand(compareSearches);
+  process.exit(0);
+}
+if (flags['slow-timers'] || [flags.programs, flags.seeds, flags.measure].some((flag) => flag !== undefined))
+  refuse('--programs, --seeds, --measure and --slow-timers belong to --only search. Add that.');
 const onlyLanguage = furtherLanguages.find((language) => language === flags.only);
 const measuresFurther = flags.only !== 'variants' && flags.only !== 'seeded' && flags.against === undefined;
 const wanted = onlyLanguage ? [onlyLanguage] : measuresFurther ? furtherLanguages : [];
@@ -170,10 +188,60 @@ async function compareFolders(commit: string): Promise<Figure[]> {
   return measureFolders(earlier, paths, judged, say);
 }
 
+async function compareSearches(): Promise<void> {
+  const hasSlowTimers = flags['slow-timers'];
+  // The sandbox times the programs as they are written.
+  const usual = searchMeasures.filter((measure) => measure !== 'cost' || (flags.against && !hasSlowTimers));
+  const measures = flags.measure ? narrowed(searchMeasures, '--measure', flags.measure) : usual;
+  if (measures.includes('cost') && !usual.includes('cost'))
+    refuse('--measure cost needs --against COMMIT, and cannot have --slow-timers.');
+  const pattern = programPattern(flags.programs ?? '');
+  const inputs = (flags.kata ?? Object.keys(searchFolders))
+    .flatMap((name) => searchInputs(searchFolder(name)))
+    .filter(({ group, file }) => pattern.test(file) || pattern.test(group));
+  if (inputs.length === 0) refuse(`No program in JavaScript or TypeScript matches "${flags.programs}".`);
+  const seeds = seedRange(flags.seeds ?? '10');
+  const earlier = flags.against === undefined ? undefined : await checkOutOrExit(flags.against);
+  const found = await measureSearch(inputs, { measures, seeds, hasSlowTimers, earlier, log: say });
+  if (flags.json) return console.log(JSON.stringify(found, null, 2));
+  if (found.programs.length > 0) console.log(`${programTable(found.programs, measures.includes('hits'))}\n`);
+  print(found.figures);
+}
+
+function searchFolder(name: string): string {
+  if (Object.hasOwn(searchFolders, name)) return searchFolders[name]!;
+  if (existsSync(join(name, 'kata.json'))) return resolve(name);
+  return refuse(
+    `"${name}" has no kata.json. Use --kata with a kata's folder, or one of these: ${Object.keys(searchFolders).join(', ')}.`,
+  );
+}
+
+function programPattern(text: string): RegExp {
+  try {
+    return new RegExp(text);
+  } catch {
+    return refuse(`--programs takes a regular expression, and "${text}" is none.`);
+  }
+}
+
+function seedRange(text: string): number[] {
+  const [, first = '1', last = '0'] = /^(?:(\d{1,9})-)?(\d{1,9})$/.exec(text) ?? [];
+  const length = Number(last) - Number(first) + 1;
+  if (length < 1 || length > 10_000)
+    refuse('--seeds takes a count such as 10, or a range such as 11-20, of up to 10,000 seeds.');
+  return Array.from({ length }, (_, index) => Number(first) + index);
+}
+
+function refuse(message: string): never {
+  say(message);
+  process.exit(2);
+}
+
 /** The choices that a repeatable flag names, or all of them if it is absent. */
 function narrowed<Choice extends string>(choices: readonly Choice[], flag: string, named?: string[]): Choice[] {
   const stranger = named?.find((name) => !choices.some((choice) => choice === name));
   if (stranger === undefined) return choices.filter((choice) => named?.includes(choice) ?? true);
-  say(`--only folders does not measure "${stranger}". Use ${flag} with one of these: ${choices.join(', ')}.`);
-  process.exit(2);
+  return refuse(
+    `--only ${flags.only} does not measure "${stranger}". Use ${flag} with one of these: ${choices.join(', ')}.`,
+  );
 }

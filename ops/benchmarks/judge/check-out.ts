@@ -14,6 +14,8 @@ import { root } from '#ops/build/root.ts';
 export interface EarlierJudge {
   /** The abbreviated hash. */
   commit: string;
+  /** Where its files are. */
+  folder: string;
   /** Whether that commit has a Python engine. */
   judgesPython: boolean;
   /** Builds that commit's toolchain with this Go. Undefined if it has no Go engine. */
@@ -52,6 +54,7 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
     existsSync(join(folder, 'content/katas', kata, 'suite/index.ts'));
   return {
     commit,
+    folder,
     judgesPython,
     buildGo,
     judges,

@@ -45,13 +45,22 @@ export function table(figures: readonly Figure[]): string {
     { true: 'met', false: 'not met', undefined: '' }[String(reached(figure)) as 'true' | 'false' | 'undefined'],
   ]);
   const head = ['kata', 'measurement', 'value', 'unit', 'target', ''];
+  return aligned(head, rows, (column) => column === 2);
+}
+
+/** A row may be shorter than the head. */
+export function aligned(
+  head: readonly string[],
+  rows: readonly string[][],
+  isNumber: (column: number) => boolean,
+): string {
   const widths = head.map((title, column) =>
-    worst([title, ...rows.map((row) => row[column] as string)].map((cell) => cell.length)),
+    worst([title, ...rows.map((row) => row[column] ?? '')].map((cell) => cell.length)),
   );
   const line = (row: readonly string[]) =>
     row
       .map((cell, column) =>
-        column === 2 ? cell.padStart(widths[column] as number) : cell.padEnd(widths[column] as number),
+        isNumber(column) ? cell.padStart(widths[column] as number) : cell.padEnd(widths[column] as number),
       )
       .join('  ')
       .trimEnd();

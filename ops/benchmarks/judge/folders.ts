@@ -51,13 +51,13 @@ export async function measureFolders(
     for (const language of languages) {
       const solution = solutions.find((one) => one.language === language)!;
       log(`${description.slug}: ${solution.file}`);
-      comparisons.push(...(await compare(earlier, folder, solution, log)));
+      comparisons.push(...(await comparePasses(earlier, folder, solution, log)));
     }
   }
   return folderFigures(comparisons, earlier.commit);
 }
 
-async function compare(
+export async function comparePasses(
   earlier: EarlierJudge,
   folder: string,
   { file, language, source }: Program,

@@ -173,10 +173,15 @@ const forContributors = {
   bench: {
     does: 'measures the judge, and prints each figure beside its target',
     options: {
-      '--kata SLUG': 'measures only this kata; repeat it for several',
-      '--only PART': 'measures only languages, python, go, variants, tickers, seeded, mix or folders; put it after --',
+      '--kata SLUG': 'measures only this kata; repeat it for several. --only search also takes a folder that you trust',
+      '--only PART':
+        'measures only languages, python, go, variants, tickers, seeded, mix, folders or search; put it after --',
       '--language NAME': 'with --only folders, measures only typescript, python or go',
-      '--against COMMIT': 'compares only a verdict’s cost, here and at that commit',
+      '--against COMMIT': 'compares only a verdict’s cost or the search, here and at that commit',
+      '--programs PATTERN': 'with --only search, tries only the programs whose file or group matches',
+      '--seeds N': 'with --only search, plays this many seeds instead of 10, or a range such as 11-20',
+      '--measure WHAT': 'with --only search, measures only catches, hits, solutions or cost; repeat it for several',
+      '--slow-timers': 'with --only search, triples the time-outs and settleMs, and counts only safety rules',
       '--each': 'adds a row for each verdict’s first counterexample',
       '--shortest': 'searches for shorter counterexamples instead, and keeps them',
       '--thorough': 'judges every solution over a million schedules, which takes hours',
