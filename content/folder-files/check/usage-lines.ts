@@ -10,7 +10,7 @@ const usualClass = { learners: 100, submitsEveryMs: 5 * minuteMs };
 
 /**
  * The smallest machine that we support has two cores, and the site, the database and runs need the other. The usual
- * class fills one core at 3 s per verdict, and our own katas take a tenth of that in TypeScript.
+ * class fills one core at 3 s per verdict, and our own katas take a fraction of that in TypeScript.
  */
 const warningCores = 1;
 
