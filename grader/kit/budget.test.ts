@@ -86,10 +86,10 @@ test('a count plays the schedules of a pass, whatever they break, and stops once
 });
 
 test.each([
-  ['in the first stage', 10, 0, 501],
-  ['in a later stage', 10, 1, 502],
+  ['in the first stage', 10, 0, 500],
+  ['in a later stage', 10, 1, 500],
   ['of a costly program', 950, 1, 150],
-  ['that comes late', 50, 2_001, 2_402],
+  ['that comes late', 50, 2_001, 2_002],
 ])('a failure %s does not cost the whole budget', (_, events, wrongIn, schedules) => {
   for (const step of [1, 1_000]) {
     const session = open(events, (schedule) => schedule === wrongIn);

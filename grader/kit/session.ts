@@ -96,7 +96,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   let concluded: SessionResult | undefined;
   let checked: CheckedSteps = { finished: false };
   let firstFailure: number | undefined;
-  let atFailure = { events: 0, explored: 0 };
+  let eventsAtFailure = 0;
   /** By stage: how many of the drawn schedules were played. */
   const playedIn = stages.map(() => 0);
 
@@ -121,27 +121,28 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const searched = (): boolean => {
     if (crashed) return true;
     if (firstFailure === undefined) return hasSpent(1);
-    if (log.events - atFailure.events >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
+    if (log.events - eventsAtFailure >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
     // Chance needs many breaches to find a short one.
-    if (options.isSeededOnly) return explored >= Math.min(schedules, atFailure.explored + schedulesWithFailure);
+    if (options.isSeededOnly) return explored >= schedulesWithFailure;
     if (next < directed) return false;
     return full() || next >= searchEnd();
   };
 
-  function isOutOfSchedules(staging: StageSheet, count: number): boolean {
-    if (next < count) return false;
-    if (!options.isSeededOnly || staging.firstBroken() === Infinity) return true;
+  function isOutOfSchedules(staging: StageSheet): boolean {
+    if (!options.isSeededOnly || staging.firstBroken() === Infinity) return next >= schedules;
+    if (next < schedulesWithFailure) return false;
     const played = playedIn.slice(0, staging.firstBroken()).reduce((sum, count) => sum + count, 0);
-    return played >= belowFailure.playedMax * count || next >= belowFailure.drawnMax * count;
+    return (
+      played >= belowFailure.playedMax * schedulesWithFailure || next >= belowFailure.drawnMax * schedulesWithFailure
+    );
   }
 
   /** The stages before the first broken one lose none of their schedules, however badly a later one fails. */
   const finished = (staging: StageSheet): boolean => {
-    if (reached || hits === hitsMax || isOutOfSchedules(staging, schedules)) return true;
+    if (reached || hits === hitsMax || isOutOfSchedules(staging)) return true;
     if (!searched()) return false;
     if (staging.firstBroken() === 0) return true;
-    if (!options.isSeededOnly) return next >= searchEnd();
-    return hasSpent(belowFailure.spentMax) || isOutOfSchedules(staging, schedulesWithFailure);
+    return options.isSeededOnly ? hasSpent(belowFailure.spentMax) : next >= searchEnd();
   };
 
   function isWanted({ play }: Scheduled, staging: StageSheet): boolean {
@@ -232,7 +233,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;
       firstFailure = next;
-      atFailure = { events: log.events, explored };
+      eventsAtFailure = log.events;
     }
   }
 
