@@ -11,7 +11,7 @@ import { described, echoing, lenient, toy } from './testing/toy.ts';
 function* ofStyle(
   style: Seeded['style'],
   { scheduleAt, played }: ReturnType<typeof toy>,
-  count = 500,
+  count = 1_000,
 ): Generator<Played> {
   for (const index of range(count)) if ((scheduleAt(index).schedule as Seeded).style === style) yield played(index);
 }
@@ -24,7 +24,7 @@ const noting = described({
 });
 const notes: Suite['request'] = ({ n }) => ({ operation: 'note', value: n });
 
-test('a siege outlasts an uncapped backoff, even beside a fast ticker', () => {
+test('a partition outlasts an uncapped backoff, even beside a fast ticker', () => {
   const source = echoing
     .replace('this.env = env;', '$& const tick = () => env.setTimer(10, tick); tick();')
     .replace('ask(request) {', 'ask(request, ms = 100) {')
@@ -33,7 +33,7 @@ test('a siege outlasts an uncapped backoff, even beside a fast ticker', () => {
     ...lenient,
     eventually: { fine: answered },
   });
-  expect(ofStyle('siege', kata, 200).some(isBroken)).toBe(true);
+  expect(ofStyle('partition', kata).some(isBroken)).toBe(true);
 });
 
 test('a long execution repeats a message that a memory of 32 has forgotten', () => {
@@ -51,7 +51,7 @@ test('a long execution repeats a message that a memory of 32 has forgotten', () 
   expect(ofStyle('long', toy(noting, source, { request: notes, always })).some(isBroken)).toBe(true);
 });
 
-test('a dam leaves a node with 15 messages that came too early', () => {
+test('a backlog leaves a node with 15 messages that came too early', () => {
   const source = `export class Node {
     sent = 0;
     early = new Set();
@@ -71,7 +71,7 @@ test('a dam leaves a node with 15 messages that came too early', () => {
   expect(ofStyle('burst', kata).some(isBroken)).toBe(true);
 });
 
-test('a relay race hands on a request of a node whose earlier request nobody heard of', () => {
+test('a node crashes once another has heard of its second request, but not of its first', () => {
   const source = `export class Node {
     sent = 0;
     heard = new Set();
@@ -81,13 +81,34 @@ test('a relay race hands on a request of a node whose earlier request nobody hea
   }`;
   const always: Suite['always'] = {
     fine: ({ requests, outputs, crashes: [crash] }) =>
-      outputs.some(({ value, order }) => value === requests[0]!.node && order < (crash?.order ?? 0)) && 'A gap.',
+      outputs.some(({ value }) => value === requests[0]!.node && value === crash?.node) && 'A gap.',
   };
   const kata = toy({ ...noting, faults: ['loss', 'crashes'] }, source, { request: notes, always });
-  expect(ofStyle('relay', kata).some(isBroken)).toBe(true);
+  expect(ofStyle('short', kata).some(isBroken)).toBe(true);
 });
 
-test('a chain repeats the answers to a node’s last request while its next one is stuck', () => {
+test('a cascade leaves the news with one node, after three others have passed it on and crashed', () => {
+  const source = `export class Node {
+    constructor(env) { this.env = env; }
+    note() { this.receive(-1, 0); }
+    receive(_, hops) {
+      if (this.knows) return;
+      this.knows = true;
+      this.env.tell(hops);
+      this.env.setTimer(500, () => { for (const to of this.env.peers) this.env.send(to, hops + 1); });
+    }
+  }`;
+  const always: Suite['always'] = {
+    fine: ({ outputs, crashes }) => crashes.length >= 3 && outputs.some(({ value }) => value === 3) && 'Three hops.',
+  };
+  const kata = toy({ ...noting, faults: ['crashes'], survivors: 'any', settleMs: 3_000 }, source, {
+    request: notes,
+    always,
+  });
+  expect(ofStyle('cascade', kata).some(isBroken)).toBe(true);
+});
+
+test('leader changes repeat the answers to a node’s last request while its next one is an answer short', () => {
   const source = `export class Node {
     heard = new Map();
     answered = new Set();
@@ -107,10 +128,10 @@ test('a chain repeats the answers to a node’s last request while its next one 
   const always: Suite['always'] = { fine: ({ outputs }) => outputs.length > 0 && 'Stale.' };
   const description = described({ nodes: { min: 3, max: 3 }, faults: ['reordering', 'duplicates'] });
   const kata = toy(description, source, { request: () => ({ operation: 'get' }), always });
-  expect(ofStyle('chain', kata, 100).some(isBroken)).toBe(true);
+  expect(ofStyle('leaders', kata, 100).some(isBroken)).toBe(true);
 });
 
-test.each([10, 100])('a marathon restarts a node that has overrun its block of %i by one', (block) => {
+test.each([10, 100])('a sequence restarts a node that has overrun its block of %i by one', (block) => {
   const source = `export class Node {
     constructor(env) { this.env = env; this.next = this.end = env.disk.load() ?? 0; this.reserve(); }
     reserve() { this.env.disk.save((this.end += ${block})); }
@@ -122,7 +143,7 @@ test.each([10, 100])('a marathon restarts a node that has overrun its block of %
     fine: ({ replies }) => findRepeat(replies, ({ node, value }) => [node, value]) && 'Twice.',
   };
   const kata = toy(described({ faults: ['restarts'] }), source, { request: () => ({ operation: 'get' }), always });
-  expect(ofStyle('marathon', kata).some(isBroken)).toBe(true);
+  expect(ofStyle('sequence', kata).some(isBroken)).toBe(true);
 });
 
 test('a program that calls dead peers every 5 ms about each request never fills the memory', () => {
@@ -141,4 +162,68 @@ test('a program that calls dead peers every 5 ms about each request never fills 
   const sent = [...ofStyle('long', kata, 300).map(({ execution }) => execution.mail.letters.length)];
   expect(Math.max(...sent)).toBeGreaterThan(5_000);
   expect(Math.max(...sent)).toBeLessThan(20_000);
+});
+
+test.each([1_000, 60_000, 200_000])('a partition outlasts a node that answers alone after %i ms', (ms) => {
+  const source = echoing
+    .replace('this.ask(request); }', `this.ask(request); this.env.setTimer(${ms}, () => this.giveUp(request)); }`)
+    .replace('(100, () => this.ask', `(${ms / 10}, () => this.ask`)
+    .replace('receive(', 'giveUp(request) { if (this.open.has(request)) this.env.tell(request); } $&');
+  const always: Suite['always'] = { fine: ({ outputs }) => outputs.length > 0 && 'It gave up.' };
+  const kata = toy(described({ faults: ['partitions'] }), source, { request: lenient.request, always });
+  expect(ofStyle('partition', kata).some(isBroken)).toBe(true);
+});
+
+test('a partition goes on although every request is answered at once', () => {
+  const source = `export class Node {
+    constructor(env) { this.env = env; this.heardAt = 0; this.beat(); }
+    beat() {
+      if (this.env.now() - this.heardAt > 2_000) this.env.tell('alone');
+      for (const to of this.env.peers) this.env.send(to, 0);
+      this.env.setTimer(100, () => this.beat());
+    }
+    get(request) { this.env.reply(request, 0); }
+    put(request) { this.env.reply(request, null); }
+    receive() { this.heardAt = this.env.now(); }
+  }`;
+  const always: Suite['always'] = { fine: ({ outputs }) => outputs.length > 0 && 'Alone.' };
+  const kata = toy(described({ nodes: { min: 3, max: 3 }, faults: ['loss'] }), source, {
+    request: lenient.request,
+    always,
+  });
+  expect(ofStyle('partition', kata).some(isBroken)).toBe(true);
+});
+
+/** A node that hears no leader stands, wins with a majority of answers, and then reports itself and keeps the others quiet. */
+const electing = (timeoutMs: number): string => `export class Node {
+  term = 0;
+  constructor(env) { this.env = env; this.wait(); }
+  after(ms, then) { if (this.timer) this.env.clearTimer(this.timer); this.timer = this.env.setTimer(ms, then); }
+  wait() { this.votes = undefined; this.after(${timeoutMs} * (1 + this.env.random()), () => this.stand()); }
+  toAll(message) { for (const to of this.env.peers) this.env.send(to, { ...message, term: this.term }); }
+  stand() { this.wait(); this.term++; this.votes = 1; this.toAll({ stands: true }); }
+  beat() { this.leads = this.term; this.toAll({}); this.after(${timeoutMs / 4}, () => this.beat()); }
+  get(request) { if (this.leads === this.term) this.toAll({ request }); }
+  put(request) { this.get(request); }
+  receive(from, { term, stands, votes }) {
+    if (term < this.term) return this.env.send(from, { term: this.term });
+    if (term > this.term && stands) this.env.send(from, { term, votes: true });
+    if (term > this.term || !(stands || votes)) { this.term = term; this.wait(); }
+    if (votes && ++this.votes === 2) { this.env.tell(term); this.beat(); }
+  }
+}`;
+
+test.each([
+  { timeoutMs: 50, faults: ['reordering'] },
+  { timeoutMs: 3_000, faults: ['reordering'] },
+  { timeoutMs: 300, faults: ['loss'] },
+  { timeoutMs: 300, faults: ['partitions'] },
+])('leaders take turns, with time-outs of $timeoutMs ms and only $faults', ({ timeoutMs, faults }) => {
+  const description = described({ nodes: { min: 3, max: 3 }, faults, settleMs: 10_000 });
+  const kata = toy(description, electing(timeoutMs));
+  const leaders = ofStyle('leaders', kata, 100).map(({ execution: { clients } }) =>
+    clients.entries.flatMap(({ witnessed: { kind, node } }) => (kind === 'output' ? [node] : [])),
+  );
+  const takeTurns = ([a, b, c, d]: number[]): boolean => d !== undefined && a !== b && a === c && b === d;
+  expect(leaders.filter(takeTurns).toArray().length).toBeGreaterThanOrEqual(3);
 });

@@ -7,6 +7,7 @@ import type { Outcome } from '#grader/kit/scenario/scenario.ts';
 import { answered } from './kit/checks.ts';
 import type { Played } from './play/findings.ts';
 import { traceOf } from './play/trace.ts';
+import type { Seeded } from './schedules/seeded.ts';
 import { described, echoing, lenient, toy } from './testing/toy.ts';
 
 const count = byDepth(80, 3_000);
@@ -33,7 +34,7 @@ describe.each(
       });
       const calmFrom = Math.max(log.endedAt, ...cluster.startsAt);
       const calm = mail.letters.filter(({ sentAt }) => sentAt > calmFrom);
-      // A chain may end while messages are still held.
+      // Leader changes may end while messages are still held.
       const isSlow = calm.some(({ arrivals: [at], sentAt, fate }) => fate !== 'slow' && !(at! <= sentAt + 10));
       const gone = cluster.tags.filter((node) => outages.isGone(node)).length;
       return [
@@ -59,13 +60,14 @@ test('a program that never answers has at most 20 requests open, each with an id
 test('requests without replies come at most 20 at a time, with the time to settle in between', () => {
   const description = described({ faults: ['loss', 'crashes'], survivors: 'any', operations: { note: {} } });
   const source = 'export class Node { note() {} receive() {} }';
-  const { played } = toy(description, source, { ...lenient, request: () => ({ operation: 'note' }) });
+  const { played, scheduleAt } = toy(description, source, { ...lenient, request: () => ({ operation: 'note' }) });
   const all = range(200).map(played);
   const times = all.map(({ turns }) => turns.filter(({ kind }) => kind === 'local').map(({ at }) => at));
   expect(Math.max(...times.map(({ length }) => length))).toBeGreaterThan(40);
   for (const list of times)
     for (const [nth, at] of list.slice(20).entries()) expect(at - list[nth]!).toBeGreaterThan(500);
-  expect(all.every(({ hasSettled }) => hasSettled)).toBe(true);
+  const random = all.filter((_, index) => (scheduleAt(index).schedule as Seeded).style !== 'leaders');
+  expect(random.every(({ hasSettled }) => hasSettled)).toBe(true);
 });
 
 test('a node crashes between any two of its calls, and its later calls have no effect', () => {
@@ -137,4 +139,27 @@ test.each([
 ])('a stored schedule with %j is refused', (entry, why) => {
   const head = { kind: 'cluster', ids: [0], tags: [0], startsAt: [0], seed: 1, namesNodes: false };
   expect(() => toy(described(), echoing).fromData([head, entry])).toThrow(why);
+});
+
+test.each(['chain', 'siege', 'relay', 'marathon'])(
+  'a stored schedule of the released style %s still plays',
+  (style) => {
+    const { play, fromData } = toy(described({ faults: faultNames }), echoing, answering);
+    const outcome = play(fromData([{ kind: 'seeded', stage: 6, style, size: 3, seed: 1 }]));
+    expect(outcome).toMatchObject({ kind: 'played', findings: new Map() });
+    expect(traceOf((outcome as { observed: Played }).observed).events.length).toBeGreaterThan(3);
+  },
+);
+
+test('a message arrives before a timer of the same time that its event set later, and after one that it set earlier', () => {
+  const source = `export class Node {
+    constructor(env) { this.env = env; env.setTimer(10, () => env.tell(1)); env.send(env.id, 2); env.setTimer(10, () => env.tell(3)); }
+    get() {}
+    put() {}
+    receive(_, nth) { this.env.tell(nth); }
+  }`;
+  const { entries } = toy(described({ nodes: { min: 1, max: 1 } }), source).played(0).execution.clients;
+  expect(entries.flatMap(({ witnessed }) => (witnessed.kind === 'output' ? [witnessed['value']] : []))).toEqual([
+    1, 2, 3,
+  ]);
 });

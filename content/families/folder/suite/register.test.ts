@@ -36,7 +36,7 @@ test('a seed gives one trace and one cost, in a warm isolate and in a fresh one 
   for (const verdict of verdicts)
     expect(verdict).toMatchObject({
       kind: 'passed',
-      traceHash: '013fc587c9617e03',
+      traceHash: 'df22a220074008f8',
       cost: { messagesPerOperation: 8, nodes: 3 },
     });
 });

@@ -16,8 +16,8 @@ const node = (get: string, more = ''): string => `export class Node {
 }`;
 const local = node('env.reply(request, this.value)');
 
-function violationOf(source: string, rules: Omit<Suite, 'request'>, description = described()) {
-  const result = toy(description, source, { request: lenient.request, ...rules }).verdict(40);
+function violationOf(source: string, rules: Omit<Suite, 'request'>, description = described(), schedules = 40) {
+  const result = toy(description, source, { request: lenient.request, ...rules }).verdict(schedules);
   if (result.kind !== 'explored') throw new Error(result.error);
   return result.violations[0];
 }
@@ -68,9 +68,8 @@ test('a rare heartbeat is a late message, even behind a fast ticker, and the tic
   const fine = ({ lateMessage }: History) => lateMessage && say`Sent ${lateMessage}.`;
   const ticking = (each: string) =>
     node('env.reply(request, 0)', `let n = 0; const tick = () => { ${each}; env.setTimer(10, tick); }; tick();`);
-  const { counterexample } = violationOf(ticking('if (++n % 300 === 0) env.send(env.id, n)'), {
-    eventually: { fine },
-  })!;
+  const beating = ticking('if (++n % 300 === 0) env.send(env.id, n)');
+  const { counterexample } = violationOf(beating, { eventually: { fine } }, described(), 200)!;
   expect(counterexample.trace.events.at(-1)).toMatchObject({ kind: 'timer', sent: [{ body: 300 }] });
   expect(violationOf(ticking(''), { eventually: { fine } })).toBeUndefined();
 });
@@ -137,11 +136,10 @@ test('a mistake that only a late stage’s schedules happen to show costs the st
     request: ({ n }) => ({ operation: 'put', value: n }),
     always: { fine: ({ requests }) => requests.length > 24 && 'It is long.' },
   });
-  const long = range(24)
-    .map((index) => scheduleAt(index).schedule as Seeded)
-    .filter(({ style }) => style === 'long');
-  expect(new Set(long.map(({ stage }) => stage))).toEqual(new Set([1]));
-  expect(verdict(24)).toMatchObject({ violations: [{ stage: 'calm' }] });
+  const schedules = range(200).map((index) => scheduleAt(index).schedule as Seeded);
+  const first = schedules.findIndex(({ style }) => style === 'long' || style === 'sequence');
+  expect(schedules[first]!.stage).toBe(1);
+  expect(verdict(first + 1)).toMatchObject({ violations: [{ stage: 'calm' }] });
 });
 
 test('a reply that looks like an event is quoted, not cited', () => {

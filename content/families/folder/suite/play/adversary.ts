@@ -38,7 +38,7 @@ export interface Adversary {
   /** It is asked once `after` has seen the message's event. Neither this nor `trap` is asked in the calm. */
   fateOf(letter: Letter): Fate;
   /** Whether to crash the running node before this call. `done` are the calls that its event has made. */
-  trap(event: number, done: readonly Action[], next: Action): DownMs | undefined;
+  trap?(event: number, done: readonly Action[], next: Action): DownMs | undefined;
   /**
    * Whether it might yet repeat this message, before the calm. After one no, the judge may forget the message's body.
    * Without this method it repeats none.

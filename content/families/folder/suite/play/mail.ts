@@ -2,7 +2,7 @@
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { calmDelayMsMax } from '#contract/folder/limits.ts';
 import type { Letter, Scene } from './scene.ts';
-import { type CutDecision, cutsAs, type Fate, type Links } from './script.ts';
+import { type CutDecision, cutsAs, type Fate, faultOf, type Links } from './script.ts';
 
 export class Mail {
   /** By the id of each one's flight. */
@@ -31,10 +31,10 @@ export class Mail {
   }
 
   post(letter: Letter, fate: Fate | 'cut'): void {
-    const { world, faults } = this.#scene;
+    const { world, faults, kata } = this.#scene;
     letter.fate = fate;
     if (typeof fate === 'number') this.#deliver(letter, this.#inOrder(letter, world.now + fate), letter.order);
-    else if (fate !== 'cut') faults.note(fate === 'slow' ? 'reordering' : 'loss', world.now + calmDelayMsMax);
+    else if (fate !== 'cut') faults.note(faultOf(fate, kata.description.faults)!, world.now + calmDelayMsMax);
     if (fate === 'slow') this.slow++;
   }
 

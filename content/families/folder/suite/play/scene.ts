@@ -39,8 +39,6 @@ export interface Letter {
   readonly event: number;
   /** Its place among the events that are due when it is. */
   readonly order: number;
-  /** The sender of the message that its event received, if any. */
-  readonly answers: number | undefined;
   /** It is `slow` until its event has ended. `cut`: its link was cut, so it needed no fate. */
   fate: Fate | 'cut';
   /** When it and its copies arrive, as far as that is decided. */

@@ -84,12 +84,16 @@ export interface Script {
 export const cutsAs = (allowed: readonly FaultName[]): FaultName =>
   allowed.includes('partitions') ? 'partitions' : 'loss';
 
+/** A cut may be brief and lose only one message, so a kata that has only `partitions` loses messages too. */
+export const lossAs = (allowed: readonly FaultName[]): FaultName =>
+  allowed.includes('loss') || !allowed.includes('partitions') ? 'loss' : 'partitions';
+
 export const crashAs = (downMs: DownMs): FaultName => (downMs === Infinity ? 'crashes' : 'restarts');
 
 /** The kind of fault that a fate or a decision is, if any. If a kata's links keep their order, an uneven delay is none. */
 export function faultOf(planned: Fate | Decision, allowed: readonly FaultName[]): FaultName | undefined {
   if (typeof planned === 'number') return allowed.includes('reordering') ? 'reordering' : undefined;
-  if (typeof planned === 'string') return planned === 'lost' ? 'loss' : 'reordering';
+  if (typeof planned === 'string') return planned === 'lost' ? lossAs(allowed) : 'reordering';
   switch (planned.kind) {
     case 'repeat':
       return 'duplicates';

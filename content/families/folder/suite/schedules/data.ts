@@ -8,12 +8,19 @@ import { type Asked, misfitOf } from '../author/signatures.ts';
 import { nameMax, tagsMax } from '../play/names.ts';
 import type { Kata } from '../play/scene.ts';
 import { type Cluster, type DownMs, type Fate, faultsIn, type Script, type Timed, type Trap } from '../play/script.ts';
-import { marathonRequests } from './marathon.ts';
-import { type Seeded, styles } from './seeded.ts';
+import { requestsMax } from './random/traffic.ts';
+import { type Seeded, type Style, styles } from './seeded.ts';
 
 const time: Range = [0, 1_000_000];
 const name: Range = [0, nameMax];
 const decisionsMax = 10_000;
+/** A verdict that stood before its counterexample was written out may name a style that has been replaced since. */
+const successors: Record<string, Style> = {
+  chain: 'leaders',
+  siege: 'partition',
+  relay: 'cascade',
+  marathon: 'sequence',
+};
 
 export function asData(schedule: Script | Seeded): ScheduleEntry[] {
   if (schedule.kind === 'seeded') return [{ ...schedule }];
@@ -47,7 +54,8 @@ export function fromData(kata: Kata, [head, ...entries]: readonly Entry[]): Scri
   if (head?.kind === 'seeded') {
     const stage = head.integer('stage', [0, stagesFor(faults).length - 1]);
     const size = head.integer('size', [nodes.min, nodes.max]);
-    const style = head.oneOf('style', styles);
+    const named = head.oneOf('style', [...styles, ...Object.keys(successors)]);
+    const style = successors[named] ?? (named as Style);
     const listed = head.has('requests') && { requests: readRequests(kata, head) };
     return { kind: 'seeded', stage, size, style, seed: head.integer('seed', uint32), ...listed };
   }
@@ -66,7 +74,7 @@ export function fromData(kata: Kata, [head, ...entries]: readonly Entry[]): Scri
   }
   atMost(decisionsMax, 'decisions', decisions);
   const ids = atMost(
-    marathonRequests,
+    requestsMax,
     'requests',
     decisions.flatMap((one) => (one.kind === 'request' ? [one.id] : [])),
   );

@@ -9,18 +9,17 @@ import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
 import type { Adversary, Controls } from '../play/adversary.ts';
-import type { Entry } from '../play/clients.ts';
 import type { Kata, Turn } from '../play/scene.ts';
 import { type Cluster, type Fate, type Links, usualDelayMs } from '../play/script.ts';
-import type { Mix } from './mix.ts';
+import { drawLinks, type Mix } from './mix.ts';
 import { type Seeded, usualSizeOf } from './seeded.ts';
 import { Workload } from './workload.ts';
 
 const isolations = 6;
 /** A script's times end at 1,000 s. Time in which a program does nothing costs nothing. */
 const cutMsMax = 900_000;
-/** An event that sends nothing counts as this much of a message, so that a ticker does not end a wait. */
-const eventCost = 0.1;
+/** In one wait. Only a program that ticks quickly gets this far. */
+const eventsMax = 3_000;
 
 /** The isolations that every verdict has, if the kata can lose messages. */
 export function longCutsFor(description: Description): Seeded[] {
@@ -30,46 +29,35 @@ export function longCutsFor(description: Description): Seeded[] {
   return range(isolations).map((seed) => ({ kind: 'seeded', stage, style: 'isolation', size, seed }));
 }
 
+/** A wait ends at a time, at so many messages, or once `isOver` says so. */
+interface Wait {
+  ms: number;
+  messages: number;
+  isOver: () => boolean;
+}
+
 export class LongCut implements Adversary {
   readonly cluster: Cluster;
   readonly endAt = null;
   readonly isPatient: boolean;
   readonly #mix: Mix;
   readonly #workload: Workload;
-  readonly #isIsolation: boolean;
-  readonly #sides: [small: number[], large: number[]];
-  /** How many requests there are, and how many of them come before the cut. */
-  readonly #requests: number;
-  readonly #before: number;
-  /** How many messages the program may send while a client waits. */
-  readonly #messagesMax: number;
-  #made = 0;
-  /** The request that a client is waiting for, by name, and the program's work since it came. */
-  #waiting: { name: number; work: number } | undefined;
-  #heal: (() => void) | undefined;
   #controls!: Controls;
+  #steps!: Iterator<Wait, void>;
+  #wait: Wait | undefined;
+  /** An event's index. */
+  #waitsSince = 0;
 
   constructor({ author }: Kata, mix: Mix) {
-    const { random, cluster } = mix;
-    const { tags } = cluster;
     this.#mix = mix;
-    this.#isIsolation = mix.style === 'isolation';
-    const first = this.#isIsolation ? cluster.seed % tags.length : random.pick(tags);
-    const others = tags.filter((node) => node !== first);
-    const small = [first];
-    while (!this.#isIsolation && small.length < tags.length >> 1 && random.chance(0.4))
-      small.push(others.splice(random.below(others.length), 1)[0]!);
-    this.#sides = [small, others.length > 0 ? others : small];
-    this.#before = this.#isIsolation ? 0 : random.pick([0, 0, 1, 2]);
-    this.#requests = this.#isIsolation ? 4 : this.#before + random.pick([1, 2, 2, 4]);
-    this.#messagesMax = this.#isIsolation ? Infinity : random.pick([30, 30, 100, 100, 400]);
-    this.#workload = new Workload(mix, author, 2 * this.#requests);
-    this.cluster = { ...cluster, namesNodes: this.#workload.namesNodes };
+    this.#workload = new Workload(mix, author, 10);
+    this.cluster = { ...mix.cluster, namesNodes: this.#workload.namesNodes };
     this.isPatient = mix.isPatient;
   }
 
   begin(controls: Controls): void {
     this.#controls = controls;
+    this.#steps = this.#mix.style === 'isolation' ? this.#isolation() : this.#partition();
     controls.at(Math.max(...this.cluster.startsAt) + usualDelayMs, () => this.#next());
   }
 
@@ -77,66 +65,64 @@ export class LongCut implements Adversary {
     return usualDelayMs;
   }
 
-  trap(): undefined {
-    return undefined;
-  }
-
-  after({ sent }: Turn, seen: readonly Entry[]): void {
-    const waiting = this.#waiting;
-    if (!waiting) return;
-    waiting.work += sent.length + eventCost;
-    const isAnswered = seen.some(
-      ({ witnessed, request }) => witnessed.kind === 'reply' && request!.decision.name === waiting.name,
-    );
-    if (isAnswered || waiting.work > this.#messagesMax) this.#moveOn();
-  }
-
-  #moveOn(): void {
-    this.#waiting = undefined;
+  after({ event, sent }: Turn): void {
+    const wait = this.#wait;
+    if (!wait) return;
+    wait.messages -= sent.length;
+    if (wait.messages > 0 && event < this.#waitsSince + eventsMax && !wait.isOver()) return;
+    this.#wait = undefined;
     this.#controls.at(0, () => this.#next());
   }
 
-  /** An update on one side is followed by a query on the other, and then the sides swap. */
   #next(): void {
     const controls = this.#controls;
-    const { random, cluster } = this.#mix;
-    const { now } = controls.world;
-    if (this.#made === this.#requests) return this.#end();
-    const nth = this.#made++ - this.#before;
-    if (nth === 0) this.#cutSoon();
-    const side = this.#sides[(((nth + 1) >> 1) + (cluster.seed >> 2)) & 1]!;
-    const request = this.#workload.takeA(nth % 2 === 1 ? 'query' : 'update', random.pick(side));
-    const waiting = (this.#waiting = { name: request.name, work: 0 });
-    const isBrief = this.#isIsolation || nth < 0;
-    const waitMs = isBrief ? controls.kata.description.settleMs : cutMsMax / this.#requests;
-    controls.at(now + waitMs, () => void (this.#waiting === waiting && this.#moveOn()));
-    controls.decide(request);
+    const wait = (this.#wait = this.#steps.next().value ?? undefined);
+    this.#waitsSince = controls.clients.event;
+    if (wait) controls.at(controls.world.now + wait.ms, () => void (this.#wait === wait && this.#next()));
+    else controls.finish();
   }
 
-  /** A partition may begin while a request is half done. */
-  #cutSoon(): void {
+  *#isolation(): Generator<Wait, void> {
+    const { tags, seed } = this.cluster;
+    const node = seed % tags.length;
+    const links = { from: [node], to: tags.toSpliced(node, 1), isMutual: true };
+    const heal = this.#controls.cutUntilHealed(links);
+    const ms = this.#controls.kata.description.settleMs;
+    for (const nth of range(4)) yield { ms, messages: Infinity, isOver: this.#ask(nth, links, seed % 2) };
+    heal();
+  }
+
+  *#partition(): Generator<Wait, void> {
+    const { random } = this.#mix;
     const controls = this.#controls;
-    const hops = this.#isIsolation ? 0 : this.#mix.random.pick([0, 0, 1, 2]);
-    const cut = (): void => void (this.#heal ??= controls.cutUntilHealed(this.#links()));
-    if (hops === 0) cut();
-    else controls.at(controls.world.now + hops * usualDelayMs + usualDelayMs / 2, cut);
+    const links = drawLinks(this.#mix);
+    const side = random.below(2);
+    const count = random.between(1, 4);
+    const messages = random.pick([30, 30, 100, 400]);
+    const settling = { ms: controls.kata.description.settleMs, messages: Infinity };
+    if (random.chance(0.3)) yield { ...settling, isOver: this.#ask(0, links, random.below(2)) };
+    // It may begin while the first request is half done.
+    let isAnswered = this.#ask(0, links, side);
+    yield { ms: random.pick([0, 0.5, 1.5, 2.5, 2.5]) * usualDelayMs, messages: Infinity, isOver: () => false };
+    const heal = controls.cutUntilHealed(links);
+    for (let nth = 1; nth <= count; nth++) {
+      // The last wait goes on after a reply, for the sake of programs that are busy without requests.
+      yield { ms: cutMsMax / count, messages, isOver: nth < count ? isAnswered : () => false };
+      if (nth < count) isAnswered = this.#ask(nth, links, side);
+    }
+    heal();
+    if (controls.clients.open === 0) return;
+    // A request that was stuck may take effect a second time as it goes on, which a last query would show.
+    yield { ...settling, isOver: () => controls.clients.open === 0 };
+    if (controls.clients.open === 0) yield { ...settling, isOver: this.#ask(1, links, side) };
   }
 
-  #links(): Links {
-    const { random, cluster } = this.#mix;
-    const [small, large] = this.#sides;
-    const around = { from: small, to: large, isMutual: true };
-    if (this.#isIsolation || random.chance(0.5)) return around;
-    return random.pick([
-      { ...around, isMutual: false },
-      { from: large, to: small, isMutual: false },
-      { from: cluster.tags, to: cluster.tags, isMutual: false },
-    ]);
-  }
-
-  #end(): void {
-    this.#heal?.();
-    this.#heal = () => undefined;
-    this.#controls.finish();
+  /** An update on one side is followed by a query on the other, and then the sides swap. Returns a test for its reply. */
+  #ask(nth: number, { from, to }: Links, firstSide: number): () => boolean {
+    const { clients } = this.#controls;
+    const nodes = (firstSide + Math.ceil(nth / 2)) % 2 === 0 || to.length === 0 ? from : to;
+    const request = this.#workload.takeA(nth % 2 === 0 ? 'update' : 'query', this.#mix.random.pick(nodes));
+    this.#controls.decide(request);
+    return () => clients.isAnswered(request);
   }
 }

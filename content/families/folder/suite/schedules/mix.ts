@@ -1,19 +1,21 @@
 /**
  * Each seeded schedule draws its own mix of faults and habits ("swarm testing", Groce et al. 2012), because extremes
- * find bugs that averages never reach. The adversary then improvises within that mix, as the execution unfolds.
+ * find bugs that averages never reach. The adversary then decides within that mix, as the execution unfolds.
  */
 import { seededIds } from '#content/families/cluster/suite/seeded.ts';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { type FaultName, stagesFor } from '#contract/folder/stages.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
-import type { Author, Plan } from '../author/author.ts';
-import type { Cluster } from '../play/script.ts';
+import type { Controls } from '../play/adversary.ts';
+import type { Cluster, Links } from '../play/script.ts';
+import { has, type NodeSet, only, someFrom } from './node-set.ts';
 import type { Seeded, Style } from './seeded.ts';
 
 export interface Mix {
   style: Style;
   cluster: Omit<Cluster, 'namesNodes'>;
+  everyone: NodeSet;
   faults: ReadonlySet<FaultName>;
   /** Whether a message may take less than the usual delay. */
   isUneven: boolean;
@@ -27,10 +29,11 @@ const confusableIds = [1, 11, 2, 12, 21, 10, 3];
 
 export function mixOf(description: Description, { stage, style, size, seed }: Seeded): Mix {
   const random = randomOf(seed);
+  const everyone = only(size) - 1;
   if (style === 'tour' || style === 'isolation') {
     const ids = range(size);
     const cluster = { ids, tags: ids, startsAt: ids.map(() => 0), seed };
-    return { style, cluster, faults: new Set(), isUneven: false, isPatient: false, random };
+    return { style, cluster, everyone, faults: new Set(), isUneven: false, isPatient: false, random };
   }
   const tags = range(size);
   const lateMs = random.pick([0, 0, 0, 40, 300]);
@@ -44,11 +47,14 @@ export function mixOf(description: Description, { stage, style, size, seed }: Se
     .slice(0, stage + 1)
     .entries())
     for (const fault of brings)
-      if (index === stage || fault === needed[style] || random.chance(chanceOf[fault])) faults.add(fault);
+      if (index === stage || needed[style]?.includes(fault) || random.chance(chanceOf[fault])) faults.add(fault);
+  // Nothing may hold a sequence up, or it would never get far.
+  if (style === 'sequence') for (const fault of faults) if (fault !== 'restarts') faults.delete(fault);
   const mayBeUneven = stage > 0 || !description.faults.includes('reordering');
   return {
     style,
     cluster,
+    everyone,
     faults,
     isUneven: mayBeUneven && random.chance(0.6),
     isPatient: random.chance(0.06),
@@ -58,18 +64,18 @@ export function mixOf(description: Description, { stage, style, size, seed }: Se
 
 function idsOf(random: Random, style: Style, size: number): number[] {
   if (style === 'long' && random.chance(0.5)) return confusableIds.slice(0, size);
-  if (random.chance(0.7)) return seededIds(random, size);
-  // Small gaps upset arithmetic that large ones do not.
-  const free = range(2 * size + 1);
+  if (random.chance(0.55)) return seededIds(random, size);
+  // Small gaps upset arithmetic that large ones do not, and so do ids with the same remainder.
+  const free = random.chance(0.4) ? range(2 * size + 1) : range(size).map((nth) => nth * size);
   return range(size).map(() => free.splice(random.below(free.length), 1)[0]!);
 }
 
-/** The fault that a style needs, if its stage has it. */
-const needed: Partial<Record<Style, FaultName>> = {
-  chain: 'reordering',
-  relay: 'loss',
-  siege: 'loss',
-  long: 'duplicates',
+/** The faults that a style needs, if its stage has them. */
+const needed: Partial<Record<Style, readonly FaultName[]>> = {
+  leaders: ['reordering', 'duplicates', 'loss', 'partitions'],
+  cascade: ['loss', 'crashes'],
+  partition: ['loss', 'partitions'],
+  long: ['duplicates'],
 };
 
 /** That a fault of an earlier stage takes part. */
@@ -83,27 +89,15 @@ const chanceOf: Record<FaultName, number> = {
   restarts: 0.5,
 };
 
-/** Requests, each with an id, and a node in case the suite has looked at it. */
-export interface Workload extends Plan {
-  targets: number[];
-  ids: number[];
-}
+/** So many of the program's own time-outs, in whole milliseconds. The limit bounds the events of a program that also ticks. */
+export const timeouts = ({ timeoutMs, kata }: Controls, count: number): number =>
+  Math.ceil(Math.min(count * timeoutMs, 2 * kata.description.settleMs));
 
-export function planFor(mix: Mix, author: Author, count: number): Workload {
-  const { random, cluster, style } = mix;
-  const places = range(count);
-  const size = cluster.ids.length;
-  const isOnOneNode = style === 'marathon' || ((style === 'burst' || style === 'long') && random.chance(0.5));
-  const favourite = isOnOneNode ? random.below(size) : undefined;
-  const targets = places.map((nth) => favourite ?? (style === 'tour' ? nth % size : random.below(size)));
-  const plan = author.plan(
-    random.uint32(),
-    cluster.ids,
-    targets.map((node) => cluster.ids[node]!),
-  );
-  // Steps of any size visit every remainder of a prime, in an order that means nothing.
-  const first = random.below(997);
-  const step = random.between(100, 900);
-  const ids = places.map((nth) => (style === 'tour' ? nth + 1 : ((first + nth * step) % 997) + 1));
-  return { ...plan, targets, ids };
+/** The links of a cut: between a minority and the rest, in one direction or both, or else all links. */
+export function drawLinks({ random, cluster: { tags }, everyone }: Mix): Links {
+  if (random.chance(0.1)) return { from: tags, to: tags, isMutual: false };
+  const few = someFrom(random, random.between(1, Math.max(1, tags.length >> 1)), everyone);
+  const { from = [], to = [] } = Object.groupBy(tags, (node) => (has(few, node) ? 'from' : 'to'));
+  const isMutual = random.chance(0.6);
+  return to.length > 0 && random.chance(0.5) ? { from: to, to: from, isMutual } : { from, to, isMutual };
 }

@@ -1,32 +1,20 @@
-/** The seeded schedules of a verdict: how many have each style, stage and size. mix.ts draws the rest of each. */
+/** The seeded schedules of a verdict: how many have each style, stage and size. docs/develop/search.md explains them. */
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { type FolderStage, stagesFor } from '#contract/folder/stages.ts';
 import type { Random } from '#grader/sim/random.ts';
-import { weighted } from './weighted.ts';
 
 /**
+ * `leaders`, `isolation` and `partition` have adversaries of their own. The others meet random faults:
+ *
  * - `tour`: a few requests, one after the other, which Run shows.
  * - `short`: a few clients, each with a request as soon as it has a result.
- * - `chain`, `relay` and `marathon`: see their adversaries.
  * - `burst`: many requests at once.
  * - `long`: enough requests to outgrow a counter's digit or a bounded memory.
- * - `siege`: one fault that outlasts any patience.
+ * - `sequence`: one node gets request after request, and restarts just past a round number of them.
+ * - `cascade`: each node that passes news on crashes as soon as it has told one other.
  */
-export const styles = [
-  'tour',
-  'short',
-  'chain',
-  'relay',
-  'marathon',
-  'burst',
-  'long',
-  'siege',
-  'isolation',
-  'partition',
-  'rounds',
-] as const;
-export type Style = (typeof styles)[number];
+export type Style = 'tour' | 'isolation' | keyof typeof styleWeights.withReplies;
 
 export interface Seeded {
   kind: 'seeded';
@@ -39,41 +27,42 @@ export interface Seeded {
   requests?: string;
 }
 
-/** A chain follows replies, and a relay race needs none. */
-const styleWeights: Record<'withReplies' | 'without', Partial<Record<Style, number>>> = {
-  withReplies: { short: 22, chain: 67, marathon: 3.5, burst: 2, long: 1.5, siege: 4 },
-  without: { short: 45, relay: 29, burst: 10, long: 7, siege: 9 },
+/** By whether the kata's requests take replies. Those that do not are mostly broadcasts, which need no quorum. */
+const styleWeights = {
+  withReplies: { leaders: 80, partition: 3.5, short: 12, burst: 1.5, long: 1.5, sequence: 2, cascade: 0 },
+  without: { leaders: 25, partition: 5, short: 35, burst: 8, long: 5, sequence: 0, cascade: 22 },
 };
+const drawnStyles = Object.keys(styleWeights.without) as (keyof typeof styleWeights.without)[];
+export const styles: readonly Style[] = ['tour', 'isolation', ...drawnStyles];
 
-/** By size. Three nodes are the fewest with a minority, and four the fewest in which two votes are no majority. */
-const sizeWeights = [0, 5, 6, 55, 9, 25, 3, 2];
+/** By size. Three nodes are the fewest with a minority, and five the fewest in which a minority has two. */
+const sizeWeights = { leaders: [0, 0, 1, 52, 7, 40, 1, 1], others: [0, 5, 6, 55, 9, 25, 3, 2] };
 
 /**
- * The stage in which a style finds the most, and the chance that it goes straight there. Plots need all faults. A crash
- * spoils a siege, and a restart spoils the wait for a dead node, because each cancels the requests.
+ * The stage in which a style finds the most, and the chance that it goes straight there. A restart spoils the wait for a
+ * dead node, because it cancels the requests.
  */
 const favouriteStages: Partial<Record<Style, readonly [id: string, chance: number]>> = {
-  chain: ['last', 0.75],
-  relay: ['last', 0.8],
-  marathon: ['last', 0.8],
-  siege: ['loss', 0.7],
   short: ['crashes', 0.25],
   burst: ['crashes', 0.25],
+  leaders: ['last', 0.75],
+  partition: ['loss', 1],
+  cascade: ['last', 0.8],
+  sequence: ['last', 0.8],
 };
 
 export function seededOf({ faults, nodes, operations }: Description): (random: Random) => Seeded {
   const stages = stagesFor(faults);
   const weights = styleWeights[Object.values(operations).some(({ reply }) => reply) ? 'withReplies' : 'without'];
-  const table = styles.map((style) => [style, weights[style] ?? 0] as const);
-  const sizes = range(nodes.max + 1).map((size) => [size, size < nodes.min ? 0 : sizeWeights[size]!] as const);
+  const sizes = range(nodes.max + 1).slice(nodes.min);
   return (random) => {
-    const style = weighted(random, table);
+    const style = weighted(random, drawnStyles, (one) => weights[one]);
     const stage = stageFor(random, style, stages);
-    const drawn = weighted(random, sizes);
-    const other = random.between(nodes.min, nodes.max);
-    // A relay race is cheap and needs runners. Many requests cost less, and fill a window sooner, on few links.
+    const drawn = weighted(random, sizes, (size) => sizeWeights[style === 'leaders' ? style : 'others'][size]!);
+    const other = random.pick(sizes);
+    // A cascade is cheap and needs nodes. Many requests cost less, and fill a window sooner, on few links.
     const isBusy = style === 'burst' || style === 'long';
-    const size = style === 'relay' ? Math.max(drawn, other) : isBusy ? Math.min(drawn, Math.max(2, other)) : drawn;
+    const size = style === 'cascade' ? Math.max(drawn, other) : isBusy ? Math.min(drawn, Math.max(2, other)) : drawn;
     return { kind: 'seeded', stage, style, size, seed: random.uint32() };
   };
 }
@@ -83,8 +72,12 @@ function stageFor(random: Random, style: Style, stages: readonly FolderStage[]):
   const [wanted, chance] = favouriteStages[style] ?? ['', 0];
   const favourite = wanted === 'last' ? stages.length - 1 : stages.findIndex(({ id }) => id === wanted);
   if (favourite >= 0 && random.chance(chance)) return favourite;
-  const table = stages.map((_, stage) => [stage, stage + 1] as const);
-  return weighted(random, table);
+  return weighted(random, range(stages.length), (stage) => stage + 1);
+}
+
+function weighted<Item>(random: Random, items: readonly Item[], weight: (item: Item) => number): Item {
+  let left = random.fraction() * items.reduce((sum, item) => sum + weight(item), 0);
+  return items.find((item) => (left -= weight(item)) < 0) ?? items[0]!;
 }
 
 /** Run's schedule, then each size without faults, and then each stage once. */

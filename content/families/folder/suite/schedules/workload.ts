@@ -4,11 +4,13 @@ import type { Asked } from '../author/signatures.ts';
 import type { RequestDecision } from '../play/script.ts';
 import type { Mix } from './mix.ts';
 
-/** A *query* has a reply that tells much, and any other request is an *update*. */
-export type Sort = 'query' | 'update';
+/** A request's type of reply tells what it is for. A `conditional` update answers whether it took effect. */
+export type Sort = 'query' | 'update' | 'conditional';
 
-const sortFor = ({ operation: { reply } }: Asked): Sort =>
-  reply === undefined || reply.scalar === 'null' || reply.scalar === 'boolean' ? 'update' : 'query';
+function sortFor({ operation: { reply } }: Asked): Sort {
+  if (reply === undefined || reply.scalar === 'null') return 'update';
+  return reply.scalar === 'boolean' ? 'conditional' : 'query';
+}
 
 export class Workload {
   readonly namesNodes: boolean;

@@ -9,7 +9,8 @@ import type { Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
 import type { Turn } from '../../play/scene.ts';
 import type { RequestDecision } from '../../play/script.ts';
-import { type Mix, planFor } from '../mix.ts';
+import type { Mix } from '../mix.ts';
+import { Workload } from '../workload.ts';
 import type { Faults } from './traffic.ts';
 
 /** How long a request lasts that takes no reply. */
@@ -17,7 +18,7 @@ const withoutReplyMs = 30;
 /** How many requests the suite makes up, at first and at most, for those that the check lists to be among them. */
 const drawn = { first: 20, max: 400 };
 
-export class Rounds {
+export class ListedRequests {
   readonly namesNodes: boolean;
   /** Those that have yet to begin. */
   readonly #rounds: RequestDecision[][];
@@ -80,19 +81,17 @@ function planned(
   operations: readonly string[],
   count: number,
 ): { decisions: RequestDecision[]; namesNodes: boolean } {
-  const { requests, pinned, targets, ids, namesNodes } = planFor(mix, author, count);
-  const free = new Set(requests.keys());
+  const workload = new Workload(mix, author, count);
+  const first = workload.left[0]!.node;
   const decisions: RequestDecision[] = [];
-  for (const [name, operation] of operations.entries()) {
-    const nth = free.values().find((one) => requests[one]!.operation.name === operation);
-    if (nth === undefined && count < drawn.max) return planned(mix, author, operations, drawn.max);
-    if (nth === undefined)
+  for (const [nth, operation] of operations.entries()) {
+    const place = workload.left.findIndex((one) => one.operation.name === operation);
+    if (place < 0 && count < drawn.max) return planned(mix, author, operations, drawn.max);
+    if (place < 0)
       throw new KataError({
         error: `steps.md asks for \`${operation}\`, but the suite’s \`request\` made too few of those in ${count} tries.`,
       });
-    free.delete(nth);
-    const node = pinned.includes(nth) ? targets[nth]! : (targets[0]! + name) % mix.cluster.ids.length;
-    decisions.push({ kind: 'request', node, name, id: ids[nth]!, ...requests[nth]! });
+    decisions.push(workload.take((first + nth) % mix.cluster.ids.length, place));
   }
-  return { decisions, namesNodes };
+  return { decisions, namesNodes: workload.namesNodes };
 }

@@ -1,5 +1,5 @@
 /**
- * When a seeded schedule's requests come, and to which node. Each client sends its next request as soon as it has seen
+ * When a random schedule's requests come, and to which node. Each client sends its next request as soon as it has seen
  * a result, because only a chain of requests shows that one has missed another. A client that waits in vain moves on.
  */
 import { openRequestsMax } from '#contract/folder/limits.ts';
@@ -7,7 +7,12 @@ import type { Author } from '../../author/author.ts';
 import type { Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
 import type { Turn } from '../../play/scene.ts';
-import { type Mix, planFor, type Workload } from '../mix.ts';
+import type { RequestDecision } from '../../play/script.ts';
+import { type Mix, timeouts } from '../mix.ts';
+import { Workload } from '../workload.ts';
+
+/** In one execution. */
+export const requestsMax = 240;
 
 /** What the traffic asks of the faults. */
 export interface Faults {
@@ -39,37 +44,36 @@ function habitsOf({ style, random }: Mix): Habits {
     probes: random.pick([0, 0, 2]),
   };
   if (style === 'tour') return { requests: 4, clients: 1, patienceMs: 200, gapMs: 1, loyalty: 0, probes: 0 };
-  if (style === 'siege') return { ...usual, requests: random.between(1, 3), probes: 0 };
+  if (style === 'cascade') return { ...usual, requests: random.pick([1, 1, 2, 4]), probes: 0 };
+  if (style === 'sequence') return { ...usual, requests: requestsMax, clients: 1, gapMs: 1, loyalty: 1, probes: 0 };
   if (style === 'long') return { ...usual, requests: random.between(25, 80), loyalty: random.pick([0, 0.8, 0.95]) };
   if (style !== 'burst') return usual;
   const clients = Math.min(openRequestsMax, random.between(5, 2 * openRequestsMax));
-  return { ...usual, clients, requests: clients + 3, loyalty: random.pick([0, 0.8]) };
+  return { ...usual, clients, requests: clients + 3, loyalty: random.pick([0, 0.8, 1]) };
 }
 
 export class Traffic {
   readonly #mix: Mix;
   readonly #habits: Habits;
-  readonly #plan: Workload;
+  readonly #workload: Workload;
   #controls!: Controls;
   #faults!: Faults;
-  /** How many requests have been made or given up. */
-  #made = 0;
-  /** The requests whose clients are waiting for a result, by their place in the plan. */
-  readonly #waiting = new Set<number>();
+  /** The requests whose clients are waiting for a result. */
+  readonly #waiting = new Set<RequestDecision>();
   #lastNode = 0;
-  /** A node that has just restarted, and so may have forgotten something. */
-  #reborn: number | undefined;
   #phase: 'faulty' | 'calming' | 'calm' | 'over' = 'faulty';
   #restsUntil = 0;
 
   constructor(mix: Mix, author: Author) {
     this.#mix = mix;
     this.#habits = habitsOf(mix);
-    this.#plan = planFor(mix, author, this.#habits.requests);
+    // A request whose node the suite looks at keeps the one that was planned, so loyalty must begin here.
+    const target = this.#habits.loyalty > 0.5 ? mix.random.pick(mix.cluster.tags) : undefined;
+    this.#workload = new Workload(mix, author, this.#habits.requests, target);
   }
 
   get namesNodes(): boolean {
-    return this.#plan.namesNodes;
+    return this.#workload.namesNodes;
   }
 
   begin(controls: Controls, faults: Faults): void {
@@ -83,14 +87,15 @@ export class Traffic {
 
   after({ kind, node, at }: Turn, seen: readonly Entry[]): void {
     const { random, style } = this.#mix;
-    if (kind === 'restart') this.#reborn = node;
+    // A node that has just restarted may have forgotten something.
+    if (kind === 'restart') this.#lastNode = node;
     for (const { witnessed, request, cancelled } of seen) {
       const gapMs = random.between(1, this.#habits.gapMs);
-      if (witnessed.kind === 'reply' && this.#waiting.delete(request!.decision.name)) this.#nextAt(at + gapMs);
-      for (const { decision } of cancelled ?? []) if (this.#waiting.delete(decision.name)) this.#nextAt(at + gapMs + 2);
+      if (witnessed.kind === 'reply' && this.#waiting.delete(request!.decision)) this.#nextAt(at + gapMs);
+      for (const { decision } of cancelled ?? []) if (this.#waiting.delete(decision)) this.#nextAt(at + gapMs + 2);
       if (witnessed.kind !== 'output' || node === this.#lastNode || (style !== 'tour' && random.chance(0.4))) continue;
       // Without a reply, an output on another node is the result, and that node's application may react to it.
-      const waiting = this.#waiting.values().find((nth) => !this.#plan.requests[nth]!.operation.reply);
+      const waiting = this.#waiting.values().find(({ operation }) => !operation.reply);
       if (waiting !== undefined && this.#waiting.delete(waiting)) this.#nextAt(at + gapMs, node);
     }
   }
@@ -108,39 +113,37 @@ export class Traffic {
 
   #next(wanted: number | undefined): void {
     const controls = this.#controls;
-    const { requests, probes, patienceMs } = this.#habits;
+    const { left } = this.#workload;
+    const { probes, patienceMs } = this.#habits;
     const { now } = controls.world;
-    if (this.#phase === 'faulty' && this.#made >= requests - probes) return this.#calm();
+    if (this.#phase === 'faulty' && left.length <= probes) return this.#calm();
     if (this.#phase === 'calming' || this.#phase === 'over' || now < this.#restsUntil) return;
-    if (this.#made === requests) {
+    if (left.length === 0) {
       this.#phase = 'over';
       return controls.finish();
     }
-    const nth = this.#made;
-    const node = this.#plan.pinned.includes(nth) ? this.#plan.targets[nth]! : this.#chooseNode(wanted);
-    const asked = this.#plan.requests[nth]!;
-    const isMade = controls.decide({ kind: 'request', node, name: nth, id: this.#plan.ids[nth]!, ...asked });
-    if (!isMade && !controls.clients.hasRoom && now > this.#restsUntil + 1) return this.#rest();
-    this.#made++;
-    this.#lastNode = node;
-    this.#waiting.add(nth);
+    const asked = this.#workload.take(this.#chooseNode(wanted));
+    const isMade = controls.decide(asked);
+    if (!isMade && !controls.clients.hasRoom && now > this.#restsUntil + 1) {
+      left.unshift(asked);
+      return this.#rest();
+    }
+    this.#lastNode = asked.node;
+    this.#waiting.add(asked);
     const { random, style } = this.#mix;
     const waitMs = !isMade
       ? 3
       : asked.operation.reply || style === 'tour'
         ? patienceMs
         : random.between(1, patienceMs / 2);
-    controls.at(now + waitMs, () => void (this.#waiting.delete(nth) && this.#next(undefined)));
+    controls.at(now + waitMs, () => void (this.#waiting.delete(asked) && this.#next(undefined)));
   }
 
-  #chooseNode(wanted: number | undefined): number {
+  #chooseNode(wanted: number | undefined): number | undefined {
     const { random, cluster, style } = this.#mix;
-    const reborn = this.#reborn;
-    this.#reborn = undefined;
-    if (style === 'tour') return wanted ?? this.#plan.targets[this.#made]!;
+    if (style === 'tour' || style === 'sequence') return wanted;
     const running = cluster.tags.filter((node) => this.#controls.outages.isRunning(node));
-    const isLoyal = random.chance(this.#habits.loyalty);
-    const choice = reborn !== undefined && random.chance(0.6) ? reborn : isLoyal ? this.#lastNode : wanted;
+    const choice = random.chance(this.#habits.loyalty) ? this.#lastNode : wanted;
     return choice !== undefined && running.includes(choice) ? choice : (random.pick(running) ?? 0);
   }
 
@@ -155,13 +158,16 @@ export class Traffic {
 
   #calm(): void {
     this.#phase = 'calming';
-    const lingerMs = this.#mix.random.pick([1, 30, 120]);
+    const { random, style, cluster, faults } = this.#mix;
+    // A node may pass news on only at its next retry, so a cascade needs one for each node.
+    const retries = style === 'cascade' ? cluster.ids.length : random.pick([0, 0.1, 0.5, 1.2]);
+    const lingerMs = faults.size > 0 ? timeouts(this.#controls, retries) : 0;
     this.#controls.at(this.#controls.world.now + lingerMs, () =>
       this.#faults.calm(() => {
         if (this.#phase === 'over') return;
         this.#phase = 'calm';
         this.#waiting.clear();
-        this.#nextAt(this.#controls.world.now + this.#mix.random.pick([1, 30]));
+        this.#nextAt(this.#controls.world.now + random.pick([1, 30]));
       }),
     );
   }

@@ -1,0 +1,163 @@
+/**
+ * The adversary that changes leaders. It strings epochs together, each with a quorum that knows as little as possible of
+ * the last. It keeps the program's time: it acts when the network is quiet, and otherwise waits for the next round.
+ */
+import type { Adversary, Controls } from '../../play/adversary.ts';
+import type { Entry } from '../../play/clients.ts';
+import type { Action, Kata, Letter, Turn } from '../../play/scene.ts';
+import { type Cluster, type DownMs, type Fate, usualDelayMs } from '../../play/script.ts';
+import type { Mix } from '../mix.ts';
+import { has, type NodeSet, only, pickFrom, someFrom } from '../node-set.ts';
+import { type Sort, Workload } from '../workload.ts';
+import { Epoch, type EpochPlan, type Setting } from './epoch.ts';
+import { type Does, drawHabits } from './habits.ts';
+import { Network } from './network.ts';
+import { Rounds } from './rounds.ts';
+
+/** Only a program that ticks quickly gets this far. */
+const eventsMax = 2_000;
+/** A program that begins no round for so many epochs has nothing left to decide. */
+const idleEpochsMax = 3;
+/** How many executions end with the time to settle, which is dear. */
+const settleChance = 0.04;
+
+export class LeaderChanges implements Adversary {
+  readonly cluster: Cluster;
+  readonly endAt = null;
+  readonly isPatient = false;
+  readonly #mix: Mix;
+  readonly #does: Does;
+  readonly #workload: Workload;
+  /** What tells a client that a request has succeeded. */
+  readonly #result: 'reply' | 'output';
+  readonly #epochsMax: number;
+  readonly #past: Epoch[] = [];
+  /** Undefined before the first, and after the last. */
+  #epoch: Epoch | undefined;
+  #lastSort: Sort = 'query';
+  #controls!: Controls;
+  #setting!: Setting;
+
+  constructor({ author, signatures }: Kata, mix: Mix) {
+    this.#mix = mix;
+    this.#does = drawHabits(mix);
+    this.#epochsMax = mix.random.pick([5, 8, 12]);
+    this.#workload = new Workload(mix, author, 2 * this.#epochsMax + 4);
+    this.#result = signatures.operations.values().some(({ reply }) => reply) ? 'reply' : 'output';
+    this.cluster = { ...mix.cluster, namesNodes: this.#workload.namesNodes };
+  }
+
+  begin(controls: Controls): void {
+    const { random, everyone } = this.#mix;
+    const rounds = new Rounds(controls);
+    const network = new Network(this.#mix, controls, rounds, () => void (this.#epoch?.step() && this.#nextEpoch()));
+    const majority = (this.cluster.ids.length >> 1) + 1;
+    const { clients } = (this.#controls = controls);
+    this.#setting = { random, does: this.#does, rounds, network, clients, everyone, majority, ask: this.#ask };
+    controls.at(Math.max(...this.cluster.startsAt) + usualDelayMs, () => this.#nextEpoch());
+  }
+
+  fateOf(letter: Letter): Fate {
+    return this.#setting.network.fateOf(letter);
+  }
+
+  mayRepeat(): boolean {
+    return this.#mix.faults.has('duplicates');
+  }
+
+  trap(_event: number, done: readonly Action[], next: Action): DownMs | undefined {
+    const isLateSave = next === 'save' && done.some((action) => action !== 'save');
+    return isLateSave && this.#does('restart') ? 1 : undefined;
+  }
+
+  after(turn: Turn, seen: readonly Entry[]): void {
+    if (turn.event > eventsMax) return this.#controls.abandon();
+    const { rounds } = this.#setting;
+    const round = rounds.note(turn);
+    const hasReplied = seen.some(({ witnessed }) => witnessed.kind === this.#result);
+    if (hasReplied || round?.cause === 'answers')
+      this.#epoch?.noteProgress(turn.node, turn.received ? rounds.around(turn.received) : undefined);
+    if (hasReplied) this.#epoch?.noteReply(turn.node);
+    if (round && this.#epoch) this.#epoch.noteRound(round, hasReplied && round.cause !== 'request');
+    else if (round) round.reach = this.#mix.everyone;
+  }
+
+  /** A mistake shows only if a query follows an update, so the two mostly take turns. */
+  readonly #ask: Setting['ask'] = (node, given) => {
+    const sort = given ?? ((this.#lastSort === 'query') === this.#does('alternate') ? 'update' : 'query');
+    this.#setting.network.stayBusy(1);
+    if (this.#workload.left.length > 0) {
+      const request = this.#workload.takeA(this.#does('askConditional') ? 'conditional' : sort, node);
+      this.#controls.at(0, () => void this.#controls.decide(request));
+    }
+    return (this.#lastSort = sort);
+  };
+
+  #nextEpoch(): void {
+    const controls = this.#controls;
+    const { world } = controls;
+    const last = this.#epoch;
+    this.#epoch = undefined;
+    if (last) this.#past.push(last);
+    if (last && this.#endsAfter(last))
+      return this.#mix.random.chance(settleChance) ? controls.finish() : controls.abandon();
+    const plan = this.#planAfter(last);
+    const epoch = (this.#epoch = new Epoch(this.#setting, plan));
+    const restarted = last && this.#does('restart') ? this.#toRestart(last, plan) : 0;
+    for (const node of this.cluster.tags) if (has(restarted, node)) controls.decide({ kind: 'crash', node, downMs: 1 });
+    // A program that sets timers as it starts may be about to elect a leader, which an open request would disguise.
+    const beginsAt = world.now + 2 + (!last && world.pending > 0 ? controls.timeoutMs : 0);
+    controls.at(beginsAt, () => {
+      if (this.#epoch !== epoch) return;
+      if (last || epoch.counts.rounds === 0 || !this.#setting.rounds.hasElections) epoch.begin();
+      this.#endIfStuck(epoch);
+    });
+  }
+
+  /** A right program answers within the time to settle, so an epoch without progress for that long has no more to show. */
+  #endIfStuck(epoch: Epoch): void {
+    const controls = this.#controls;
+    const { progress } = epoch;
+    controls.at(controls.world.now + controls.kata.description.settleMs, () => {
+      if (this.#epoch !== epoch) return;
+      if (epoch.progress === progress) this.#nextEpoch();
+      else this.#endIfStuck(epoch);
+    });
+  }
+
+  #endsAfter({ isAudit, counts }: Epoch): boolean {
+    const past = this.#past;
+    if (isAudit && counts.replies > 0 && this.#does('endAtAudit')) return true;
+    const isIdle = past.length - 1 - past.findLastIndex((epoch) => epoch.counts.rounds > 0) >= idleEpochsMax;
+    // A last reply still gets its audit.
+    const spare = !isAudit && counts.replies > 0 ? 2 : 0;
+    return isIdle || past.length >= this.#epochsMax + spare || this.#workload.left.length === 0;
+  }
+
+  #planAfter(last: Epoch | undefined): EpochPlan {
+    const { random, does, rounds, clients, everyone, majority } = this.#setting;
+    const past = this.#past;
+    const lastLeader = last ? only(last.leader) : 0;
+    const isAnswered = last !== undefined && last.counts.replies > 0;
+    const isAudit = isAnswered && (last.isSuspect || past.length >= this.#epochsMax || does('audit'));
+    const uninformed = isAudit || does('avoid') ? ~(last?.informed ?? 0) : everyone;
+    const busy = this.cluster.tags.reduce((set, node) => (clients.isOpenAt(node) ? set | only(node) : set), 0);
+    const earlier = does('longAway')
+      ? past.slice(0, -2).findLast(({ leader }) => has(busy & ~lastLeader, leader))
+      : past.findLast(({ leader }) => leader !== last!.leader);
+    const isComeback = earlier !== undefined && does('comeback');
+    let leader: number;
+    if (last && !rounds.hasElections && does('stay')) leader = last.leader;
+    else if (isComeback) leader = earlier.leader;
+    else leader = pickFrom(random, everyone, ~lastLeader, rounds.hasElections ? everyone : ~busy, uninformed);
+    const quorum = only(leader) | someFrom(random, majority - 1, everyone & ~only(leader), uninformed, ~lastLeader);
+    return { leader, quorum, lastLeader: lastLeader & ~only(leader), isComeback, isAudit };
+  }
+
+  /** Most often a node that both quorums share, because only its memory links them. */
+  #toRestart(last: Epoch, { leader, quorum, lastLeader }: EpochPlan): NodeSet {
+    const { random, everyone } = this.#mix;
+    if (this.#does('restartLeader')) return random.chance(0.3) ? everyone : only(last.leader);
+    return only(pickFrom(random, quorum, ~only(leader), last.quorum, ~lastLeader));
+  }
+}
