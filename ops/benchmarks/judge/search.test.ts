@@ -69,3 +69,12 @@ test('a sweep for catches ends each seed at its first hit @slow', async () => {
   const { programs } = await measureSearch([named('paxos.js'), named('ballots-not-unique.js')], options);
   expect(programs).toMatchObject([{ file: 'ballots-not-unique.js', hits: { now: [1, 1] } }]);
 });
+
+// A verdict misses the rarest of them about once in 15 seeds.
+test.each(inputs.filter(({ group }) => group === 'deep bugs' || group === 'wrong registers'))(
+  'the search catches $file with one of two seeds @slow',
+  async ({ folder, source }) => {
+    const hitsWith = (seed: number) => countHits({ ...usual, folder, source, seed, hitsMax: 1 });
+    expect((await hitsWith(1)) || (await hitsWith(2))).toBe(1);
+  },
+);
