@@ -69,7 +69,8 @@ export class LongCut implements Adversary {
     const wait = this.#wait;
     if (!wait) return;
     wait.messages -= sent.length;
-    if (wait.messages > 0 && event < this.#waitsSince + eventsMax && !wait.isOver()) return;
+    const isSpent = wait.messages <= 0 || event >= this.#waitsSince + eventsMax || this.#controls.clients.isHalfFull;
+    if (!isSpent && !wait.isOver()) return;
     this.#wait = undefined;
     this.#controls.at(0, () => this.#next());
   }

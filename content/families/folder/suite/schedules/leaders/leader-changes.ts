@@ -18,8 +18,8 @@ import { Rounds } from './rounds.ts';
 const eventsMax = 2_000;
 /** A program that begins no round for so many epochs has nothing left to decide. */
 const idleEpochsMax = 3;
-/** How many executions end with the time to settle, which is dear. */
-const settleChance = 0.04;
+/** Few executions end with the time to settle, which is dear, and lets all slow messages arrive at once. */
+const settling = { chance: 0.05, slowMax: 200 };
 
 export class LeaderChanges implements Adversary {
   readonly cluster: Cluster;
@@ -71,7 +71,7 @@ export class LeaderChanges implements Adversary {
   }
 
   after(turn: Turn, seen: readonly Entry[]): void {
-    if (turn.event > eventsMax) return this.#controls.abandon();
+    if (turn.event > eventsMax || this.#controls.clients.isHalfFull) return this.#controls.abandon();
     const { rounds } = this.#setting;
     const round = rounds.note(turn);
     const hasReplied = seen.some(({ witnessed }) => witnessed.kind === this.#result);
@@ -99,8 +99,10 @@ export class LeaderChanges implements Adversary {
     const last = this.#epoch;
     this.#epoch = undefined;
     if (last) this.#past.push(last);
-    if (last && this.#endsAfter(last))
-      return this.#mix.random.chance(settleChance) ? controls.finish() : controls.abandon();
+    if (last && this.#endsAfter(last)) {
+      const settles = controls.mail.slow <= settling.slowMax && this.#mix.random.chance(settling.chance);
+      return settles ? controls.finish() : controls.abandon();
+    }
     const plan = this.#planAfter(last);
     const epoch = (this.#epoch = new Epoch(this.#setting, plan));
     const restarted = last && this.#does('restart') ? this.#toRestart(last, plan) : 0;

@@ -12,7 +12,7 @@ import { NodeFaults } from './node-faults.ts';
 import type { Traffic } from './traffic.ts';
 import { NetworkFaults } from './network-faults.ts';
 
-/** After so many messages a program has had enough faults, and after so many messages, events or reports enough requests. */
+/** After so many messages a program has had enough faults, and after so many messages or events enough requests. */
 const faultyMessagesMax = 1_500;
 const busyMax = { usual: 10_000, sequence: 400 };
 
@@ -63,9 +63,8 @@ export class RandomFaults implements Adversary {
     this.#traffic.after(turn, seen);
     const { mail, clients } = this.#controls;
     const messages = mail.letters.length;
-    const reports = clients.entries.length - clients.counts.request;
-    if (Math.max(turn.event, messages, reports) > busyMax[this.#mix.style === 'sequence' ? 'sequence' : 'usual'])
-      this.#traffic.quit();
+    const isBusy = Math.max(turn.event, messages) > busyMax[this.#mix.style === 'sequence' ? 'sequence' : 'usual'];
+    if (isBusy || clients.isHalfFull) this.#traffic.quit();
     if (this.#isCalming) return;
     this.#network.after(turn);
     this.#nodes.after(turn, seen);
