@@ -16,6 +16,9 @@ const clippedBytesMin = 512;
 /** The records grow by the larger of these between two sweeps. Most executions never get that far. */
 const growth = { bytes: 2 * 2 ** 20, share: 0.1 };
 
+/** Clipped records count up to this, which is enough to earn a job another try: see records-room.ts. */
+const garbageBytesMax = 4 * 2 ** 20;
+
 /** A record whose value is still whole. */
 interface Whole<Holder> {
   holder: Holder;
@@ -25,6 +28,8 @@ interface Whole<Holder> {
 export class Records {
   /** Only a rough guess, unless the job has a budget for its records. */
   #bytes = 0;
+  /** The same, with all that has been clipped since. */
+  #grownBytes = 0;
   readonly #sender: Sender & { meter: Meter };
   readonly #mayArrive: (letter: Letter) => boolean;
   #letters: Whole<Letter>[] = [];
@@ -80,10 +85,12 @@ export class Records {
 
   #grow(bytes: number): void {
     this.#bytes += bytes;
+    this.#grownBytes += bytes;
     if (this.#bytes < this.#sweepAtBytes) return;
     this.#sweep();
     this.#sweepAtBytes = this.#bytes + Math.max(growth.bytes, growth.share * this.#bytes);
-    this.#sender.meter.records?.note(this.#bytes);
+    // What a sweep lets go takes memory until V8 collects it, so records that have needed one still earn some room.
+    this.#sender.meter.records?.note(Math.max(this.#bytes, Math.min(this.#grownBytes, garbageBytesMax)));
   }
 
   #sweep(): void {
