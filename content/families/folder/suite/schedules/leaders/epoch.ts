@@ -83,7 +83,7 @@ export class Epoch {
 
   /** It changes whenever the leader does something. */
   get progress(): number {
-    return this.counts.rounds + this.counts.repeats + this.counts.replies - (this.#retriesLeft ?? 0);
+    return this.counts.rounds + this.counts.replies - (this.#retriesLeft ?? 0);
   }
 
   /** Only a task may call this. */
@@ -104,6 +104,11 @@ export class Epoch {
     if (!resumes) return;
     this.counts.rounds++;
     this.#complete(last);
+  }
+
+  /** What looked like elections may be gossip, so a leader that has had time for several gets its request anyway. */
+  askUnlessElected(): void {
+    if (this.#setting.rounds.hasElections && !this.#isElected && this.#sort === undefined) this.#ask(this.leader);
   }
 
   /** A node has replied or begun its next phase, on an answer to this round. Only a completed one gives it the right. */
@@ -136,15 +141,16 @@ export class Epoch {
       network.stayBusy();
       return;
     }
-    const counted = isRepeat ? 'repeats' : 'rounds';
-    this.#isOver = ++this.counts[counted] > max[counted];
+    this.counts[isRepeat ? 'repeats' : 'rounds']++;
+    this.#isOver = this.counts.rounds > max.rounds || (this.#isElected && this.counts.repeats > max.repeats);
     if (this.counts.rounds > triesMax) this.#rivalsLeft = 0;
     // An elected leader decides a request in one round. Any other node needs a first round to prepare that.
     const isForRequest = cause === 'timer' ? this.#request === 'made' : this.#isElected || cause === 'request';
     if (isRepeat) round.reach = this.quorum;
     else this.#steer(round, rounds.hasElections ? isForRequest : cause === 'answers');
-    // One heartbeat may come from a leader that has yet to learn of its successor.
-    const keepsLeading = this.counts.repeats > 1 || this.counts.rounds > triesMax + 1;
+    // A leader that has a successor may never learn of it, so its heartbeats prove nothing.
+    const hasSuccessor = (rounds.lastElected ?? round.node) !== round.node;
+    const keepsLeading = !hasSuccessor && (this.counts.repeats > 1 || this.counts.rounds > triesMax + 1);
     if (keepsLeading || cause === 'answers' || cause === 'message') this.#noteElected();
   }
 
@@ -189,6 +195,8 @@ export class Epoch {
     const { does, rounds, clients } = this.#setting;
     if (this.#isElected || !rounds.hasElections) return;
     this.#isElected = true;
+    rounds.lastElected = this.leader;
+    this.counts.repeats = 0;
     this.#rivalsLeft = 0;
     if (this.isAudit || !clients.isOpenAt(this.leader) || does('askAgain')) this.#request = 'due';
   }

@@ -16,7 +16,7 @@ const usual = {
   /** The epoch after a reply asks what has become of it, and an answer to that ends the execution. */
   audit: 1,
   endAtAudit: 0.7,
-  /** A node restarts between two epochs: one that is in both quorums, or with `restartLeader` the leader or all. */
+  /** A node restarts between two epochs: one that is in both quorums, or with `restartLeader` a leader or all. */
   restart: 0,
   restartLeader: 0,
   /** A leader goes on with its stopped round, or is first cut off for some retries. */
@@ -63,7 +63,7 @@ const profiles: Record<string, Partial<typeof usual>> = {
   oldAcknowledgements: {},
   overwrittenEntries: { pileUp: 1, reachLastLeader: 1 },
   forgottenPromises,
-  forgottenVotes: { ...forgottenPromises, stopTimed: 0.2, pileUp: 0.3 },
+  forgottenVotes: { ...forgottenPromises, stopOther: 0.5 },
   lateCalls: {
     changeQuorum: 0.8,
     oldCalls: 1,

@@ -113,6 +113,7 @@ export class LeaderChanges implements Adversary {
       if (this.#epoch !== epoch) return;
       if (last || epoch.counts.rounds === 0 || !this.#setting.rounds.hasElections) epoch.begin();
       this.#endIfStuck(epoch);
+      controls.at(world.now + 4 * controls.timeoutMs, () => void (this.#epoch === epoch && epoch.askUnlessElected()));
     });
   }
 
@@ -159,7 +160,7 @@ export class LeaderChanges implements Adversary {
   /** Most often a node that both quorums share, because only its memory links them. */
   #toRestart(last: Epoch, { leader, quorum, lastLeader }: EpochPlan): NodeSet {
     const { random, everyone } = this.#mix;
-    if (this.#does('restartLeader')) return random.chance(0.3) ? everyone : only(last.leader);
+    if (this.#does('restartLeader')) return random.pick([everyone, only(leader), only(last.leader), only(last.leader)]);
     return only(pickFrom(random, quorum, ~only(leader), last.quorum, ~lastLeader));
   }
 }

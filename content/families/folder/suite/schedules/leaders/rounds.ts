@@ -34,6 +34,7 @@ const endUnits = 200;
 export class Rounds {
   /** Whether a timer has made a node begin something new without a request, as in an election. */
   hasElections = false;
+  lastElected: number | undefined;
   /** By node, without repeats. */
   readonly begun: Round[][];
   /** By receiver: the messages that belong to no round, such as a request that is passed on to a leader. */
