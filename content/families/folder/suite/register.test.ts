@@ -36,7 +36,7 @@ test('a seed gives one trace and one cost, in a warm isolate and in a fresh one 
   for (const verdict of verdicts)
     expect(verdict).toMatchObject({
       kind: 'passed',
-      traceHash: '5c343adf797e7aa0',
+      traceHash: '8c27322f5cc06efc',
       cost: { messagesPerOperation: 8, nodes: 3 },
     });
 });

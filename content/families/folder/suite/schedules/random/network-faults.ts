@@ -4,6 +4,7 @@ import type { Controls } from '../../play/adversary.ts';
 import type { Letter, Turn } from '../../play/scene.ts';
 import { type Fate, usualDelayMs } from '../../play/script.ts';
 import { drawLinks, type Mix, timeouts } from '../mix.ts';
+import { has, type NodeSet } from '../node-set.ts';
 
 export class NetworkFaults {
   readonly #mix: Mix;
@@ -16,6 +17,8 @@ export class NetworkFaults {
   readonly #cut: number;
   /** How many of the program's time-outs a slow message may take. */
   readonly #slowness: number;
+  /** By sender: the receivers of its bad links. They stall a request for long enough that others pile up behind it. */
+  readonly #bad: NodeSet[];
   readonly #slow: Letter[] = [];
   /** A node whose messages all wait, and then arrive newest first. Single slow ones seldom leave it with many too early. */
   #backlog: { node: number; letters: Letter[] } | undefined;
@@ -30,6 +33,8 @@ export class NetworkFaults {
     this.#trouble = random.pick(style === 'cascade' ? [0, 0.3] : [0.05, 0.2, 0.35, 0.5]);
     this.#repeat = faults.has('duplicates') ? random.pick([0.02, 0.1, 0.3]) : 0;
     this.#cut = faults.has('partitions') ? random.pick([0, 0.1, 0.3]) : 0;
+    const hasBadLinks = style !== 'cascade' && random.chance(0.5);
+    this.#bad = cluster.tags.map(() => (hasBadLinks ? random.uint32() & (random.uint32() | random.uint32()) : 0));
     this.#slowness = random.pick([0.15, 0.5, 1.5, 8]);
     if (faults.has('reordering') && random.chance(style === 'burst' ? 0.4 : 0.1))
       this.#backlog = { node: random.pick(cluster.tags), letters: [] };
@@ -40,7 +45,11 @@ export class NetworkFaults {
     const { random, isUneven } = this.#mix;
     const { sentAt } = letter;
     const isResting = sentAt < this.#restsUntil;
-    if (!isResting && this.#troubles.length > 0 && random.chance(this.#trouble)) {
+    if (
+      !isResting &&
+      this.#troubles.length > 0 &&
+      random.chance(has(this.#bad[letter.flight.from]!, letter.flight.to) ? 0.9 : this.#trouble)
+    ) {
       const fate = random.pick(this.#troubles);
       if (fate === 'lost') return fate;
       this.#slow.push(letter);
