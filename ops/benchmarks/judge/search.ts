@@ -126,8 +126,8 @@ export function programTable(results: readonly SearchResult[], hasHits: boolean)
   const head = [
     'kata',
     'program',
-    ...judges.map((judge) => `fails ${at(judge)}`),
-    ...(hasHits ? judges.map((judge) => `hits ${at(judge)}`) : []),
+    ...judges.map((judge) => `failing seeds ${at(judge)}`),
+    ...(hasHits ? judges.map((judge) => `hits per verdict ${at(judge)}`) : []),
   ];
   const rows = results.map(({ kata, group, file, hits }) => [
     kata,
