@@ -21,7 +21,7 @@ export interface Broken {
   /** The index of the first stage in which the rule broke. All that is kept belongs to it. */
   stage: number;
   /** The first breach as it was found. The verdict shows it if no later execution breaks the rule again. */
-  first: Pick<Breach, 'play' | 'seed'> & Pictured;
+  first: Pick<Breach, 'play' | 'seed' | 'observed'> & Pictured;
   /** The shortest found, shortest first. */
   shortest: Breach[];
 }
@@ -36,10 +36,10 @@ export function noteBreach(
 ): void {
   const known = broken.get(rule);
   if (known === undefined || stage < known.stage) {
-    const { play, seed, finding } = breach;
+    const { play, seed, finding, observed } = breach;
     broken.set(rule, {
       stage,
-      first: { play, seed, ...pictured({ finding, trace: outcome.trace(), told: outcome.told(finding) }) },
+      first: { play, seed, observed, ...pictured({ finding, trace: outcome.trace(), told: outcome.told(finding) }) },
       shortest: [breach],
     });
     return;

@@ -48,7 +48,7 @@ export interface Told {
 
 /** Reports a broken rule. Of the breaches kept, it shows the one that shrinks to the fewest events. */
 export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken, bonus: boolean): Steps<Told> {
-  const budget = budgetOf(shrinking);
+  let budget = budgetOf(shrinking);
   function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
     if (shrinking.stageOf(play) > broken.stage) return undefined;
     const before = budget.log.events;
@@ -57,7 +57,8 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
     if (outcome?.kind !== 'played' || finding === undefined) return undefined;
     if (shrinking.stageOf(play, rule, finding) > broken.stage) return undefined;
     const events = outcome.told(finding)?.length ?? budget.log.events - before;
-    return { schedule: play, seed, shows: finding, observed: outcome.kept(), events };
+    const observed = outcome.kept();
+    return { schedule: play.writtenOut(observed), seed, shows: finding, observed, events };
   }
   const shown = (finding: Finding, observed: unknown): Shown<unknown> => ({
     kind: 'broken',
@@ -76,6 +77,15 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
     );
     if (best === undefined || simplerThan(found, best)) best = found;
   }
+  if (best && best.events > (best.schedule.plan.readableEventsMax ?? Infinity)) {
+    const { seed } = best;
+    budget = budgetOf(shrinking);
+    best = yield* shrink(
+      best,
+      waysFrom(shown, (play) => attempt(play, seed)),
+      budget.spent,
+    );
+  }
   // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an
   // unknown source of randomness, such as the stack's depth. In that case, show the breach as it was found.
   const last = (best && (yield* again(shrinking, rule, best))) ?? null;
@@ -84,12 +94,12 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
 
 /** Reports one execution's breach as it is, and plays nothing. */
 export function violationIn(breach: Broken['first'], rule: string, broken: Broken, bonus: boolean): Violation {
-  const { seed, play } = breach;
+  const { seed, play, observed } = breach;
   const { picture, cause } = breach.shown;
   const { headline, message } = breach.finding;
   const counterexample = {
     seed,
-    schedule: play.asData(),
+    schedule: play.writtenOut(observed).asData(),
     ...picture,
     shrunkFrom: broken.first.events,
   };
@@ -166,7 +176,8 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
     if (outcome?.kind !== 'crashed') return undefined;
     if (outcome.crash.message !== crash.message || outcome.crash.line !== crash.line) return undefined;
     const shows = keptCrash(outcome.crash);
-    return { schedule: candidate, seed, shows, observed: shows.observed, events: budget.log.events - before };
+    const { observed } = shows;
+    return { schedule: candidate.writtenOut(observed), seed, shows, observed, events: budget.log.events - before };
   }
   const start = { schedule: play, seed, shows: crash, observed: crash.observed, events: crash.events };
   const smallest = yield* shrink(
@@ -183,18 +194,28 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   const trace = withDetails(shown, again?.trace && endOf(again.trace), shrinking.program, extents.full);
   // Behind the program protocol, a call has a line only while it is observed.
   const at = line === undefined && again?.message === error ? again : smallest.shows;
-  return { error, line: at.line, column: at.column, counterexample: endingIn(crash, scheduled, trace) };
+  return {
+    error,
+    line: at.line,
+    column: at.column,
+    counterexample: endingIn(smallest.shows, scheduled, trace, crash.events),
+  };
 }
 
 /** Reports a crash as it was found, and plays nothing. */
 export function crashAsFound(scheduled: Scheduled, crash: KeptCrash): CrashedAs {
   const { message: error, line, column, shown } = crash;
-  return { error, line, column, ...(shown && { counterexample: endingIn(crash, scheduled, shown) }) };
+  return { error, line, column, ...(shown && { counterexample: endingIn(crash, scheduled, shown, crash.events) }) };
 }
 
-function endingIn(crash: KeptCrash, { play, seed }: Scheduled, trace: Trace): Counterexample {
+function endingIn(
+  { observed }: KeptCrash,
+  { play, seed }: Scheduled,
+  trace: Trace,
+  shrunkFrom: number,
+): Counterexample {
   const last = trace.events.length - 1;
-  return { seed, schedule: play.asData(), violatedAt: last, causes: [last], shrunkFrom: crash.events, trace };
+  return { seed, schedule: play.writtenOut(observed).asData(), violatedAt: last, causes: [last], shrunkFrom, trace };
 }
 
 /** The last events of a trace, as many as a verdict has room for, without the timers that changed nothing. */
@@ -223,10 +244,10 @@ function simplerThan(one: Smaller<Finding>, other: Smaller<Finding>): boolean {
 }
 
 function* again(shrinking: Shrinking, rule: string, best: Smaller<Finding>): Steps<Broken['first'] | undefined> {
-  const { schedule: play, seed } = best;
+  const { schedule: play, seed, observed } = best;
   const outcome = yield* playOnce(shrinking, play, seed, tallyLog(shrinking.subject.meter));
   const seen = seenIn(outcome, rule);
-  return seen && { play, seed, ...pictured(seen) };
+  return seen && { play, seed, observed, ...pictured(seen) };
 }
 
 /** However many events they take. A schedule may need both to have its decisions written out for replays. */

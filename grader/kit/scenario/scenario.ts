@@ -82,7 +82,7 @@ export interface Plan<Schedule, Observed, Kept = Observed> {
    */
   without?(schedule: Schedule): [stage: string, Schedule][];
   /**
-   * What `earlier`, `smaller` and `shorter` need of a broken execution. A session keeps several of these while it plays
+   * What `earlier`, `smaller`, `shorter` and `writtenOut` need of a broken execution. A session keeps several of these while it plays
    * on. Default: the whole observation.
    */
   kept?(observed: Observed): Kept;
@@ -97,6 +97,13 @@ export interface Plan<Schedule, Observed, Kept = Observed> {
   smaller(schedule: Schedule, shown: Shown<Kept>): Iterable<Schedule>;
   /** Schedules that are no smaller, but might fail in the same way in fewer events. */
   shorter?(schedule: Schedule, shown: Shown<Kept>): Iterable<Schedule>;
+  /** A counterexample that is still longer than this once the budget is spent gets the budget once more. */
+  readableEventsMax?: number;
+  /**
+   * The schedule to store for a failure, if this one would not replay for good: the decisions that it led to, without
+   * the adversary that made them. It plays nothing. Default: the schedule itself.
+   */
+  writtenOut?(schedule: Schedule, kept: Kept): Schedule;
   /** The schedule as plain decisions, enough to replay it. */
   asData(schedule: Schedule): ScheduleEntry[];
   /**
@@ -142,7 +149,7 @@ export type Outcome =
 /** A schedule bound to its scenario, so that a session can hold schedules of different shapes in one list. */
 export interface Play {
   /** Identifies its scenario. */
-  plan: { id: string; play: unknown; repeats?: Repeats<unknown, unknown> };
+  plan: { id: string; play: unknown; repeats?: Repeats<unknown, unknown>; readableEventsMax?: number };
   schedule: unknown;
   programSeed?: number | undefined;
   /** Checks every rule, or `only` this one. */
@@ -151,6 +158,8 @@ export interface Play {
   earlier(kept: unknown): Play[];
   smaller(shown: Shown<unknown>): Iterable<Play>;
   shorter(shown: Shown<unknown>): Iterable<Play>;
+  /** `kept` is undefined if a crash left nothing. */
+  writtenOut(kept: unknown): Play;
   asData(): ScheduleEntry[];
 }
 
@@ -188,6 +197,7 @@ export function scenario<Schedule, Observed, Kept = Observed>(
     *shorter(shown) {
       for (const shorter of plan.shorter?.(schedule, shown as Shown<Kept>) ?? []) yield bind(shorter);
     },
+    writtenOut: (kept) => bind(plan.writtenOut && kept ? plan.writtenOut(schedule, kept as Kept) : schedule),
     asData: () => plan.asData(schedule),
   });
   return {

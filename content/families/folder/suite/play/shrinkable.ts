@@ -1,7 +1,7 @@
 /** All that shrinking needs of a failing execution: its decisions and their times, without any message or state. */
 import type { Played } from './findings.ts';
 import type { Letter } from './scene.ts';
-import type { Cluster, Timed, Trap } from './script.ts';
+import { type Cluster, type Fate, type Script, type Timed, type Trap, usualDelayMs } from './script.ts';
 
 export interface Shrinkable {
   cluster: Cluster;
@@ -30,4 +30,26 @@ export function shrinkable({ execution, turns, unfinished }: Played): Shrinkable
     sprung: [...sprung].map(([event, { name, ...trap }]) => ({ at: turns[event]?.at ?? 0, name, trap })),
     times: turns.concat(unfinished ?? []).map(({ at }) => at),
   };
+}
+
+/** The script that repeats an execution up to `endAt`, without the decisions that had no effect. */
+export function writtenOut({ cluster, decided, letters, sprung }: Shrinkable, endAt: number | null): Script {
+  const isPast = (at: number): boolean => at <= (endAt ?? Infinity);
+  const fates = new Map<number, Fate>();
+  for (const { name, fate, sentAt } of letters)
+    if (fate !== 'cut' && fate !== usualDelayMs && isPast(sentAt)) fates.set(name, fate);
+  return {
+    kind: 'script',
+    cluster,
+    decisions: decided.filter(({ at }) => isPast(at)),
+    fates,
+    traps: new Map(sprung.filter(({ at }) => isPast(at)).map(({ name, trap }) => [name, trap])),
+    endAt: endAt === null ? null : Math.ceil(endAt),
+  };
+}
+
+/** The script that repeats a whole execution. An adversary may have abandoned it before any calm. */
+export function wholeScript(played: Shrinkable): Script {
+  const hasCalm = played.decided.some(({ kind }) => kind === 'calm');
+  return writtenOut(played, hasCalm ? null : (played.times.at(-1) ?? 0));
 }

@@ -8,13 +8,14 @@ import { type Asked, misfitOf } from '../author/signatures.ts';
 import { nameMax, tagsMax } from '../play/names.ts';
 import type { Kata } from '../play/scene.ts';
 import { type Cluster, type DownMs, type Fate, faultsIn, type Script, type Timed, type Trap } from '../play/script.ts';
+import type { Order } from '../play/order.ts';
 import { requestsMax } from './random/traffic.ts';
 import { type Seeded, type Style, styles } from './seeded.ts';
 
 const time: Range = [0, 1_000_000];
 const name: Range = [0, nameMax];
 const decisionsMax = 10_000;
-/** A verdict that stood before its counterexample was written out may name a style that has been replaced since. */
+/** An older verdict that stood before shrinking may name a style that has been replaced since. */
 const successors: Record<string, Style> = {
   chain: 'leaders',
   siege: 'partition',
@@ -22,7 +23,8 @@ const successors: Record<string, Style> = {
   marathon: 'sequence',
 };
 
-export function asData(schedule: Script | Seeded): ScheduleEntry[] {
+export function asData(schedule: Script | Seeded | Order): ScheduleEntry[] {
+  if (schedule.kind === 'order') throw new Error('An order must be written out before it is stored.');
   if (schedule.kind === 'seeded') return [{ ...schedule }];
   const { cluster, decisions, fates, traps, endAt } = schedule;
   const { ids, tags, startsAt, ...rest } = cluster;

@@ -1,14 +1,14 @@
 /** Which stage a schedule belongs to, and an execution again without the faults of later ones. */
 import { type FaultName, stagesFor } from '#contract/folder/stages.ts';
 import { crashAs, type Fate, faultOf, faultsIn, type Script } from '../play/script.ts';
-import type { Shrinkable } from '../play/shrinkable.ts';
+import { type Shrinkable, writtenOut } from '../play/shrinkable.ts';
+import { faultsInOrder, type Order } from '../play/order.ts';
 import type { Seeded } from './seeded.ts';
-import { writtenOut } from './smaller.ts';
 
 /** `faults` are the kata's. */
-export function stageOf(schedule: Seeded | Script, faults: readonly FaultName[]): number {
+export function stageOf(schedule: Seeded | Script | Order, faults: readonly FaultName[]): number {
   if (schedule.kind === 'seeded') return schedule.stage;
-  const planned = faultsIn(schedule, faults);
+  const planned = schedule.kind === 'order' ? faultsInOrder(schedule) : faultsIn(schedule, faults);
   return stagesFor(faults).findLastIndex(({ brings }, index) => index === 0 || brings.some((one) => planned.has(one)));
 }
 

@@ -1,47 +1,29 @@
-/** Shrinks a failing execution. Every candidate is fair, because the player enforces the kata's promises as it goes. */
+/** Scripts that might fail as an execution did, with less in them. Every candidate is fair, because the player enforces the kata's promises as it goes. */
 import { indexWithout, nodesWithout } from '#content/families/cluster/suite/smaller.ts';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { withoutChunks } from '#grader/check/shrink.ts';
-import { type Fate, type Script, type Timed, usualDelayMs } from '../play/script.ts';
-import type { Shrinkable } from '../play/shrinkable.ts';
-import type { Seeded } from './seeded.ts';
+import { type Cluster, type Fate, type Script, type Timed, usualDelayMs } from '../play/script.ts';
+import { type Shrinkable, writtenOut } from '../play/shrinkable.ts';
 
 /** A candidate's events may come somewhat later, so it runs on for this long after the time of the failure. */
 const slackMs = 60;
 
-/** The script that repeats an execution up to `endAt`, without the decisions that had no effect. */
-export function writtenOut({ cluster, decided, letters, sprung }: Shrinkable, endAt: number | null): Script {
-  const isPast = (at: number): boolean => at <= (endAt ?? Infinity);
-  const fates = new Map<number, Fate>();
-  for (const { name, fate, sentAt } of letters)
-    if (fate !== 'cut' && fate !== usualDelayMs && isPast(sentAt)) fates.set(name, fate);
-  return {
-    kind: 'script',
-    cluster,
-    decisions: decided.filter(({ at }) => isPast(at)),
-    fates,
-    traps: new Map(sprung.filter(({ at }) => isPast(at)).map(({ name, trap }) => [name, trap])),
-    endAt: endAt === null ? null : Math.ceil(endAt),
-  };
-}
-
 const sizeOf = ({ decisions, fates, traps }: Script): number => decisions.length + fates.size + traps.size;
 
-/** `failedAt` is the time of the failure, or null if that needs the whole time to settle. */
-export function* smallerScripts(
-  schedule: Script | Seeded,
-  played: Shrinkable,
-  failedAt: number | null,
-  nodesMin: number,
-): Generator<Script> {
+/** The script of a failure without what came after it, if that is less. `failedAt` is null if it needs the time to settle. */
+export function trimmedScripts(schedule: Script, played: Shrinkable, failedAt: number | null): Script[] {
   const exact = writtenOut(played, failedAt);
-  // A rule may cite an earlier event than the one that broke it.
-  if (schedule.kind === 'seeded') return yield* [exact, writtenOut(played, null)];
-  if (sizeOf(exact) < sizeOf(schedule) || (exact.endAt ?? 0) < (schedule.endAt ?? (failedAt === null ? 0 : Infinity)))
-    yield exact;
-  const script = schedule.endAt === null ? withCalmOf(schedule, writtenOut(played, null)) : loosened(exact);
-  const { decisions, fates, traps, cluster } = script;
+  const endsSooner = (exact.endAt ?? 0) < (schedule.endAt ?? (failedAt === null ? 0 : Infinity));
+  return sizeOf(exact) < sizeOf(schedule) || endsSooner ? [exact] : [];
+}
 
+/** The script of a failure, from which the candidates below are made. */
+export const looseScript = (schedule: Script, played: Shrinkable, failedAt: number | null): Script =>
+  schedule.endAt === null ? withCalmOf(schedule, writtenOut(played, null)) : loosened(writtenOut(played, failedAt));
+
+/** With fewer requests, nodes or faults. */
+export function* smallerScripts(script: Script, nodesMin: number): Generator<Script> {
+  const { decisions, fates, traps, cluster } = script;
   for (const kind of ['crash', 'pause', 'cut', 'repeat'])
     if (decisions.some((one) => one.kind === kind))
       yield { ...script, decisions: decisions.filter((one) => one.kind !== kind) };
@@ -54,14 +36,16 @@ export function* smallerScripts(
       if (!isNamed(script, gone)) yield withoutNode(script, gone);
   for (const fewer of withoutChunks([...traps])) yield { ...script, traps: new Map(fewer) };
   for (const fewer of withoutChunks(faults)) yield keeping(script, requests, fewer);
-  if (fates.size > 1) yield { ...script, fates: new Map([...fates].filter(([, fate]) => typeof fate !== 'number')) };
+  const withoutDelays = new Map([...fates].filter(([, fate]) => typeof fate !== 'number'));
+  // The same script again would pass for progress, and spend the whole budget.
+  if (withoutDelays.size < fates.size) yield { ...script, fates: withoutDelays };
   for (const fewer of withoutChunks([...fates])) yield { ...script, fates: new Map(fewer) };
-  yield* plainer(script, requests);
 }
 
 /** Changes that leave as many decisions, but make the picture easier to read. */
-function* plainer(script: Script, requests: readonly Timed[]): Generator<Script> {
+export function* plainerScripts(script: Script): Generator<Script> {
   const { cluster, decisions } = script;
+  const requests: Timed[] = decisions.filter(({ kind }) => kind === 'request');
   const indexes = range(cluster.ids.length);
   if (cluster.startsAt.some((at) => at > 0))
     yield { ...script, cluster: { ...cluster, startsAt: indexes.map(() => 0) } };
@@ -71,10 +55,21 @@ function* plainer(script: Script, requests: readonly Timed[]): Generator<Script>
     const numbered = decisions.map((one) => (one.kind === 'request' ? { ...one, id: requests.indexOf(one) + 1 } : one));
     yield { ...script, decisions: numbered };
   }
+}
+
+/** With shorter waits, cuts and pauses. */
+export function* quickerScripts(script: Script): Generator<Script> {
+  const { cluster, decisions } = script;
   for (const [index, { at }] of decisions.entries()) {
     const waitMs = at - (decisions[index - 1]?.at ?? Math.max(...cluster.startsAt));
     for (const keptMs of [usualDelayMs, Math.floor(waitMs / 2)])
       if (waitMs > 4 * usualDelayMs) yield sooner(script, index, waitMs - keptMs);
+  }
+  for (const [index, one] of decisions.entries()) {
+    // Nobody sees how long a fault lasts beyond the script's end.
+    if (!('ms' in one) || one.ms <= 4 * usualDelayMs || one.at + one.ms > (script.endAt ?? Infinity)) continue;
+    for (const share of [1 / 8, 1 / 2, 3 / 4])
+      yield { ...script, decisions: decisions.with(index, { ...one, ms: Math.ceil(share * one.ms) }) };
   }
 }
 
@@ -107,9 +102,13 @@ function keeping(script: Script, requests: readonly Timed[], faults: readonly Ti
   return { ...script, decisions: script.decisions.filter((one) => kept.has(one)) };
 }
 
-/** The decisions from this index on come so much sooner. */
+/** The decisions from this index on come so much sooner, and so does the end of a cut or pause that lasts until then. */
 function sooner(script: Script, from: number, ms: number): Script {
-  const decisions = script.decisions.map((one, index) => (index < from ? one : { ...one, at: one.at - ms }));
+  const { at } = script.decisions[from]!;
+  const decisions = script.decisions.map((one, index) => {
+    if (index >= from) return { ...one, at: one.at - ms };
+    return 'ms' in one && one.at + one.ms >= at ? { ...one, ms: one.ms - ms } : one;
+  });
   return { ...script, decisions };
 }
 
@@ -120,13 +119,15 @@ function isNamed({ cluster, decisions }: Script, node: number): boolean {
 }
 
 function withoutNode(script: Script, gone: number): Script {
-  const { ids, tags, startsAt } = script.cluster;
-  const without = (list: readonly number[]): number[] => list.toSpliced(gone, 1);
   const decisions = script.decisions.flatMap((one): Timed[] => {
     if (one.kind === 'cut') return [{ ...one, from: nodesWithout(one.from, gone), to: nodesWithout(one.to, gone) }];
     if (!('node' in one)) return [one];
     return one.node === gone ? [] : [{ ...one, node: indexWithout(one.node, gone) }];
   });
-  const cluster = { ...script.cluster, ids: without(ids), tags: without(tags), startsAt: without(startsAt) };
-  return { ...script, cluster, decisions };
+  return { ...script, cluster: clusterWithout(script.cluster, gone), decisions };
+}
+
+export function clusterWithout(cluster: Cluster, gone: number): Cluster {
+  const without = (list: readonly number[]): number[] => list.toSpliced(gone, 1);
+  return { ...cluster, ids: without(cluster.ids), tags: without(cluster.tags), startsAt: without(cluster.startsAt) };
 }
