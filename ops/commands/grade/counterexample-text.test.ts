@@ -92,6 +92,39 @@ test('a long table keeps every cited event, and says where it leaves others out'
   expect(lines.at(-1)).toBe('  2  99  Request A  local');
 });
 
+const ticks = (count: number, event: (index: number) => Partial<TraceEvent>): TraceEvent[] =>
+  Array.from({ length: count }, (_, at) => ({ at, node: 0, kind: 'timer', state: {}, ...event(at) }));
+
+test('a table of Raft folds heartbeats, and keeps the election between them', () => {
+  const events = ticks(300, (at) => {
+    const term = at < 150 ? 1 : 2;
+    const sent = [{ id: at, from: 0, to: 1, type: at === 150 ? 'RequestVote' : 'AppendEntries', body: { term } }];
+    return { sent, state: { currentTerm: term }, ledger: { disk: { currentTerm: term } } };
+  });
+  const text = table({ nodes: 2, events }, [299]).join('\n');
+  expect(text).toMatch(/149 repeated events\n.*\n +send RequestVote \(term 2\)[^]*147 repeated events/);
+  expect(text).not.toContain('not shown');
+});
+
+test('a folder kata’s table keeps every election, even of a program that saves nothing', () => {
+  const events = ticks(400, (at) => ({
+    sent: [{ id: at, from: 0, to: 1, type: at % 10 === 0 ? 'vote' : 'beat', body: { term: Math.floor(at / 10), at } }],
+  }));
+  const text = table({ nodes: 2, clients: true, events }, [399]).join('\n');
+  expect(text.match(/sends vote/g)).toHaveLength(40);
+  expect(text).toContain('8 similar events');
+  expect(text).not.toContain('not shown');
+});
+
+test('a folder kata’s table says if the judge has left out retries', () => {
+  const lastLine = (step: number) => {
+    const events = ticks(2, (at) => ({ sent: [{ id: step * at, from: 0, to: 1, body: 1 }] }));
+    return table({ nodes: 2, clients: true, events }, [1]).at(-1);
+  };
+  expect(lastLine(3)).toContain('reach no node');
+  expect(lastLine(1)).not.toContain('reach no node');
+});
+
 test('a table gives a handler’s answer its own row', () => {
   const trace = { nodes: 1, events: [{ at: 136, node: 0, kind: 'local' as const, state: { answer: 201 } }] };
   const counterexample = { seed: 1, schedule: [], violatedAt: 0, causes: [0], shrunkFrom: 1, trace };

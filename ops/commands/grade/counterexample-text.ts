@@ -1,22 +1,25 @@
 /** A counterexample in a terminal: its sentence with numbered marks, and a table of its events. */
-import { electionPolling, spansInUse } from '#content/families/election/words/polling.ts';
-import { repeatFolds } from '#content/families/folder/words/repeats.ts';
+import { spansInUse } from '#content/families/election/words/polling.ts';
 import { rowsOf } from '#content/families/folder/words/table.ts';
-import { paymentsPolling } from '#content/families/payments/words/polling.ts';
 import { partitionInWords, partitionsOf } from '#content/words/partitions.ts';
-import { foldedPolls, type Polling } from '#content/words/polls.ts';
 import { member } from '#content/words/reading.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import { sentenceIn, spelt, typeInLine } from '#content/words/spelling.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Span, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
+import { foldsIn, isRaft } from './folds.ts';
+import { notesInWords } from './notes-text.ts';
 import { type Paint, shown } from './paint.ts';
 import { replicaEventText, replicaKey, replicaMessageText, replicaStateText } from './replica-text.ts';
 import { storeEventText, storeMessageText, storeStateText } from './store-text.ts';
 
-/** Longer tables show only this many rows around the violation, and the cited ones. */
+/** A table of up to this many rows is printed whole. So is any table of a cluster, whose middle may hold an election. */
+const wholeRowsMax = 80;
+/** Other tables show only this many rows around the violation, and the cited ones. */
 const rowsMax = 30;
+/** A folder kata's trace shows no more of one event's messages. */
+const floodMessages = 24;
 const stateUnitsMax = 120;
 /** The judge's own trace is the evidence, so it gets more room. */
 const ledgerUnitsMax = 300;
@@ -37,26 +40,20 @@ export function markedSentence(
   return shown(parts.join('') + message.slice(cited.at(-1)));
 }
 
-/** The package grades without the generated list of words, so the last lane tells the family. */
-function pollingOf({ lanes, spans }: Trace): Polling | null {
-  if (lanes?.at(-1) === 'Processor') return paymentsPolling;
-  return lanes?.at(-1) === 'Resource' ? electionPolling(spans?.[0]?.name.split(' ')[0] ?? 'lease') : null;
-}
-
 /** One row per event or run of repeated polls, and under an event a line for what it sent. */
 export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Paint): string[] {
   const cited = new Set([...causes, violatedAt]);
-  const folded = trace.clients ? repeatFolds(trace, cited) : foldedPolls(trace, pollingOf(trace), cited);
-  const folds = new Map(folded.map((fold) => [fold.first, fold]));
+  const folds = new Map(foldsIn(trace, cited).map((fold) => [fold.first, fold]));
   const clientsRow = trace.clients && rowsOf(trace);
   const lastOf = (index: number): number => folds.get(index)?.last ?? index;
   const firsts: number[] = [];
   for (let index = 0; index < trace.events.length; index = lastOf(index) + 1) firsts.push(index);
+  const isWhole = firsts.length <= wholeRowsMax || trace.clients || isRaft(trace);
   const from = Math.max(0, Math.min(firsts.indexOf(violatedAt) - rowsMax + 5, firsts.length - rowsMax));
   const rows = firsts.flatMap((index, place) => {
     const event = trace.events[index]!;
     const number = numberOf(causes, index);
-    if (number === 0 && (place < from || place >= from + rowsMax)) return [];
+    if (!isWhole && number === 0 && (place < from || place >= from + rowsMax)) return [];
     const fold = folds.get(index);
     if (fold) return [{ index, cells: ['', String(event.at), '…', shown(fold.what), ''], sent: [] }];
     const head = [String(number || ''), String(event.at), laneOf(trace, event.node)];
@@ -98,12 +95,23 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
         .map((text) => (index === violatedAt ? paint('red', text) : text)),
     ]),
     ...gap(trace.events.length - lastOf(rows.at(-1)?.index ?? -1) - 1),
-    ...(trace.clients ? partitionLines(trace) : replicaKey(trace)).map((text) => paint('dim', `  ${text}`)),
+    ...(trace.clients ? [...unheardLines(trace), ...partitionLines(trace)] : replicaKey(trace)).map((text) =>
+      paint('dim', `  ${text}`),
+    ),
     ...spansInUse(trace, cited)
       .filter((span) => !isFolded(span))
       .slice(-rowsMax)
       .map((span) => `  ${spanInWords(span)}`),
   ];
+}
+
+/** The judge leaves out timers whose repeated messages reach no node. Messages are numbered, so their gaps tell. */
+function unheardLines({ events, omitted }: Trace): string[] {
+  const ids = events.map(({ sent = [] }) => sent.map(({ id }) => id));
+  const hasGap = ids.flat().some((id, place) => id > place);
+  // A trace also cuts a flood short.
+  const isFlood = omitted !== undefined || ids.some(({ length }) => length >= floodMessages);
+  return hasGap && !isFlood ? ['Heartbeats and retries that reach no node are shown only once.'] : [];
 }
 
 /** No event marks a partition, and it explains why messages are lost. */
@@ -152,14 +160,13 @@ function messageText(trace: Trace, { id, type, body }: TraceMessage): string {
   return deciding.length === 0 ? name : `${name} (${factsText(trace, deciding, stateUnitsMax)})`;
 }
 
-function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
+function stateText(trace: Trace, event: TraceEvent): string {
+  const { state, ledger = {} } = event;
   if (ledger['cause'] === 'neighbour' && typeof ledger['call'] === 'string')
     return cut(shown(ledger['call']), ledgerUnitsMax);
   if ('cause' in ledger) return actionsText(trace, state, ledger['deeds']);
-  const judges = Object.entries(ledger).map(([key, value]) => [`judge's ${key}`, value] as const);
-  return [factsText(trace, Object.entries(state), stateUnitsMax), factsText(trace, judges, ledgerUnitsMax)]
-    .filter(Boolean)
-    .join(', ');
+  const notes = notesInWords(trace, event).map((note) => cut(shown(note), ledgerUnitsMax));
+  return [factsText(trace, Object.entries(state), stateUnitsMax), ...notes].filter(Boolean).join('; ');
 }
 
 /**

@@ -63,7 +63,7 @@ clock-goes-up at line 12
 
      at  node  event                state
   1   1  0     send m0 to 1         lamport 1
-  2  12  1     receive Ping from 0  lamport 0, judge's lamport 2
+  2  12  1     receive Ping from 0  lamport 0; expected lamport 2
 
 1,000 schedules, 38,521 events, 412 ms · seed 7 · suite 0123456789ab`,
   );
@@ -105,7 +105,7 @@ Cause: A vote counted twice (cause) at line 9
 
      at  node  event                state
   2   1  0     send m0 to 1         lamport 1
-  1  12  1     receive Ping from 0  lamport 0, judge's lamport 2
+  1  12  1     receive Ping from 0  lamport 0; expected lamport 2
 
 Also broken, for later: other
 Ask for more.
