@@ -88,7 +88,8 @@ export class LeaderChanges implements Adversary {
     this.#setting.network.stayBusy(1);
     if (this.#workload.left.length > 0) {
       const request = this.#workload.takeA(this.#does('askConditional') ? 'conditional' : sort, node);
-      this.#controls.at(0, () => void this.#controls.decide(request));
+      // The time to settle counts from the last request, so none may come once that has begun.
+      this.#controls.at(0, () => void (this.#epoch && this.#controls.decide(request)));
     }
     return (this.#lastSort = sort);
   };
