@@ -10,7 +10,8 @@ import { notesOf } from './notes.ts';
 import { requestsOf } from './requests.ts';
 import { callText } from './values.ts';
 
-const valueMost = 80;
+/** Enough for two entries of a log, which a story about leaders needs. */
+const valueMost = 160;
 /** Enough for a broadcast with different contents for each peer. */
 const sendsMost = 8;
 
