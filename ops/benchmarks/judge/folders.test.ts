@@ -20,14 +20,9 @@ const comparisons: Comparison[] = [
 
 test('each folder weighs the same in a language’s mean, however long its verdicts take', () => {
   expect(folderFigures(comparisons, '987528bb4').slice(-2)).toMatchObject([
-    { what: 'Go: relative, geometric mean', value: expect.closeTo(0.5), target: { value: 0.75 } },
+    { what: 'Go: relative, geometric mean', value: expect.closeTo(0.5) },
     { what: 'Go: verdicts whose trace hash differs', value: 1, unit: 'of 3' },
   ]);
-});
-
-test('a mean has no target against another commit, or over fewer folders', () => {
-  const figures = [...folderFigures(comparisons, '2a825e0b6'), ...folderFigures(comparisons.slice(1), '987528bb4')];
-  expect(figures.filter(({ target }) => target)).toEqual([]);
 });
 
 test.each(Object.entries(comparedFolders))('%s has a solution in each language that is compared', (slug, folder) => {

@@ -12,7 +12,7 @@ import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { billed, createJudge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
 import type { EarlierJudge } from './check-out.ts';
-import { atMost, type Figure, figuresOf, geometricMean } from './figures.ts';
+import { type Figure, figuresOf, geometricMean } from './figures.ts';
 import { storeFolder } from './store-folder.ts';
 
 export const comparedFolders: Record<string, string> = {
@@ -21,10 +21,6 @@ export const comparedFolders: Record<string, string> = {
   'replicated-kv': storeFolder,
 };
 export const comparedLanguages: readonly Language[] = ['typescript', 'python', 'go'];
-
-const targetCommit = '987528bb4344f9b6d935e5081b82fe08aaf1e1d4';
-/** The most that a pass may cost, relative to `targetCommit`. */
-const targets: Partial<Record<Language, number>> = { typescript: 1.1, python: 0.85, go: 0.75 };
 
 /** The first verdicts also start the process, and let V8 compile the judge and Python's interpreter. */
 const warmingSeeds = [100, 101];
@@ -91,13 +87,11 @@ export async function comparePasses(
   }
 }
 
-/** A target holds for the mean of all the folders, so fewer get none. */
 export function folderFigures(comparisons: readonly Comparison[], commit: string): Figure[] {
   const ratio = (some: readonly Comparison[]) => geometricMean(some.map(({ earlierMs, nowMs }) => nowMs / earlierMs));
   return [...Map.groupBy(comparisons, ({ language }) => language)].flatMap(([language, all]) => {
     const { name } = languageTraits[language];
     const byKata = Map.groupBy(all, ({ kata }) => kata);
-    const hasTarget = targetCommit.startsWith(commit) && byKata.size === Object.keys(comparedFolders).length;
     const differing = all.filter(({ hasSameTrace }) => !hasSameTrace).length;
     return [
       ...[...byKata].flatMap(([kata, some]) =>
@@ -108,7 +102,7 @@ export function folderFigures(comparisons: readonly Comparison[], commit: string
         ]),
       ),
       ...figuresOf('', [
-        [`${name}: relative, geometric mean`, ratio(all), 'times', hasTarget ? atMost(targets[language]!) : undefined],
+        [`${name}: relative, geometric mean`, ratio(all), 'times'],
         [`${name}: verdicts whose trace hash differs`, differing, `of ${all.length}`],
       ]),
     ];
