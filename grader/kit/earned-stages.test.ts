@@ -47,7 +47,7 @@ function judge(breaks: string, { count = 3, hasQuotas = true, ceiling }: Changes
     trace: () => ({ nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: {} }] }),
   });
   const stages = firsts.map((first): Stage<number> => {
-    const quotas = () => [{ plays: [1, 2, 3, 4].map((nth) => numbers.playOf(first + nth)), heldMin: 3 }];
+    const quotas = () => [{ plays: [1, 2, 3, 4].map((nth) => numbers.playOf(first + nth)), count: 4, heldMin: 3 }];
     const id = String(first);
     return { id, title: id, scenarios: [numbers], brings: (number) => number >= first, ...(hasQuotas && { quotas }) };
   });

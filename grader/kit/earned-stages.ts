@@ -51,16 +51,18 @@ export function* countEarnedStages(
   const log = tallyLog(subject.meter);
 
   /** Stops as soon as the answer is certain. An execution that the kata's own suite cannot judge has not held. */
-  function* meets({ plays, heldMin }: Quota, random: Random): Steps<boolean> {
+  function* meets({ plays, count, heldMin, isIdle }: Quota, random: Random): Steps<boolean> {
     let held = 0;
-    for (const [index, play] of plays.entries()) {
-      const mayStillMeet = held + plays.length - index >= heldMin;
+    let failed = 0;
+    for (const play of plays) {
+      if (held === heldMin || failed > count - heldMin) break;
       // A program with more events than the ceiling could not pass either.
-      if (held === heldMin || !mayStillMeet || log.events > ceiling) break;
+      if (log.events > ceiling) return false;
       const outcome = yield* unlessSuiteFails(playOnce({ program, subject }, play, random.uint32(), log));
-      if (outcome?.kind === 'played' && !required.some(({ id }) => outcome.findings.has(id))) held += 1;
+      if (outcome?.kind !== 'played' || required.some(({ id }) => outcome.findings.has(id))) failed += 1;
+      else if (!isIdle?.(outcome.observed)) held += 1;
     }
-    return held === heldMin;
+    return held > 0 && held * count >= heldMin * (held + failed);
   }
 
   const results = tally.stages ?? [];

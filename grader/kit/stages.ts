@@ -33,10 +33,14 @@ export interface Stage<Schedule = unknown> extends WorldStage {
   quotas?(random: Random): readonly Quota[];
 }
 
-/** Schedules of which at least `heldMin` must break no required rule. */
+/** At least `heldMin` of `count` executions must break no required rule. If fewer count, the same fraction must. */
 export interface Quota {
+  /** In order, with spares for those that do not count. */
   plays: readonly Play[];
+  count: number;
   heldMin: number;
+  /** Whether an execution held only because the program had nothing to do. Such a one does not count. */
+  isIdle?(observed: unknown): boolean;
 }
 
 /** What a step asks, although its stage does not hold yet. Every right program must pass it. */

@@ -34,9 +34,9 @@ export default function suiteOf(description: Description, checks?: readonly Fold
       brings: (schedule: Schedule) => stageOf(schedule, description.faults) === index,
       checks: checks?.filter(({ stage }) => stage === id).map(stepCheckOf),
       quotas: (random) =>
-        quotasFor(description, index, random).map(({ schedules, heldMin }) => ({
+        quotasFor(description, index, random).map(({ schedules, ...quota }) => ({
+          ...quota,
           plays: schedules.map((schedule) => cluster.playOf(schedule)),
-          heldMin,
         })),
     })),
     rules: plan.rules,

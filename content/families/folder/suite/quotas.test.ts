@@ -10,6 +10,9 @@ import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
+import type { Suite } from '../kit.d.ts';
+import { answered } from './kit/checks.ts';
+import { described, toy } from './testing/toy.ts';
 
 const kata = 'quorum-register';
 const { solutions, mutants } = parseFolder(readFolder(join(import.meta.dirname, '../../../katas', kata)));
@@ -76,6 +79,26 @@ test.for([
 
 test('a program that only answers earns nothing', async () => {
   expect(stagesOf(await graded(answersNull)).map(({ earns }) => earns)).toEqual(Array(6).fill(false));
+});
+
+test.each([
+  ['never answers', '', [false, false, false]],
+  ['answers, except on a lone node', 'if (this.env.peers.length > 0) this.env.reply(request, 0);', [true, true, false]],
+])('where few requests need an answer, the others do not count for a program that %s', (_, body, earns) => {
+  const description = described({
+    operations: { get: { reply: 'integer' }, put: {} },
+    faults: ['reordering', 'duplicates'],
+  });
+  const request: Suite['request'] = ({ random }) => ({ operation: random.chance(0.02) ? 'get' : 'put' });
+  const source = `export class Node {
+    constructor(env) { this.env = env; }
+    get(request) { ${body} }
+    put() {}
+    receive() {}
+  }`;
+  const { stages } = toy(description, source, { request, eventually: { fine: answered } }).verdict(500);
+  expect(stages![0]!.outcome).toBe('broken');
+  expect(stages!.map((stage) => stage.earns)).toEqual(earns);
 });
 
 test('a program that sleeps in place of a quorum loses the stage of lost messages', async () => {

@@ -2,31 +2,36 @@
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
+import type { Quota } from '#grader/kit/stages.ts';
 import type { Random } from '#grader/sim/random.ts';
+import type { Played } from './play/findings.ts';
 import { longCutsFor } from './schedules/long-cuts.ts';
 import { type Seeded, usualSizeOf } from './schedules/seeded.ts';
 
 /** Demanding all would make a rare bug a lottery. A bar of nine in ten agreed less well with model-labelled marks. */
 const plainExecutions = { count: 24, heldMin: 18 };
 
-interface ScheduleQuota {
-  schedules: Seeded[];
-  heldMin: number;
-}
+/** With spares, for a kata whose requests seldom need an answer. */
+const plainSchedulesMax = 4 * plainExecutions.count;
+
+type ScheduleQuota = Omit<Quota, 'plays'> & { schedules: Seeded[] };
+
+/** An untouched starter keeps every rule in an execution that needs no reply or output. */
+const isIdle = ({ execution }: Played): boolean => execution.clients.reports === 0;
 
 /** `stage` is an index. The cheaper quota comes first. */
 export function quotasFor(description: Description, stage: number, random: Random): ScheduleQuota[] {
-  const plain = { schedules: plainSchedules(description, stage, random), heldMin: plainExecutions.heldMin };
+  const plain = { ...plainExecutions, schedules: plainSchedules(description, stage, random), isIdle };
   if (stagesFor(description.faults)[stage]!.id !== 'loss') return [plain];
   // A program without quorums gets through plain executions if it waits long enough before it answers.
   const longCuts = longCutsFor(description);
-  return [plain, { schedules: longCuts, heldMin: longCuts.length }];
+  return [plain, { schedules: longCuts, count: longCuts.length, heldMin: longCuts.length }];
 }
 
 /** Every other schedule has the usual size, and the rest go through all. */
 function plainSchedules(description: Description, stage: number, random: Random): Seeded[] {
   const { min, max } = description.nodes;
-  return range(plainExecutions.count).map((nth) => ({
+  return range(plainSchedulesMax).map((nth) => ({
     kind: 'seeded',
     stage,
     style: 'short',
