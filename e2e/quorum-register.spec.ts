@@ -68,7 +68,7 @@ test('a subtle bug earns all but the last share, and the instructor hears of a v
   const workbench = new Workbench(page);
   await workbench.open(`/katas/${kata}?language=typescript`, 'timed');
   const failed = await workbench.judge(mutants.find(({ name }) => name === 'lone-node-waits')!.source, 'failed');
-  await expect(failed).toContainText('Partial credit counts 5 of 6 stages.');
+  await expect(failed).toContainText('it counts 5 of 6 stages, up to “Nodes that stay down”.');
   await expect(page.getByText('10 of 12 points').first()).toBeAttached();
   await takeScreenshots(page, 'quorum-register-shares', expectAccessible);
 

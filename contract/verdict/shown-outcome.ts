@@ -31,13 +31,13 @@ export function headwayOf(result: Staged): string | null {
   return `${held} of ${stages.length} stages passed`;
 }
 
-/** Explains why more stages earn a share than pass. Null if none does. */
+/** Explains why more stages earn a share than pass. Null if none does. A verdict does not know its assignment. */
 export function sharesSentence(stages: readonly StageResult[]): string | null {
   const earning = stages.filter(earnsShare);
   if (earning.every(({ outcome }) => outcome === 'held')) return null;
   return (
-    `Partial credit counts ${earning.length} of ${stages.length} stages. A stage earns its share if the code mostly works ` +
-    'under its faults, so it can still have a counterexample. The last needs a pass.'
+    `Where partial credit applies, it counts ${earning.length} of ${stages.length} stages, up to “${earning.at(-1)!.title}”. ` +
+    'A stage earns its share if the code mostly works under its faults, even with a counterexample. The last needs a pass.'
   );
 }
 

@@ -174,7 +174,7 @@ it('a verdict with a single stage has no row of stages', () => {
 
 it('a verdict explains a stage that earns its share although it is broken', () => {
   const text = textOf(viewOf(earning(2, failedAt(1, ['order']))));
-  expect(text).toMatch(/Crashes broken.*Partial credit counts 2 of 3 stages.*can still have a counterexample/);
-  expect(textOf(viewOf(earning(1, failedAt(1, ['order']))))).not.toContain('Partial credit');
-  expect(textOf(viewOf(failedAt(1, ['order'])))).not.toContain('Partial credit');
+  expect(text).toMatch(/Crashes broken.*Where partial credit applies, it counts 2 of 3 stages, up to “.*even with a/);
+  expect(textOf(viewOf(earning(1, failedAt(1, ['order']))))).not.toContain('partial credit');
+  expect(textOf(viewOf(failedAt(1, ['order'])))).not.toContain('partial credit');
 });

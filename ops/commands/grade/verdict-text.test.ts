@@ -5,8 +5,8 @@ import { verdictText } from './verdict-text.ts';
 
 test('a failure says how many stages earn a share, if that is more than hold', () => {
   const textOf = (earned: number) => verdictText(earning(earned, failedAt(1, ['order'])), { colours: false });
-  expect(textOf(2)).toMatch(/1 of 3 stages holds.*Partial credit counts 2 of 3 stages/s);
-  expect(textOf(1)).not.toContain('Partial credit');
+  expect(textOf(2)).toMatch(/1 of 3 stages holds.*Where partial credit applies, it counts 2 of 3 stages/s);
+  expect(textOf(1)).not.toContain('partial credit');
 });
 
 const provenance = {
