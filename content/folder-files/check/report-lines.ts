@@ -37,6 +37,8 @@ export function findingLine(finding: Finding): ReportLine {
   return { mark: 'bad', text: text!, details, repeat };
 }
 
+const killedByAdvice = 'If its bug should do that, correct or remove its `killedBy`.';
+
 function mutantLine(name: string, file: string, finding: Finding): ReportLine {
   const { program, verdicts, hitsPerVerdict } = finding;
   const survived = verdicts.findLast(({ kind }) => kind === 'passed');
@@ -56,7 +58,11 @@ function mutantLine(name: string, file: string, finding: Finding): ReportLine {
   return {
     mark: weakSpot ? 'note' : 'good',
     text: `${name} ${deaths(program, killed.length, verdicts.length)}.${hits}`,
-    details: [...(weakSpot ? [warnings[weakSpot.kind]] : []), ...others.slice(-1).map(otherDeath)],
+    details: [
+      ...others.slice(-1).map(otherDeath),
+      ...(killed.length === 0 ? [killedByAdvice] : []),
+      ...(weakSpot ? [warnings[weakSpot.kind]] : []),
+    ],
     ...repeat,
   };
 }
@@ -116,7 +122,7 @@ function failureLines(name: string, { role, program, verdicts, part }: Finding, 
       `${name} ${verdict.kind === 'passed' ? 'passes' : 'earns a stage'}, although it does nothing.`,
       'Add an `eventually` rule that demands progress, such as `answered`.',
     ];
-  return [`${name} ${deaths(program, 0, verdicts.length)}.`, otherDeath(verdict)];
+  return [`${name} ${deaths(program, 0, verdicts.length)}.`, otherDeath(verdict), killedByAdvice];
 }
 
 /** The broken rule's sentence, or else what ended the program. */

@@ -94,6 +94,13 @@ test('a mutant must die by its own rule, though another may break first with som
   expect(await checked([failed('answered'), killed])).toMatch(/it breaks answered instead\.[^]*\nFit to set/);
 });
 
+test('the check doubts `killedBy` if only another rule breaks, even if some seeds pass', async () => {
+  const advice = /it breaks answered instead\..*\n.*correct or remove its `killedBy`/;
+  expect(await checked([failed('answered')])).toMatch(advice);
+  expect(await checked([failed('answered'), passed])).toMatch(advice);
+  expect(await checked([failed('answered'), killed])).not.toMatch(advice);
+});
+
 test.each([stage, { ...stage, outcome: 'broken', earns: true }])('a starter may not earn a stage: %j', async (one) => {
   const text = await checked([failed('never-too-high')], { ...failed('answered'), stages: [one] });
   expect(text).toMatch(/○ The starter earns a stage[^]*Not fit to set/);
