@@ -21,13 +21,14 @@ interface Changes {
   count?: number;
   hasQuotas?: boolean;
   ceiling?: number;
+  schedules?: number;
 }
 
 /**
  * A schedule is a number, whose hundreds are its stage. The search plays 0, 100 and 200. A stage's quota is three of
  * the next four numbers. `breaks` is an expression in `n`.
  */
-function judge(breaks: string, { count = 3, hasQuotas = true, ceiling }: Changes = {}) {
+function judge(breaks: string, { count = 3, hasQuotas = true, ceiling, schedules = 5 }: Changes = {}) {
   const forQuotas: number[] = [];
   const firsts = [0, 100, 200].slice(0, count);
   const numbers = scenario<number, boolean>({
@@ -58,7 +59,7 @@ function judge(breaks: string, { count = 3, hasQuotas = true, ceiling }: Changes
     yield* [];
   }
   const program = inProcessProgram(`export function breaks(n) { return ${breaks}; }`);
-  const session = suite.open(program, { seed: 1, schedules: 5, keep });
+  const session = suite.open(program, { seed: 1, schedules, keep });
   session.explore(Infinity);
   const result = session.conclude();
   return { result, earns: earningsIn(result), provisional: kept.map(earningsIn), forQuotas };
@@ -85,6 +86,10 @@ test('a quota stops as soon as its result is certain', () => {
 test('a stage that held earns its share without a further execution', () => {
   expect(judge('false')).toMatchObject({ earns: [true, true, true], forQuotas: [] });
   expect(judge('n > 0 && n <= 100')).toMatchObject({ earns: [true, true, false], forQuotas: [101, 102, 103] });
+});
+
+test('a pass that ends before the later stages plays no quota', () => {
+  expect(judge('false', { schedules: 1 })).toMatchObject({ earns: [true, false, false], forQuotas: [] });
 });
 
 test('an error counts as one execution that did not hold', () => {

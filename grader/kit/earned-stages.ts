@@ -66,6 +66,8 @@ export function* countEarnedStages(
   }
 
   const results = tally.stages ?? [];
+  // A pass on very few schedules leaves stages unreached, and further executions could only spoil it.
+  if (!results.some(({ outcome }) => outcome === 'broken')) return 0;
   let earned = 0;
   for (const { outcome } of results.slice(0, -1)) {
     const { quotas } = stages[earned]!;
