@@ -213,6 +213,29 @@ const electing = (timeoutMs: number): string => `export class Node {
   }
 }`;
 
+/** The same program, with one short timer that counts all its time-outs down. */
+const ticking = (source: string, tickMs: number): string =>
+  source
+    .replace(/after\(ms, then\) .*/, 'after(ms, then) { this.due = { at: this.env.now() + ms, then }; }')
+    .replace('this.wait(); }', 'this.wait(); this.tick(); }')
+    .replace(
+      'get(request)',
+      `tick() {
+      this.env.setTimer(${tickMs}, () => this.tick());
+      if (this.env.now() >= this.due.at) this.due.then();
+    }
+    $&`,
+    );
+
+test('the first request waits for an election, even if the program counts ticks', () => {
+  const description = described({ nodes: { min: 3, max: 3 }, faults: ['reordering'], settleMs: 10_000 });
+  const all = ofStyle('leaders', toy(description, ticking(electing(300), 10)), 60).toArray();
+  const firstRequests = all.flatMap(({ turns }) => turns.find(({ kind }) => kind === 'local')?.at ?? []);
+  expect(firstRequests.length).toBeGreaterThan(10);
+  expect(Math.min(...firstRequests)).toBeGreaterThan(300);
+  for (const { execution } of all) expect(execution.timeoutMs).toBeGreaterThanOrEqual(300);
+});
+
 test.each([
   { timeoutMs: 50, faults: ['reordering'] },
   { timeoutMs: 3_000, faults: ['reordering'] },

@@ -4,13 +4,15 @@ import type { Mail } from './mail.ts';
 import type { Outages } from './outages.ts';
 import type { Action, Letter, Scene, Turn } from './scene.ts';
 import type { Cluster, Decision, DownMs, Fate, Links } from './script.ts';
+import type { Timers } from './timers.ts';
 
 /** An execution, as its adversary sees it. */
 export interface Controls extends Scene {
   readonly mail: Mail;
   readonly clients: Clients;
   readonly outages: Outages;
-  /** The longest timer that the program has set so far, within `settleMs`. A fault that should outlast one goes by this. */
+  readonly timers: Timers;
+  /** The program's longest time-out so far, within `settleMs`. A fault that should outlast one goes by this. */
   readonly timeoutMs: number;
   /** Runs the task at this time, but no sooner than the next whole millisecond, so that a script can repeat it. */
   at(time: number, task: () => void): void;

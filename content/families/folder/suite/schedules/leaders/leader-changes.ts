@@ -16,6 +16,8 @@ import { Rounds } from './rounds.ts';
 
 /** Only a program that ticks quickly gets this far. */
 const eventsMax = 2_000;
+/** A program that ticks without ever electing spends these in vain. */
+const firstTicksMax = 300;
 /** A program that begins no round for so many epochs has nothing left to decide. */
 const idleEpochsMax = 3;
 /** Few executions end with the time to settle, which is dear, and lets all slow messages arrive at once. */
@@ -108,14 +110,34 @@ export class LeaderChanges implements Adversary {
     const epoch = (this.#epoch = new Epoch(this.#setting, plan));
     const restarted = last && this.#does('restart') ? this.#toRestart(last, plan) : 0;
     for (const node of this.cluster.tags) if (has(restarted, node)) controls.decide({ kind: 'crash', node, downMs: 1 });
-    // A program that sets timers as it starts may be about to elect a leader, which an open request would disguise.
-    const beginsAt = world.now + 2 + (!last && world.pending > 0 ? controls.timeoutMs : 0);
-    controls.at(beginsAt, () => {
-      if (this.#epoch !== epoch) return;
-      if (last || epoch.counts.rounds === 0 || !this.#setting.rounds.hasElections) epoch.begin();
-      this.#endIfStuck(epoch);
-      controls.at(world.now + 4 * controls.timeoutMs, () => void (this.#epoch === epoch && epoch.askUnlessElected()));
+    if (last || world.pending === 0) controls.at(world.now + 2, () => this.#begin(epoch));
+    else this.#awaitElection(epoch);
+  }
+
+  /**
+   * A program that sets timers as it starts may be about to elect a leader, which an open request would disguise. So the
+   * first epoch waits for its time-out, and for as long again whenever the program has only ticked.
+   */
+  #awaitElection(epoch: Epoch): void {
+    const controls = this.#controls;
+    const { world, timers, kata } = controls;
+    const { ticks } = timers;
+    controls.at(world.now + 2 + controls.timeoutMs, () => {
+      const isCounting = timers.ticks > ticks && !this.#setting.rounds.hasElections;
+      const mayWait = timers.ticks < firstTicksMax && world.now < kata.description.settleMs;
+      if (isCounting && mayWait) this.#awaitElection(epoch);
+      else this.#begin(epoch);
     });
+  }
+
+  #begin(epoch: Epoch): void {
+    if (this.#epoch !== epoch) return;
+    const controls = this.#controls;
+    const isElecting = this.#past.length === 0 && epoch.counts.rounds > 0 && this.#setting.rounds.hasElections;
+    if (!isElecting) epoch.begin();
+    this.#endIfStuck(epoch);
+    const asksAt = controls.world.now + 4 * controls.timeoutMs;
+    controls.at(asksAt, () => void (this.#epoch === epoch && epoch.askUnlessElected()));
   }
 
   /** A right program answers within the time to settle, so an epoch without progress for that long has no more to show. */
