@@ -91,5 +91,5 @@ test('a register that ranges over a map of its peers keeps its trace @go', async
     'peers := map[int]bool{}; for _, peer := range n.env.Peers() { peers[peer] = true }; for peer := range peers {',
   );
   const verdict = await judge.grade({ kata: 'quorum-register', language: 'go', source, seed: 1, schedules: 30 });
-  expect(verdict).toMatchObject({ kind: 'passed', traceHash: 'c01ab812fb00e93b' });
+  expect(verdict).toMatchObject({ kind: 'passed', traceHash: '38763c32376ccdcd' });
 });

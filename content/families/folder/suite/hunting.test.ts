@@ -174,6 +174,36 @@ test.each([1_000, 60_000, 200_000])('a partition outlasts a node that answers al
   expect(ofStyle('partition', kata).some(isBroken)).toBe(true);
 });
 
+test('a fixed cut outlasts a node that answers alone after 600 quick retries', () => {
+  const source = echoing
+    .replace('this.ask(request); }', 'this.ask(request); this.env.setTimer(30_000, () => this.giveUp(request)); }')
+    .replace('(100, () => this.ask', '(50, () => this.ask')
+    .replace('receive(', 'giveUp(request) { if (this.open.has(request)) this.env.tell(request); } $&');
+  const always: Suite['always'] = { fine: ({ outputs }) => outputs.length > 0 && 'It gave up.' };
+  const kata = toy(described({ faults: ['partitions'] }), source, { request: lenient.request, always });
+  expect(ofStyle('isolation', kata, 30).some(isBroken)).toBe(true);
+});
+
+test('no adversary lets a backlog of heartbeats grow until it fills the memory', () => {
+  const source = `export class Node {
+    unheard = new Map();
+    sent = 0;
+    constructor(env) { this.env = env; this.beat(); }
+    beat() {
+      for (const to of this.env.peers) this.unheard.set(++this.sent, to);
+      for (const [nth, to] of this.unheard) this.env.send(to, nth);
+      this.env.setTimer(25, () => this.beat());
+    }
+    get() {}
+    put() {}
+    receive(from, nth) { if (nth > 0) this.env.send(from, -nth); else this.unheard.delete(-nth); }
+  }`;
+  const { played } = toy(described({ nodes: { min: 3, max: 3 }, faults: ['loss'], settleMs: 10_000 }), source);
+  const sent = range(40).map((index) => played(index).execution.mail.letters.length);
+  expect(Math.max(...sent)).toBeGreaterThan(10_000);
+  expect(Math.max(...sent)).toBeLessThan(30_000);
+});
+
 test('a partition goes on although every request is answered at once', () => {
   const source = `export class Node {
     constructor(env) { this.env = env; this.heardAt = 0; this.beat(); }

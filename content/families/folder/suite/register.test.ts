@@ -36,7 +36,7 @@ test('a seed gives one trace and one cost, in a warm isolate and in a fresh one 
   for (const verdict of verdicts)
     expect(verdict).toMatchObject({
       kind: 'passed',
-      traceHash: '8c27322f5cc06efc',
+      traceHash: 'f1f13dfc7af373bc',
       cost: { messagesPerOperation: 8, nodes: 3 },
     });
 });

@@ -2,8 +2,9 @@
  * The adversary of a long cut, with requests on both sides. It finds programs that answer without a quorum once they have
  * waited, that give up, or that back off without limit.
  *
- * An `isolation` cuts one node off throughout, and gives each request the kata's time to settle. A `partition` may take
- * any shape, and waits until the program has done a certain amount of work, however long that takes.
+ * An `isolation` cuts one node off throughout, and gives each request the kata's time to settle, or in one of them as
+ * long as the limits allow. A `partition` may take any shape, and waits until the program has done a certain amount of
+ * work, however long that takes.
  */
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
@@ -15,19 +16,23 @@ import { drawLinks, type Mix } from './mix.ts';
 import { type Seeded, usualSizeOf } from './seeded.ts';
 import { Workload } from './workload.ts';
 
+/** An isolation's seed chooses the node and the side of the first request. The one after these is the longest. */
 const isolations = 6;
 /** A script's times end at 1,000 s. Time in which a program does nothing costs nothing. */
 const cutMsMax = 900_000;
-/** In one wait. Only a program that ticks quickly gets this far. */
-const eventsMax = 3_000;
+/** Events, and messages, in one wait. A message into the cut causes no event, and a backlog may grow with each retry. */
+const workMax = 3_000;
 
 /** The isolations that every verdict has, if the kata can lose messages. */
-export function longCutsFor(description: Description): Seeded[] {
+export function isolationsFor(description: Description): Seeded[] {
   const stage = stagesFor(description.faults).findIndex(({ id }) => id === 'loss');
   const size = usualSizeOf(description);
   if (stage < 0 || size < 2) return [];
-  return range(isolations).map((seed) => ({ kind: 'seeded', stage, style: 'isolation', size, seed }));
+  return range(isolations + 1).map((seed) => ({ kind: 'seeded', stage, style: 'isolation', size, seed }));
 }
+
+/** Those that a stage's share depends on. What only the longest finds is too subtle for that. */
+export const longCutsFor = (description: Description): Seeded[] => isolationsFor(description).slice(0, isolations);
 
 /** A wait ends at a time, at so many messages, or once `isOver` says so. */
 interface Wait {
@@ -69,7 +74,7 @@ export class LongCut implements Adversary {
     const wait = this.#wait;
     if (!wait) return;
     wait.messages -= sent.length;
-    const isSpent = wait.messages <= 0 || event >= this.#waitsSince + eventsMax || this.#controls.clients.isHalfFull;
+    const isSpent = wait.messages <= 0 || event >= this.#waitsSince + workMax || this.#controls.clients.isHalfFull;
     if (!isSpent && !wait.isOver()) return;
     this.#wait = undefined;
     this.#controls.at(0, () => this.#next());
@@ -88,8 +93,8 @@ export class LongCut implements Adversary {
     const node = seed % tags.length;
     const links = { from: [node], to: tags.toSpliced(node, 1), isMutual: true };
     const heal = this.#controls.cutUntilHealed(links);
-    const ms = this.#controls.kata.description.settleMs;
-    for (const nth of range(4)) yield { ms, messages: Infinity, isOver: this.#ask(nth, links, seed % 2) };
+    const ms = seed === isolations ? cutMsMax / 4 : this.#controls.kata.description.settleMs;
+    for (const nth of range(4)) yield { ms, messages: workMax, isOver: this.#ask(nth, links, seed % 2) };
     heal();
   }
 
@@ -100,11 +105,11 @@ export class LongCut implements Adversary {
     const side = random.below(2);
     const count = random.between(1, 4);
     const messages = random.pick([30, 30, 100, 400]);
-    const settling = { ms: controls.kata.description.settleMs, messages: Infinity };
+    const settling = { ms: controls.kata.description.settleMs, messages: workMax };
     if (random.chance(0.3)) yield { ...settling, isOver: this.#ask(0, links, random.below(2)) };
     // It may begin while the first request is half done.
     let isAnswered = this.#ask(0, links, side);
-    yield { ms: random.pick([0, 0.5, 1.5, 2.5, 2.5]) * usualDelayMs, messages: Infinity, isOver: () => false };
+    yield { ms: random.pick([0, 0.5, 1.5, 2.5, 2.5]) * usualDelayMs, messages: workMax, isOver: () => false };
     const heal = controls.cutUntilHealed(links);
     for (let nth = 1; nth <= count; nth++) {
       // The last wait goes on after a reply, for the sake of programs that are busy without requests.

@@ -14,8 +14,8 @@ import { type Does, drawHabits } from './habits.ts';
 import { Network } from './network.ts';
 import { Rounds } from './rounds.ts';
 
-/** Only a program that ticks quickly gets this far. */
-const eventsMax = 2_000;
+/** Only a program that ticks quickly gets this far, or one whose backlog grows with each retry. */
+const max = { events: 2_000, messages: 10_000 };
 /** A program that ticks without ever electing spends these in vain. */
 const firstTicksMax = 300;
 /** A program that begins no round for so many epochs has nothing left to decide. */
@@ -73,7 +73,9 @@ export class LeaderChanges implements Adversary {
   }
 
   after(turn: Turn, seen: readonly Entry[]): void {
-    if (turn.event > eventsMax || this.#controls.clients.isHalfFull) return this.#controls.abandon();
+    const { mail, clients } = this.#controls;
+    if (turn.event > max.events || mail.letters.length > max.messages || clients.isHalfFull)
+      return this.#controls.abandon();
     const { rounds } = this.#setting;
     const round = rounds.note(turn);
     const hasReplied = seen.some(({ witnessed }) => witnessed.kind === this.#result);
