@@ -36,10 +36,12 @@ describe.each(
       const calm = mail.letters.filter(({ sentAt }) => sentAt > calmFrom);
       // Leader changes may end while messages are still held.
       const isSlow = calm.some(({ arrivals: [at], sentAt, fate }) => fate !== 'slow' && !(at! <= sentAt + 10));
+      const losesOwn = mail.letters.some(({ flight: { from, to }, fate }) => from === to && fate === 'lost');
       const gone = cluster.tags.filter((node) => outages.isGone(node)).length;
       return [
         isOvertaken && !faults.includes('reordering') && 'a message is overtaken',
         isSlow && 'a message is slow after the last fault',
+        losesOwn && !faults.includes('loss') && 'a partition parts a node from itself',
         gone >= cluster.ids.length / 2 && 'no majority survives',
       ].filter(Boolean);
     });
