@@ -199,7 +199,8 @@ async function compareSearches(): Promise<void> {
   const inputs = (flags.kata ?? Object.keys(searchFolders))
     .flatMap((name) => searchInputs(searchFolder(name)))
     .filter(({ group, file }) => pattern.test(file) || pattern.test(group));
-  if (inputs.length === 0) refuse(`No program in JavaScript or TypeScript matches "${flags.programs}".`);
+  if (inputs.length === 0)
+    refuse(`Found no program in JavaScript or TypeScript${flags.programs ? ` that matches "${flags.programs}"` : ''}.`);
   const seeds = seedRange(flags.seeds ?? '10');
   const earlier = flags.against === undefined ? undefined : await checkOutOrExit(flags.against);
   const found = await measureSearch(inputs, { measures, seeds, hasSlowTimers, earlier, log: say });
