@@ -9,7 +9,7 @@ import suiteOf from '../index.ts';
 import { answered } from '../kit/checks.ts';
 import kit from '../kit/index.ts';
 import { say } from '../kit/say.ts';
-import { described, echoing, lenient } from '../testing/toy.ts';
+import { described, echoing, lenient, toy } from '../testing/toy.ts';
 
 const description = described({ nodes: { min: 3, max: 3 }, faults: ['reordering', 'loss', 'partitions'] });
 
@@ -75,4 +75,26 @@ test('a cut shrinks to about as long as the failure needs', async () => {
   const lengths = schedule.flatMap(({ kind, ms }) => (kind === 'cut' ? [ms as number] : []));
   expect(Math.max(...lengths)).toBeGreaterThanOrEqual(3_800);
   expect(Math.max(...lengths)).toBeLessThan(5_200);
+});
+
+test.each([
+  ['loss', false],
+  ['partitions', true],
+])('with only %s, a shrunk execution keeps a node’s needless message to itself: %s', (fault, keepsOwn) => {
+  const source = `export class Node {
+    heard = new Set();
+    constructor(env) { this.env = env; }
+    get(request) {
+      for (const to of [this.env.id, ...this.env.peers]) this.env.send(to, request);
+      this.env.setTimer(50, () => this.heard.has(-request) || this.env.tell(0));
+    }
+    put(request) { this.get(request); }
+    receive(from, request) { if (request > 0 && from !== this.env.id) this.env.send(from, -request); this.heard.add(request); }
+  }`;
+  const always: Suite['always'] = { fine: ({ outputs }) => outputs.length > 0 && 'It heard no answer.' };
+  const description = described({ nodes: { min: 2, max: 2 }, faults: [fault] });
+  const verdict = toy(description, source, { request: lenient.request, always }).verdict(50);
+  if (verdict.kind !== 'explored') throw new Error('The program has crashed.');
+  const { events } = verdict.violations[0]!.counterexample.trace;
+  expect(events.some(({ kind, message, node }) => kind === 'receive' && message?.from === node)).toBe(keepsOwn);
 });

@@ -31,9 +31,7 @@ export class Network {
   fateOf(letter: Letter): Fate {
     const { random, faults } = this.#mix;
     const round = this.#rounds.around(letter.flight);
-    // No partition parts a node from itself.
-    const mustPass = letter.flight.from === letter.flight.to && !this.mayDelay && !faults.has('loss');
-    if (mustPass || this.#passes(letter, round)) {
+    if (this.#passes(letter, round)) {
       const delayMs = random.between(1, 2);
       this.stayBusy(delayMs);
       return delayMs;
