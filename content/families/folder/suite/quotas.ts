@@ -24,7 +24,8 @@ export function quotasFor(description: Description, stage: number, random: Rando
   const plain = { ...plainExecutions, schedules: plainSchedules(description, stage, random), isIdle };
   if (stagesFor(description.faults)[stage]!.id !== 'loss') return [plain];
   // A program without quorums gets through plain executions if it waits long enough before it answers.
-  const longCuts = longCutsFor(description);
+  // What only the longest cut finds is too subtle to cost this stage.
+  const longCuts = longCutsFor(description).slice(0, -1);
   return [plain, { schedules: longCuts, count: longCuts.length, heldMin: longCuts.length }];
 }
 

@@ -23,16 +23,13 @@ const cutMsMax = 900_000;
 /** Events, and messages, in one wait. A message into the cut causes no event, and a backlog may grow with each retry. */
 const workMax = 3_000;
 
-/** The isolations that every verdict has, if the kata can lose messages. */
-export function isolationsFor(description: Description): Seeded[] {
+/** The isolations that every verdict has, if the kata can lose messages. The longest comes last. */
+export function longCutsFor(description: Description): Seeded[] {
   const stage = stagesFor(description.faults).findIndex(({ id }) => id === 'loss');
   const size = usualSizeOf(description);
   if (stage < 0 || size < 2) return [];
   return range(isolations + 1).map((seed) => ({ kind: 'seeded', stage, style: 'isolation', size, seed }));
 }
-
-/** Those that a stage's share depends on. What only the longest finds is too subtle for that. */
-export const longCutsFor = (description: Description): Seeded[] => isolationsFor(description).slice(0, isolations);
 
 /** A wait ends at a time, at so many messages, or once `isOver` says so. */
 interface Wait {
