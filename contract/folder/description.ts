@@ -3,6 +3,8 @@
  * author is not trusted, so every text has a limit, and every name that reaches generated code has a pattern.
  */
 import { z } from 'zod';
+import { budgetScopes, costNames } from '../verdict/budget.ts';
+import { costStepMs, nodesMax, sceneLimits, scenesMax } from './limits.ts';
 import { faultNames } from './stages.ts';
 import { findValueType } from './value-type.ts';
 
@@ -65,9 +67,54 @@ const call = z.strictObject({
   arguments: table(nameExcept(takenByEvents), valueType, 0, 4).default({}),
 });
 
-const size = z.int().min(1).max(7);
+const size = z.int().min(1).max(nodesMax.drawn);
 
-export const descriptionSchema = z.strictObject({
+const group = z.strictObject({
+  size,
+  /** Default: the kata's. With `all`, its nodes never crash, not even to restart. */
+  survivors: z.enum(['majority', 'any', 'all']).optional(),
+  /** Whether clients send requests to its nodes. */
+  requests: z.boolean().default(true),
+});
+
+const scene = z.strictObject({
+  /** What happens in it, for learners. */
+  title: line(200),
+  /** Default: the size on which Run plays. */
+  nodes: z.int().min(1).max(nodesMax.inScene).optional(),
+  /** How long each message takes. */
+  delayMs: z.int().min(1).max(sceneLimits.delayMs).optional(),
+  /** Whether the search also takes its requests, on the kata's own sizes and with the judge's faults. */
+  workload: z.boolean().optional(),
+});
+
+const budget = z.strictObject({
+  scene: id,
+  cost: z.enum(costNames),
+  per: z.enum(budgetScopes).default('cluster'),
+  max: z.number().min(0).max(1e12),
+  /** Earlier costs and requests do not count. */
+  fromMs: z
+    .int()
+    .min(0)
+    .max(sceneLimits.durationMs)
+    .multipleOf(costStepMs, `must be a multiple of ${costStepMs}`)
+    .default(0),
+});
+
+const rule = z.strictObject({
+  title: line(100),
+  /** What happened if the rule broke. */
+  headline: line(80).optional(),
+  explanation: line(500),
+  /** Makes the rule a stage of its own, with this title. */
+  goal: line(40).optional(),
+  /** The judge checks such a rule itself, so the suite leaves it out. */
+  budget: budget.optional(),
+});
+
+/** Each field by itself. */
+export const fieldsSchema = z.strictObject({
   /** Tells an editor where to find this schema. */
   $schema: line(200).optional(),
   format: z.literal(folderFormat, `must be ${folderFormat}, the only format that this version reads`),
@@ -85,9 +132,14 @@ export const descriptionSchema = z.strictObject({
   /** The slug of a kata of ours that this one continues. */
   sequelOf: id.optional(),
 
-  nodes: z.strictObject({ min: size, max: size }).refine(({ min, max }) => min <= max, 'min must not exceed max'),
+  /** A kata has either this or `groups`. */
+  nodes: z
+    .strictObject({ min: size, max: size })
+    .refine(({ min, max }) => min <= max, 'min must not exceed max')
+    .optional(),
+  groups: table(nameExcept([]), group, 1, 8).optional(),
   /** What clients ask of a node. An operation with a `reply` gets a request's id as its first parameter. */
-  operations: table(nameExcept(takenByNodes), call.extend({ reply: valueType.optional() }), 1, 8),
+  operations: table(nameExcept(takenByNodes), call.extend({ reply: valueType.optional() }), 0, 8).default({}),
   /** What a node hands to its application, as methods of its environment. */
   outputs: table(nameExcept(takenByEnvironments), call, 0, 8).default({}),
   faults: z.array(z.enum(faultNames)).max(faultNames.length),
@@ -95,13 +147,56 @@ export const descriptionSchema = z.strictObject({
   survivors: z.enum(['majority', 'any']).default('majority'),
   /** How long after the last fault and request the `eventually` rules must hold. */
   settleMs: z.int().min(100).max(10_000).default(3_000),
-  /** By id, worst first. `headline` says what happened if the rule broke. */
+  /** The executions that the suite writes out, by id. */
+  scenes: table(id, scene, 0, scenesMax).optional(),
+  /** By id, worst first. */
   rules: table(
     id.refine((rule) => !['crash', 'sample', 'not-started'].includes(rule), 'is taken: choose another id'),
-    z.strictObject({ title: line(100), headline: line(80).optional(), explanation: line(500) }),
+    rule,
     1,
     20,
   ),
 });
 
-export type Description = z.infer<typeof descriptionSchema>;
+type Fields = z.infer<typeof fieldsSchema>;
+
+/** With `groups`, `nodes` has their total as both ends. */
+export type Description = Fields & { nodes: { min: number; max: number } };
+export type Budget = z.infer<typeof budget>;
+
+export const descriptionSchema = fieldsSchema.transform((fields, context): Description => {
+  for (const [path, message] of conflictsIn(fields))
+    context.addIssue({ code: 'custom', path: path.split('.'), message });
+  const total = nodesInGroups(fields);
+  return { ...fields, nodes: fields.nodes ?? { min: total, max: total } };
+});
+
+const nodesInGroups = ({ groups = {} }: Fields): number =>
+  Object.values(groups).reduce((sum, one) => sum + one.size, 0);
+
+/** Fields that are fine by themselves, but not together. */
+function* conflictsIn(fields: Fields): Generator<[path: string, message: string]> {
+  const { nodes, groups, operations, outputs, faults, scenes = {}, rules } = fields;
+  const hasOperations = Object.keys(operations).length > 0;
+  if (!hasOperations && Object.keys(outputs).length === 0)
+    yield ['operations', 'is missing or empty. Add an operation or an output, so that the judge can see something'];
+  if (!nodes && !groups) yield ['nodes', 'is missing. Add it, as an object in { }'];
+  if (groups) {
+    const total = nodesInGroups(fields);
+    if (nodes) yield ['nodes', 'must be left out, because the groups give the cluster’s size'];
+    if (total > nodesMax.inGroups) yield ['groups', `have ${total} nodes. Keep at most ${nodesMax.inGroups}`];
+    if (hasOperations && !Object.values(groups).some(({ requests }) => requests))
+      yield ['groups', 'must include one that gets requests'];
+    if ('groups' in outputs) yield ['outputs.groups', 'is taken in a kata with groups: choose another name'];
+    for (const [name, one] of Object.entries(scenes))
+      if (one.nodes !== undefined) yield [`scenes.${name}.nodes`, 'must be left out, because the groups give the size'];
+  }
+  for (const [name, { budget }] of Object.entries(rules)) {
+    if (budget && !Object.hasOwn(scenes, budget.scene))
+      yield [`rules.${name}.budget.scene`, 'must be the id of one of the `scenes`'];
+    if (budget?.cost === 'bytesStored' && !faults.includes('restarts'))
+      yield [`rules.${name}.budget.cost`, 'measures the disk, which nodes have only if `faults` has "restarts"'];
+  }
+  if (Object.values(rules).every(({ goal }) => goal !== undefined))
+    yield ['rules', 'must include one that is no goal, or a program that does nothing would earn every fault’s stage'];
+}

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { traceSchema } from './trace.ts';
 import {
+  budgetsSchema,
   counterexampleSchema,
   crashedSchema,
   exhaustedSchema,
@@ -51,6 +52,8 @@ export const runReportSchema = z.discriminatedUnion('kind', [
     /** A sentence for each part of the answer that breaks the contract. Empty for a well-formed answer. */
     complaints: z.array(z.string()),
     remarks: z.array(remarkSchema).optional(),
+    /** A folder kata's run also plays its scenes, once the visible scenario has kept every rule. */
+    budgets: budgetsSchema,
     stages: stagesSchema,
   }),
   crashedSchema.extend({ ...common, stages: stagesSchema, unfinished: unfinishedSchema }),

@@ -6,11 +6,17 @@
  */
 export const notStartedId = 'not-started';
 
+/** A goal's stage has its rule's id after this. No other stage's id begins so. */
+export const goalPrefix = 'goal-';
+
+/** A goal needs all stages that are none, but no other goal. */
+export const isGoal = (stage: string): boolean => stage.startsWith(goalPrefix);
+
 /** Whether nothing is wrong but stages that are not started. Such a result is no pass, but no error either. */
 export const isUnfinished = (result: { kind: string; unfinished?: true | undefined }): boolean =>
   result.unfinished === true;
 
-/** A stage that does not say so earns its share if it held. The stages before it must earn theirs too. */
+/** A stage that does not say so earns its share if it held. The stages before it must earn theirs too, except goals. */
 export const earnsShare = ({ outcome, earns }: { outcome: string; earns?: boolean | undefined }): boolean =>
   earns ?? outcome === 'held';
 

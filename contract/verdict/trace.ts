@@ -106,6 +106,12 @@ export const traceSchema = z.object({
   ids: z.array(z.number().int()).optional(),
   /** Names of lanes that are not nodes, by index: `Request A`, `Store`. */
   lanes: z.array(z.string()).optional(),
+  /** A folder kata's groups of nodes. Each lists the indices of its lanes, which are adjacent. */
+  groups: z.array(z.object({ name: z.string(), nodes: z.array(z.number().int().nonnegative()) })).optional(),
+  /** By lane, if any clock is wrong: what it shows when its node starts, and how fast it runs, where 1 is right. */
+  clocks: z.array(z.object({ offsetMs: z.number(), rate: z.number() })).optional(),
+  /** The title of the author's scene that this execution played as it was written. */
+  scene: z.string().optional(),
   /** Set if the judge saw only what clients see, as in a folder kata. Each `ledger` then holds `EventNotes`. */
   clients: z.literal(true).optional(),
   /** In order. A counterexample leaves out timers that fired and changed nothing. */

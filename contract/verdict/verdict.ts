@@ -3,6 +3,7 @@
  * exports and other tools rely on it.
  */
 import { z } from 'zod';
+import { budgetReportSchema, budgetUseSchema } from './budget.ts';
 import { notStartedId } from './stages.ts';
 import { traceSchema } from './trace.ts';
 
@@ -70,6 +71,8 @@ export const violationSchema = z.object({
   /** Set on the one violation that a failed verdict opens with. Read it with `leadOf`. */
   lead: z.literal(true).optional(),
   cause: causeSchema.optional(),
+  /** Set if the rule is a budget. The counterexample still replays, but its trace only marks the scene's end. */
+  budget: budgetReportSchema.optional(),
   counterexample: counterexampleSchema,
 });
 export type Violation = z.infer<typeof violationSchema>;
@@ -241,6 +244,9 @@ export const internalErrorSchema = z.object({
 const costSchema = z.object({ messagesPerOperation: z.number().nonnegative(), nodes: z.number().int().positive() });
 export type Cost = z.infer<typeof costSchema>;
 
+/** All of a folder kata's budgets, in the order of its rules. Absent if it has none. */
+export const budgetsSchema = z.array(budgetUseSchema).optional();
+
 export const verdictSchema = z.discriminatedUnion('kind', [
   z.object({
     ...provenance,
@@ -249,6 +255,7 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     bonusViolations: z.array(violationSchema),
     sample: traceSchema,
     cost: costSchema.optional(),
+    budgets: budgetsSchema,
     rules,
     stages: stagesSchema,
   }),

@@ -83,6 +83,14 @@ export interface Network {
   spikeMs: number;
 }
 
+/** A node's clock, which its timers follow too. */
+export interface Clock {
+  /** What it shows each time that the node starts, in whole milliseconds. */
+  offsetMs: number;
+  /** How many of its milliseconds pass in one of the world's. */
+  rate: number;
+}
+
 export interface WorldSchedule<D> {
   /** The nodes' ids, distinct integers ≥ 0, by index. */
   ids: readonly number[];
@@ -90,6 +98,10 @@ export interface WorldSchedule<D> {
   disks: readonly (D | null)[];
   /** When each node first starts, by index. Default: at 0. */
   startsAt?: readonly number[];
+  /** The ids of each group's nodes, by its name. Environments have `groups` only if this is set. */
+  groups?: Readonly<Record<string, readonly number[]>> | undefined;
+  /** By index. Default: every clock is right. */
+  clocks?: readonly Clock[] | undefined;
   /** Seeds the nodes' `random()` and the messages' fates. */
   seed: number;
   /** How many of the first `random()` values are the same on all nodes, so that they tie and must diverge later. */

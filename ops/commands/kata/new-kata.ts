@@ -4,7 +4,7 @@ import { basename, join, resolve } from 'node:path';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { templateIn } from '#content/folder-files/template.ts';
-import { descriptionSchema } from '#contract/folder/description.ts';
+import { fieldsSchema } from '#contract/folder/description.ts';
 import { root } from '#ops/build/root.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { whyUnreadable } from '../grade/read-source.ts';
@@ -41,7 +41,7 @@ function slugOf(name: string): string {
       .replace(/^[^a-z]+/, '')
       .match(/[a-z\d]+/g)
       ?.join('-') ?? '';
-  if (descriptionSchema.shape.slug.safeParse(slug).success) return slug;
+  if (fieldsSchema.shape.slug.safeParse(slug).success) return slug;
   throw new UsageError(
     `Cannot make a slug of ${JSON.stringify(name)}. Name the folder like unique-ids, in at most 40 characters.`,
   );

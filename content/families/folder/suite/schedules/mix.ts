@@ -84,6 +84,7 @@ const chanceOf: Record<FaultName, number> = {
   duplicates: 0.6,
   loss: 0.6,
   partitions: 0.3,
+  clocks: 0.5,
   pauses: 0.4,
   crashes: 0.2,
   restarts: 0.5,
