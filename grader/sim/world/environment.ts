@@ -9,6 +9,7 @@ import type { ProgramRealm } from '#contract/judge/judge-session.ts';
 import { described } from '../described.ts';
 import type { Inspector } from '../inspector.ts';
 import { Misuse } from '../misuse.ts';
+import { timeShown } from './clock.ts';
 import { draw } from './draw.ts';
 import { droppedMember } from './dropped.ts';
 import type { Guard } from './guard.ts';
@@ -33,25 +34,34 @@ export interface Host<M, D> {
 }
 
 /**
- * Makes the environments for one place in a cluster. Their functions are shared, and their id and peers come from the
- * schedule.
+ * Makes the environments for one place in a cluster. Their functions are shared, and their id, peers and groups come
+ * from the schedule.
  */
-export type EnvironmentMaker = (ids: readonly number[]) => object;
+export type EnvironmentMaker = (cluster: Cluster) => object;
+
+type Cluster = Pick<WorldSchedule<unknown>, 'ids' | 'groups'>;
 
 /** Creates and freezes a slot's functions once, in the host's current realm. */
 export function environmentsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): EnvironmentMaker {
   const calls = callsOf(host, slot);
-  /** Cached by cluster size, for the usual case in which ids equal indexes. */
+  /** Cached by cluster size, for the usual case in which ids equal indexes and there are no groups. */
   const usual: (object | undefined)[] = [];
-  return (ids) => {
-    if (ids.some((id, index) => id !== index)) return made(host.realm, calls, ids, slot.index);
-    return (usual[ids.length] ??= made(host.realm, calls, ids, slot.index));
+  return (cluster) => {
+    const { ids, groups } = cluster;
+    if (groups || ids.some((id, index) => id !== index)) return made(host.realm, calls, cluster, slot.index);
+    return (usual[ids.length] ??= made(host.realm, calls, cluster, slot.index));
   };
 }
 
-function made({ handOver }: ProgramRealm, calls: object, ids: readonly number[], index: number): object {
+function made({ handOver }: ProgramRealm, calls: object, { ids, groups }: Cluster, index: number): object {
   const place = handOver({ id: ids[index], peers: ids.filter((_, other) => other !== index) });
   Object.freeze(place.peers);
+  if (groups) {
+    // Handing over need not copy, and the schedule's own lists must stay out of the program's reach.
+    const own = handOver(Object.fromEntries(Object.entries(groups).map(([name, members]) => [name, [...members]])));
+    for (const members of Object.values(own)) Object.freeze(members);
+    Object.assign(place, { groups: Object.freeze(own) });
+  }
   return Object.freeze(Object.assign(place, calls));
 }
 
@@ -121,7 +131,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
   const now = (): number => {
     guard.enter(index, 'now');
     guard.inside = false;
-    return host.now - slot.startedAt;
+    return timeShown(slot, host.now);
   };
   const stored = (): D | null => (slot.disk === null ? null : protocol.copyDisk(slot.disk));
   const load = (): D | null => {

@@ -5,6 +5,7 @@
 import type { ProgramRealm } from '#contract/judge/judge-session.ts';
 import type { Inspector } from '../inspector.ts';
 import type { Census } from './census.ts';
+import { dueAt } from './clock.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
 import { Guard } from './guard.ts';
@@ -88,8 +89,8 @@ export abstract class NodeHost<M, D> implements Host<M, D> {
       clearedIn: -1,
       live: true,
     };
-    this.queue.push(this.now + milliseconds, timer);
-    this.protocol.referee?.noteTimer(milliseconds);
+    this.queue.push(dueAt(slot, this.now, milliseconds), timer);
+    this.protocol.referee?.noteTimer(slot.clock === null ? milliseconds : milliseconds / slot.clock.rate);
     return slot.timers.push(timer);
   }
 

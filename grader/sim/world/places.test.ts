@@ -17,6 +17,7 @@ const network = { delayMinMs: 1, delayMaxMs: 1, loss: 0, duplication: 0, spike: 
 interface Environment {
   id: number;
   peers: readonly number[];
+  groups?: Record<string, readonly number[]>;
   random(): number;
   now(): number;
   setTimer(milliseconds: number, callback: () => void): number;
@@ -43,7 +44,9 @@ test('every part of an environment is frozen', () => {
     if (!Object.isFrozen(value)) unfrozen.push(path);
     for (const key of Reflect.ownKeys(value)) look(`${path}.${String(key)}`, Reflect.get(value, key));
   };
-  inOneWorld([{}, { ids: [5, 3, 8] }], (environment) => look(`environment of ${environment.id}`, environment));
+  inOneWorld([{}, { ids: [5, 3, 8] }, { groups: { left: [0], right: [1] } }], (environment) =>
+    look(`environment of ${environment.id}`, environment),
+  );
   expect(unfrozen).toEqual([]);
 });
 
@@ -61,4 +64,46 @@ test('an environment’s id, peers, draws, clock, timers and disk follow the cur
   expect(new Set(seen.slice(0, 7).map((line) => (line as unknown[])[2])).size).toBe(5);
   expect(seen.every((line) => (line as unknown[])[3] === 0 && (line as unknown[])[4] === null)).toBe(true);
   expect(seen.every((line) => (line as unknown[])[5] === 1)).toBe(true);
+});
+
+test('an environment has the groups of the current schedule, and leaves the schedule’s own lists alone', () => {
+  const seen: unknown[] = [];
+  const groups = { view: [1], servers: [0] };
+  inOneWorld([{}, { groups }, { groups: { all: [1, 0] } }, {}], (environment) => {
+    if (environment.id === 0) seen.push('groups' in environment && JSON.stringify(environment.groups));
+  });
+  expect(seen).toEqual([false, '{"view":[1],"servers":[0]}', '{"all":[1,0]}', false]);
+  expect(Object.isFrozen(groups.view)).toBe(false);
+});
+
+test('a wrong clock shows its offset at each start and runs at its rate, for one schedule only', () => {
+  const seen: number[][] = [];
+  const faults = (['crash', 'restart'] as const).map((kind) => ({ kind, at: 20, node: 0 }));
+  // The schedule ends at 50 ms, so only a fast clock reaches 60.
+  inOneWorld([{ ids: [0], clocks: [{ offsetMs: 7_000, rate: 2 }], faults }, { ids: [0] }], ({ now, setTimer }) => {
+    const life = [now()];
+    seen.push(life);
+    for (const milliseconds of [30, 60]) setTimer(milliseconds, () => life.push(now()));
+  });
+  expect(seen).toEqual([
+    [7_000, 7_030],
+    [7_000, 7_030, 7_060],
+    [0, 30],
+  ]);
+});
+
+test('no timer fires before its node’s wrong clock has advanced by its delay', () => {
+  const lateMs: number[] = [];
+  const clocks = [0, 1, 977, 3_599_999].flatMap((offsetMs) => [0.9, 1.037, 1.1].map((rate) => ({ offsetMs, rate })));
+  const schedule = { ids: clocks.map((_, id) => id), clocks, endAt: 20_000 };
+  inOneWorld([schedule], function wait(environment) {
+    const { now, random, setTimer } = environment;
+    const [set, milliseconds] = [now(), random() < 0.1 ? 1e-13 : random() * 100];
+    setTimer(milliseconds, () => {
+      lateMs.push(now() - set - milliseconds, now() - (set + milliseconds));
+      wait(environment);
+    });
+  });
+  expect(lateMs.length).toBeGreaterThan(5_000);
+  expect(lateMs.filter((late) => late < 0 || late > 1e-6)).toEqual([]);
 });

@@ -22,7 +22,7 @@ export class Places<M, D> {
     const { slot, environment } = place;
     const { schedule } = this.#host;
     renewed(slot, schedule, scripted);
-    if (!scripted) slot.environment = environment(schedule.ids);
+    if (!scripted) slot.environment = environment(schedule);
     return slot;
   }
 }

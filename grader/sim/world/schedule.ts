@@ -28,7 +28,7 @@ export interface Referee<M, D> {
   calls: Readonly<Record<string, (given: unknown[]) => void>>;
   /** The running node is about to send or save. It may be crashed first, with `World.cutShort`. */
   before(action: 'send' | 'save'): void;
-  /** The running node has set a timer, which the world keeps on record for the rest of that life. */
+  /** The running node has set a timer that takes this long in true time. It stays on record for the rest of that life. */
   noteTimer(milliseconds: number): void;
   /** Replaces the network: the message arrives only through `World.arrive`. */
   carry(flight: Flight<M, D>): void;
@@ -53,7 +53,7 @@ export interface Environment<M, D> {
   clearTimer(timer: number): void;
   /** In [0, 1). */
   random(): number;
-  /** Virtual milliseconds since the node started. */
+  /** Virtual milliseconds since the node started, unless its `Clock` is wrong. */
   now(): number;
   readonly disk: { load(): D | null; save(state: D): void };
 }

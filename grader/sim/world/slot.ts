@@ -1,6 +1,6 @@
 /** A node's place in the world, and what can fall due in it. */
 import type { WorldFault } from './faults.ts';
-import type { Call, Flight, Instance, WorldSchedule } from './schedule.ts';
+import type { Call, Clock, Flight, Instance, WorldSchedule } from './schedule.ts';
 
 /** A timer is live until it is cleared or fires. A timer from an earlier life of its node is dead, too. */
 export interface Timer {
@@ -48,6 +48,8 @@ export interface Slot<M, D> {
   /** Every crash raises it, which identifies the timers of an earlier life. */
   life: number;
   startedAt: number;
+  /** Null if it is right. */
+  clock: Clock | null;
   draws: number;
   instance: Instance<M> | null;
   disk: D | null;
@@ -68,6 +70,7 @@ export function slotAt<M, D>(index: number): Slot<M, D> {
     scripted: false,
     life: 0,
     startedAt: 0,
+    clock: null,
     draws: 0,
     instance: null,
     disk: null,
@@ -78,13 +81,14 @@ export function slotAt<M, D>(index: number): Slot<M, D> {
 }
 
 /** Resets a slot for the beginning of a schedule. */
-export function renewed<M, D>(slot: Slot<M, D>, { ids, disks }: WorldSchedule<D>, scripted: boolean): void {
+export function renewed<M, D>(slot: Slot<M, D>, { ids, disks, clocks }: WorldSchedule<D>, scripted: boolean): void {
   slot.id = ids[slot.index] as number;
   slot.up = scripted;
   slot.paused = false;
   slot.scripted = scripted;
   slot.life = 0;
   slot.startedAt = 0;
+  slot.clock = clocks?.[slot.index] ?? null;
   slot.draws = 0;
   slot.instance = null;
   slot.disk = disks[slot.index] ?? null;

@@ -1,4 +1,5 @@
 /** A world that follows its schedule until the observer stops it. From then on, its caller picks each event. */
+import { dueAt } from './clock.ts';
 import type { Call, Ending, Flight } from './schedule.ts';
 import type { Item, Slot, Timer } from './slot.ts';
 import { World } from './world.ts';
@@ -12,7 +13,10 @@ export class SteeredWorld<M, D> extends World<M, D> {
 
   override setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number {
     const number = super.setTimer(slot, milliseconds, callback);
-    (this.#timers[slot.index] ??= []).push({ at: this.now + milliseconds, timer: slot.timers[number - 1]! });
+    (this.#timers[slot.index] ??= []).push({
+      at: dueAt(slot, this.now, milliseconds),
+      timer: slot.timers[number - 1]!,
+    });
     return number;
   }
 

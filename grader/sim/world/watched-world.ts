@@ -3,6 +3,7 @@
  * after reading its message or state, so that nodes run with the same stack as usual.
  */
 import type { Origins } from '#contract/judge/judge-session.ts';
+import { dueAt } from './clock.ts';
 import type { Observer, Protocol } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
 import { World } from './world.ts';
@@ -49,7 +50,7 @@ export class WatchedWorld<M, D> extends World<M, D> {
   override setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number {
     const number = super.setTimer(slot, milliseconds, callback);
     const timer = slot.timers[number - 1] as Timer;
-    (this.#timers[slot.index] ??= []).push({ at: this.now + milliseconds, timer });
+    (this.#timers[slot.index] ??= []).push({ at: dueAt(slot, this.now, milliseconds), timer });
     if (number <= timersLocated) this.#origins.set(timer, new this.realm.Error());
     return number;
   }
