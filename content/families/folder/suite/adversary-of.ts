@@ -1,5 +1,5 @@
 import type { Adversary } from './play/adversary.ts';
-import type { Kata } from './play/scene.ts';
+import type { Kata } from './play/context.ts';
 import type { Script } from './play/script.ts';
 import { Follower } from './schedules/follower.ts';
 import { LeaderChanges } from './schedules/leaders/leader-changes.ts';

@@ -6,7 +6,7 @@ import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { atMost, cannotReplay, type Entry, type Range, uint32 } from '#grader/kit/world/schedule-data.ts';
 import { type Asked, misfitOf } from './author/signatures.ts';
 import { nameMax, tagsMax } from './play/names.ts';
-import type { Kata } from './play/scene.ts';
+import type { Kata } from './play/context.ts';
 import { type Cluster, type DownMs, type Fate, faultsIn, type Script, type Timed, type Trap } from './play/script.ts';
 import type { Order } from './play/order.ts';
 import { requestsMax } from './schedules/random/traffic.ts';

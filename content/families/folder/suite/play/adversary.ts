@@ -2,12 +2,12 @@
 import type { Clients, Entry } from './clients.ts';
 import type { Mail } from './mail.ts';
 import type { Outages } from './outages.ts';
-import type { Action, Letter, Scene, Turn } from './scene.ts';
+import type { Action, Letter, Context, Turn } from './context.ts';
 import type { Cluster, Decision, DownMs, Fate, Links } from './script.ts';
 import type { Timers } from './timers.ts';
 
 /** An execution, as its adversary sees it. */
-export interface Controls extends Scene {
+export interface Controls extends Context {
   readonly mail: Mail;
   readonly clients: Clients;
   readonly outages: Outages;

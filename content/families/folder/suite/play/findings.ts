@@ -3,7 +3,7 @@ import { inMilliseconds } from '#content/words/time.ts';
 import type { Breach } from '#contract/judge/suite-link.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { Execution } from './execution.ts';
-import type { Turn } from './scene.ts';
+import type { Turn } from './context.ts';
 import type { Judged } from './settling.ts';
 
 /** A finished execution. */

@@ -1,7 +1,7 @@
 /** The network of one execution. It carries out the fates that an adversary gives, and keeps the kata's promises. */
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { calmDelayMsMax } from '#contract/folder/limits.ts';
-import type { Letter, Scene } from './scene.ts';
+import type { Letter, Context } from './context.ts';
 import { type CutDecision, cutsAs, type Fate, faultOf, type Links } from './script.ts';
 
 export class Mail {
@@ -9,7 +9,7 @@ export class Mail {
   readonly letters: Letter[] = [];
   /** How many slow messages are still on their way. */
   slow = 0;
-  readonly #scene: Scene;
+  readonly #context: Context;
   readonly #size: number;
   /** By link, which is `from` × size + `to`. */
   readonly #cutUntil: number[];
@@ -18,20 +18,20 @@ export class Mail {
   readonly #resumesAt: readonly number[];
 
   /** `resumesAt` is by node: see `Outages`. */
-  constructor(scene: Scene, resumesAt: readonly number[]) {
-    this.#scene = scene;
-    this.#size = scene.cluster.ids.length;
+  constructor(context: Context, resumesAt: readonly number[]) {
+    this.#context = context;
+    this.#size = context.cluster.ids.length;
     this.#cutUntil = range(this.#size ** 2).fill(0);
-    this.#lastArrival = scene.kata.description.faults.includes('reordering') ? null : this.#cutUntil.slice();
+    this.#lastArrival = context.kata.description.faults.includes('reordering') ? null : this.#cutUntil.slice();
     this.#resumesAt = resumesAt;
   }
 
   isCut({ flight }: Letter): boolean {
-    return this.#scene.world.now < this.#cutUntil[flight.from * this.#size + flight.to]!;
+    return this.#context.world.now < this.#cutUntil[flight.from * this.#size + flight.to]!;
   }
 
   post(letter: Letter, fate: Fate | 'cut'): void {
-    const { world, faults, kata } = this.#scene;
+    const { world, faults, kata } = this.#context;
     letter.fate = fate;
     if (typeof fate === 'number') this.#deliver(letter, this.#inOrder(letter, world.now + fate), letter.order);
     else if (fate !== 'cut') faults.note(faultOf(fate, kata.description.faults)!, world.now + calmDelayMsMax);
@@ -42,8 +42,8 @@ export class Mail {
   release(letter: Letter): boolean {
     if (letter.fate !== 'slow' || letter.arrivals.length > 0) return false;
     this.slow--;
-    this.#deliver(letter, this.#scene.world.now);
-    this.#scene.faults.note('reordering', letter.arrivals[0]!);
+    this.#deliver(letter, this.#context.world.now);
+    this.#context.faults.note('reordering', letter.arrivals[0]!);
     return true;
   }
 
@@ -53,7 +53,7 @@ export class Mail {
 
   /** Lets a message that has arrived do so again. */
   repeat(letter: Letter): boolean {
-    const { world, faults } = this.#scene;
+    const { world, faults } = this.#context;
     if (!(letter.arrivals[0]! < world.now) || this.isCut(letter)) return false;
     this.#deliver(letter, world.now);
     faults.note('duplicates', world.now);
@@ -63,12 +63,12 @@ export class Mail {
   /** Whether a copy is still on its way, or waits for a paused node. */
   isUnderWay({ flight, fate, arrivals, received }: Letter): boolean {
     if (arrivals.length === 0) return fate === 'slow';
-    const { now } = this.#scene.world;
+    const { now } = this.#context.world;
     return received < arrivals.length && now <= Math.max(arrivals.at(-1)!, this.#resumesAt[flight.to]!);
   }
 
   cut(decision: CutDecision): void {
-    const { world, faults, kata } = this.#scene;
+    const { world, faults, kata } = this.#context;
     const until = world.now + decision.ms;
     for (const [from, to] of linksOf(decision)) {
       const link = from * this.#size + to;
@@ -80,7 +80,7 @@ export class Mail {
   /** Ends the cuts of these links now. */
   heal(links: Links): void {
     this.cut({ kind: 'cut', ...links, ms: 0 });
-    for (const [from, to] of linksOf(links)) this.#cutUntil[from * this.#size + to] = this.#scene.world.now;
+    for (const [from, to] of linksOf(links)) this.#cutUntil[from * this.#size + to] = this.#context.world.now;
   }
 
   /** Cuts these links until they are healed. */
@@ -100,7 +100,7 @@ export class Mail {
 
   /** A message waits for a node that has yet to start for the first time. */
   #deliver(letter: Letter, due: number, order?: number): void {
-    const { world, cluster } = this.#scene;
+    const { world, cluster } = this.#context;
     const at = Math.max(due, cluster.startsAt[letter.flight.to]!);
     // `push` would reserve room for 17.
     letter.arrivals = letter.arrivals.length === 0 ? [at] : [...letter.arrivals, at];

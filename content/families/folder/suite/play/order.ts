@@ -6,7 +6,7 @@
 import type { FaultName } from '#contract/folder/stages.ts';
 import { typeAndBody } from './clipped.ts';
 import type { Played } from './findings.ts';
-import type { Letter, Turn } from './scene.ts';
+import type { Letter, Turn } from './context.ts';
 import { type Cluster, crashAs, type DownMs, type RequestDecision } from './script.ts';
 import { storyUpTo } from './trace.ts';
 

@@ -1,9 +1,9 @@
 /** The crashes and pauses of one execution. Each ends by itself, and no more nodes stay down than the kata allows. */
-import type { Scene } from './scene.ts';
+import type { Context } from './context.ts';
 import { crashAs, type DownMs } from './script.ts';
 
 export class Outages {
-  readonly #scene: Scene;
+  readonly #context: Context;
   /** By node: the crash that is under way. */
   readonly #downMs: (DownMs | undefined)[] = [];
   /** By node: when its latest pause ends. */
@@ -11,11 +11,11 @@ export class Outages {
   /** How many more nodes may crash for good. */
   spare: number;
 
-  constructor(scene: Scene) {
-    this.#scene = scene;
-    const size = scene.cluster.ids.length;
-    this.resumesAt = scene.cluster.ids.map(() => -1);
-    this.spare = scene.kata.description.survivors === 'any' ? size - 1 : Math.floor((size - 1) / 2);
+  constructor(context: Context) {
+    this.#context = context;
+    const size = context.cluster.ids.length;
+    this.resumesAt = context.cluster.ids.map(() => -1);
+    this.spare = context.kata.description.survivors === 'any' ? size - 1 : Math.floor((size - 1) / 2);
   }
 
   isGone(node: number): boolean {
@@ -24,30 +24,30 @@ export class Outages {
 
   /** Whether the node can take a request. */
   isRunning(node: number): boolean {
-    const { up, paused } = this.#scene.world.slots[node]!;
+    const { up, paused } = this.#context.world.slots[node]!;
     return up && !paused;
   }
 
   /** Returns whether the node may crash now. If so, the caller must crash it. */
   admit(node: number, downMs: DownMs): boolean {
-    if (!this.#scene.world.slots[node]!.up || this.#downMs[node] !== undefined) return false;
+    if (!this.#context.world.slots[node]!.up || this.#downMs[node] !== undefined) return false;
     if (downMs === Infinity && this.spare === 0) return false;
     if (downMs === Infinity) this.spare--;
     this.#downMs[node] = downMs;
-    const { faults, world } = this.#scene;
+    const { faults, world } = this.#context;
     faults.note(crashAs(downMs), world.now + (downMs === Infinity ? 0 : downMs));
     return true;
   }
 
   crash(node: number, downMs: DownMs): boolean {
-    const { world } = this.#scene;
+    const { world } = this.#context;
     if (!this.admit(node, downMs)) return false;
     world.inject({ kind: 'crash', at: world.now, node });
     return true;
   }
 
   pause(node: number, ms: number): boolean {
-    const { world, faults } = this.#scene;
+    const { world, faults } = this.#context;
     if (!this.isRunning(node) || world.now <= this.resumesAt[node]!) return false;
     this.resumesAt[node] = world.now + ms;
     world.inject({ kind: 'pause', at: world.now, node });
@@ -58,7 +58,7 @@ export class Outages {
 
   /** The node has crashed. */
   wentDown(node: number): void {
-    const { world } = this.#scene;
+    const { world } = this.#context;
     if (!this.isGone(node)) world.inject({ kind: 'restart', at: world.now + this.#downMs[node]!, node });
   }
 

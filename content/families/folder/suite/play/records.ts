@@ -7,7 +7,7 @@ import type { Meter } from '#grader/kit/world/meter.ts';
 import { asText, type Carried, readCarried } from './carried.ts';
 import { clippedMessage, clippedState, shownUnitsMax } from './clipped.ts';
 import type { Sender, Weighed } from './json.ts';
-import type { Letter, Turn } from './scene.ts';
+import type { Letter, Turn } from './context.ts';
 
 /** About what V8 needs for each, measured on the heap. A message's body comes on top, and a dead timer still counts. */
 const overheadBytes = { event: 170, timer: 130, message: 300 };

@@ -1,6 +1,6 @@
 /** All that shrinking needs of a failing execution: its decisions and their times, without any message or state. */
 import type { Played } from './findings.ts';
-import type { Letter } from './scene.ts';
+import type { Letter } from './context.ts';
 import { type Cluster, type Fate, type Script, type Timed, type Trap, usualDelayMs } from './script.ts';
 
 export interface Shrinkable {

@@ -2,7 +2,7 @@
  * What a program's timers reveal about its time-outs. Most programs set a timer for each. Others count the *ticks* of one
  * short timer, and show how long they wait only by when they finally send something.
  */
-import type { Turn } from './scene.ts';
+import type { Turn } from './context.ts';
 
 export class Timers {
   /** The longest wait so far. */

@@ -1,6 +1,6 @@
 /** The adversary that follows a script. */
 import type { Adversary, Controls } from '../play/adversary.ts';
-import type { Action, Letter } from '../play/scene.ts';
+import type { Action, Letter } from '../play/context.ts';
 import { type Cluster, type DownMs, type Fate, type Script, usualDelayMs } from '../play/script.ts';
 
 export class Follower implements Adversary {

@@ -10,7 +10,7 @@ import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
 import type { Adversary, Controls } from '../play/adversary.ts';
-import type { Kata, Turn } from '../play/scene.ts';
+import type { Kata, Turn } from '../play/context.ts';
 import { type Cluster, type Fate, type Links, usualDelayMs } from '../play/script.ts';
 import { drawLinks, type Mix } from './mix.ts';
 import { type Seeded, usualSizeOf } from './seeded.ts';

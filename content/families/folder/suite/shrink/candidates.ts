@@ -1,7 +1,7 @@
 /** Which candidates the judge tries as it shrinks a failing execution, and in which order. */
 import type { Plan, Shown } from '#grader/kit/scenario/scenario.ts';
 import type { Played } from '../play/findings.ts';
-import type { Kata } from '../play/scene.ts';
+import type { Kata } from '../play/context.ts';
 import { type Fate, lossAs, type Script } from '../play/script.ts';
 import { type Shrinkable, shrinkable, wholeScript, writtenOut } from '../play/shrinkable.ts';
 import type { Seeded } from '../schedules/seeded.ts';

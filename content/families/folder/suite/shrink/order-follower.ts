@@ -1,6 +1,6 @@
 /** The adversary that follows an order. It takes a step per millisecond, and waits only for the program's timers. */
 import type { Adversary, Controls } from '../play/adversary.ts';
-import type { Letter, Turn } from '../play/scene.ts';
+import type { Letter, Turn } from '../play/context.ts';
 import type { Cluster, Fate } from '../play/script.ts';
 import { messageType, type Order, type Step } from '../play/order.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Adversary, Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Action, Kata, Letter, Turn } from '../../play/scene.ts';
+import type { Action, Kata, Letter, Turn } from '../../play/context.ts';
 import { type Cluster, type DownMs, type Fate, usualDelayMs } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
 import { has, type NodeSet, only, pickFrom, someFrom } from '../node-set.ts';

@@ -1,6 +1,6 @@
 /** The network under leader changes. A message arrives at once or is withheld, so the program's timers are the only clock. */
 import type { Controls } from '../../play/adversary.ts';
-import type { Letter } from '../../play/scene.ts';
+import type { Letter } from '../../play/context.ts';
 import type { Fate } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
 import { has, type NodeSet } from '../node-set.ts';

@@ -1,6 +1,6 @@
 /** Chooses old messages that could be mistaken for new ones at this moment. */
 import type { Random } from '#grader/sim/random.ts';
-import type { Letter } from '../../play/scene.ts';
+import type { Letter } from '../../play/context.ts';
 import { has } from '../node-set.ts';
 import type { Round, Rounds } from './rounds.ts';
 

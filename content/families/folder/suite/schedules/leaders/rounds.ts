@@ -1,7 +1,7 @@
 /** Finds the rounds in a program's messages. It looks at who sends what when, and never at what a message means. */
 import { Packed } from '#contract/judge/packed.ts';
 import type { Controls } from '../../play/adversary.ts';
-import type { Letter, Turn } from '../../play/scene.ts';
+import type { Letter, Turn } from '../../play/context.ts';
 import { countIn, type NodeSet, only } from '../node-set.ts';
 
 /** What set a round off: a request, a timer, another node's own message, or the answers to the round before. */

@@ -7,7 +7,7 @@ import { KataError } from '#contract/judge/suite-link.ts';
 import type { Author } from '../../author/author.ts';
 import type { Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Turn } from '../../play/scene.ts';
+import type { Turn } from '../../play/context.ts';
 import type { RequestDecision } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
 import { Workload } from '../workload.ts';

@@ -1,7 +1,7 @@
 /** A random schedule's network: messages that are slow, lost or repeated, and short cuts. */
 import { calmDelayMsMax } from '#contract/folder/limits.ts';
 import type { Controls } from '../../play/adversary.ts';
-import type { Letter, Turn } from '../../play/scene.ts';
+import type { Letter, Turn } from '../../play/context.ts';
 import { type Fate, usualDelayMs } from '../../play/script.ts';
 import { drawLinks, type Mix, timeouts } from '../mix.ts';
 import { has, type NodeSet } from '../node-set.ts';

@@ -4,7 +4,7 @@
  */
 import type { Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Action, Turn } from '../../play/scene.ts';
+import type { Action, Turn } from '../../play/context.ts';
 import type { DownMs } from '../../play/script.ts';
 import { type Mix, timeouts } from '../mix.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Adversary, Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Action, Letter, Turn } from '../../play/scene.ts';
+import type { Action, Letter, Turn } from '../../play/context.ts';
 import type { Cluster, DownMs, Fate } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
 import type { ListedRequests } from './listed-requests.ts';

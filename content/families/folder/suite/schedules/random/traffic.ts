@@ -6,7 +6,7 @@ import { openRequestsMax } from '#contract/folder/limits.ts';
 import type { Author } from '../../author/author.ts';
 import type { Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Turn } from '../../play/scene.ts';
+import type { Turn } from '../../play/context.ts';
 import type { RequestDecision } from '../../play/script.ts';
 import { type Mix, timeouts } from '../mix.ts';
 import { Workload } from '../workload.ts';

@@ -63,7 +63,7 @@ export class FaultLog {
   }
 }
 
-export interface Scene {
+export interface Context {
   readonly kata: Kata;
   readonly cluster: Cluster;
   readonly world: World<Carried, Carried>;
