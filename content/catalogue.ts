@@ -2,7 +2,7 @@
  * Every kata that we ship, in learning order. This is a list rather than a directory scan, because adding a kata is a
  * decision. The site also has cohorts' own katas, so it looks all of them up in app/_server/cohorts/kata instead.
  */
-import { folderKata } from './kata-definition/folder-kata.ts';
+import { folderKata, goalIds } from './kata-definition/folder-kata.ts';
 import type { Kata } from './kata-definition/kata.ts';
 import { inLearningOrder } from './kata-definition/numbering.ts';
 import { kata as electionOnEtcd } from './katas/election-on-etcd/kata.ts';
@@ -17,7 +17,9 @@ import { kata as raftLog } from './katas/raft-log/kata.ts';
 import * as shipped from './shipped-folders.ts';
 
 /** In the order in which we shipped them. */
-export const folderKatas: readonly Kata[] = Object.values(shipped).map(folderKata);
+export const folderKatas: readonly Kata[] = Object.values(shipped).map((json) =>
+  folderKata({ ...json, goals: goalIds(json.rules) }),
+);
 
 export const catalogue: readonly Kata[] = inLearningOrder([
   // Listing a kata changes no one's standing, unless its kata.ts says `required: true`.

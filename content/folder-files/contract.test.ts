@@ -47,6 +47,33 @@ test.each([
   expect(keepsContract(described(), described(more))).toBe(false);
 });
 
+const budget = { scene: 'busy', cost: 'messages', max: 100 };
+const cheap = { ...rule, goal: 'Few messages', budget };
+const busy = { title: 'Many writes' };
+const staged = (more: object = {}) =>
+  described({
+    nodes: undefined,
+    groups: { views: { size: 1 }, stores: { size: 2 } },
+    scenes: { busy, idle: { title: 'No writes' } },
+    rules: { right: rule, cheap },
+    ...more,
+  });
+const withCheap = (more: object) => ({ rules: { right: rule, cheap: { ...cheap, ...more } } });
+
+test.each([
+  ['a scene fewer, and another title', true, { scenes: { busy: { title: 'Rush hour' } } }],
+  ['another title for a goal', true, withCheap({ goal: 'Quiet' })],
+  ['a higher budget', true, withCheap({ budget: { ...budget, max: 101 } })],
+  ['a lower budget', false, withCheap({ budget: { ...budget, max: 99 } })],
+  ['a budget for another cost', false, withCheap({ budget: { ...budget, cost: 'bytesSent' } })],
+  ['a goal that became a plain rule', false, withCheap({ goal: undefined })],
+  ['a further scene', false, { scenes: { busy, cut: busy } }],
+  ['slower messages in a scene', false, { scenes: { busy: { ...busy, delayMs: 100 } } }],
+  ['groups in another order', false, { groups: { stores: { size: 2 }, views: { size: 1 } } }],
+])('whether a version with %s keeps the contract is %s', (_, keeps, more) => {
+  expect(keepsContract(staged(), staged(more))).toBe(keeps);
+});
+
 const known = described({ outputs: { deliver: {} } });
 
 test.each([

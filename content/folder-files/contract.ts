@@ -5,14 +5,20 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Description } from '#contract/folder/description.ts';
 
-/** The fields that must stay equal. Parameters have an order, but faults and operations do not. */
+/** The fields that must stay equal. Parameters and groups have an order, but faults and operations do not. */
 function fixedFields(description: Description) {
   const { $schema, format, slug, title, shortTitle, summary, minutes, source, concepts, sequelOf, ...binding } =
     description;
-  // `keepsContract` lets these two become more lenient.
-  const { settleMs, rules, ...fixed } = binding;
-  const { operations, outputs, faults } = fixed;
-  return { ...fixed, operations: callsIn(operations), outputs: callsIn(outputs), faults: new Set(faults) };
+  // `keepsContract` lets these become more lenient.
+  const { settleMs, rules, scenes, ...fixed } = binding;
+  const { operations, outputs, faults, groups = {} } = fixed;
+  return {
+    ...fixed,
+    operations: callsIn(operations),
+    outputs: callsIn(outputs),
+    faults: new Set(faults),
+    groups: Object.entries(groups),
+  };
 }
 
 const callsIn = (calls: Description['operations']) =>
@@ -23,13 +29,31 @@ const callsIn = (calls: Description['operations']) =>
     ]),
   );
 
-const withoutWords = ({ title, headline, explanation, ...rule }: Description['rules'][string]) => rule;
+type Rule = Description['rules'][string];
+type Scene = NonNullable<Description['scenes']>[string];
+
+const fixedInRule = ({ title, headline, explanation, goal, budget, ...rule }: Rule) => ({
+  ...rule,
+  isGoal: goal !== undefined,
+  budget: { ...budget, max: undefined },
+});
+
+const keepsRule = (earlier: Rule, next: Rule): boolean =>
+  isDeepStrictEqual(fixedInRule(earlier), fixedInRule(next)) && (next.budget?.max ?? 0) >= (earlier.budget?.max ?? 0);
+
+const keepsScene = (earlier: Scene, next: Scene): boolean =>
+  isDeepStrictEqual({ ...earlier, title: '' }, { ...next, title: '' });
+
+/** `next` may lack some of the entries, but has none of its own. */
+const keepsEach = <Entry>(
+  earlier: Record<string, Entry>,
+  next: Record<string, Entry>,
+  keeps: (earlier: Entry, next: Entry) => boolean,
+): boolean => Object.entries(next).every(([id, entry]) => Object.hasOwn(earlier, id) && keeps(earlier[id]!, entry));
 
 /** Whether `next` may judge the programs that were written for `earlier`: its kata.json asks nothing more of them. */
 export const keepsContract = (earlier: Description, next: Description): boolean =>
   isDeepStrictEqual(fixedFields(earlier), fixedFields(next)) &&
   next.settleMs >= earlier.settleMs &&
-  Object.entries(next.rules).every(
-    ([id, rule]) =>
-      Object.hasOwn(earlier.rules, id) && isDeepStrictEqual(withoutWords(earlier.rules[id]!), withoutWords(rule)),
-  );
+  keepsEach(earlier.rules, next.rules, keepsRule) &&
+  keepsEach(earlier.scenes ?? {}, next.scenes ?? {}, keepsScene);

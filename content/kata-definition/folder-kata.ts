@@ -1,7 +1,7 @@
 /** Turns a folder's kata.json into an entry of the catalogue. Browsers load this, so it imports no schema. Pure. */
 import type { Description } from '#contract/folder/description.ts';
 import { schedulesMax } from '#contract/folder/limits.ts';
-import { stagesFor } from '#contract/folder/stages.ts';
+import { goalStages, stagesFor } from '#contract/folder/stages.ts';
 import type { ConceptId } from '../concepts/concept.ts';
 import type { Kata } from './kata.ts';
 
@@ -12,7 +12,18 @@ export type Described = Pick<
 > & {
   faults: readonly string[];
   concepts?: readonly string[];
+  /** The ids of its goals' stages, in order. It is a list because PostgreSQL would reorder the keys of `rules`. */
+  goals?: readonly string[];
 };
+
+/** `rules` are those of a kata.json. */
+export const goalIds = (rules: Record<string, { title: string; goal?: string | undefined }>): string[] =>
+  goalStages(rules).map(({ id }) => id);
+
+export const stageIds = ({ faults, goals = [] }: Pick<Described, 'faults' | 'goals'>): string[] => [
+  ...stagesFor(faults).map(({ id }) => id),
+  ...goals,
+];
 
 export const folderKata = (described: Described): Kata => ({
   slug: described.slug,
@@ -22,7 +33,7 @@ export const folderKata = (described: Described): Kata => ({
   shortTitle: described.shortTitle ?? described.title,
   summary: described.summary,
   limitMinutes: described.minutes,
-  stages: stagesFor(described.faults).map(({ id }) => id),
+  stages: stageIds(described),
   languages: ['typescript', 'javascript', 'python', 'go'],
   ...(described.source !== undefined && { source: described.source }),
   schedules: schedulesMax,

@@ -2,14 +2,23 @@
 import type { Description } from '#contract/folder/description.ts';
 import { isConceptId } from '../concepts/concept.ts';
 import { visibleText } from '../words/visible-text.ts';
-import { folderKata, type Described } from './folder-kata.ts';
+import { folderKata, goalIds, type Described } from './folder-kata.ts';
 import type { Kata } from './kata.ts';
 
 /** An own kata continues none of ours, so that it changes no number and no next step. */
 export type Listing = Omit<Described, 'slug' | 'sequelOf'>;
 
 /** Its texts are safe to read, but are still their author's. */
-export const listingOf = ({ title, shortTitle, summary, minutes, source, faults, concepts }: Description): Listing => ({
+export const listingOf = ({
+  title,
+  shortTitle,
+  summary,
+  minutes,
+  source,
+  faults,
+  concepts,
+  rules,
+}: Description): Listing => ({
   title: visibleText(title),
   ...(shortTitle !== undefined && { shortTitle: visibleText(shortTitle) }),
   summary: visibleText(summary),
@@ -17,6 +26,7 @@ export const listingOf = ({ title, shortTitle, summary, minutes, source, faults,
   ...(source !== undefined && { source: visibleText(source) }),
   faults,
   concepts: concepts.filter(isConceptId),
+  goals: goalIds(rules),
 });
 
 /** An `OwnKata` that has a version. */

@@ -1,6 +1,6 @@
 /** All that the site reads of a kata besides its definition, but never a suite, solution or mutant. Server only. */
 import type { Description } from '#contract/folder/description.ts';
-import { stagesFor } from '#contract/folder/stages.ts';
+import { allStages } from '#contract/folder/stages.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { translate, type Vocabulary } from '#contract/language/vocabulary.ts';
 import type { Opening } from '../opening/opening.ts';
@@ -72,7 +72,7 @@ export const folderMaterial = ({ description, prompt, hints, opening = '', steps
   opening: null,
   openingText: visibleText(withoutTitle(opening)),
   rules: folderRules(description).map((rule) => reworded(rule, visibleText)),
-  stages: stagesFor(description.faults).map(({ id, title }) => ({ id, title })),
+  stages: allStages(description).map(({ id, title }) => ({ id, title: visibleText(title) })),
   steps: steps.map((step) => stepReworded(step, visibleText)),
   vocabulary: onceEach((language, use) => readFolderVocabulary(description, language, use)),
 });

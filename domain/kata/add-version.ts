@@ -3,10 +3,10 @@ import { randomBytes } from 'node:crypto';
 import { keepsContract } from '#content/folder-files/contract.ts';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
+import { stageIds } from '#content/kata-definition/folder-kata.ts';
 import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { ownPrefix } from '#contract/folder/own-slug.ts';
-import { stagesFor } from '#contract/folder/stages.ts';
 import type { WeakSpot } from '#contract/folder/task.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
@@ -74,11 +74,6 @@ function contractToJoin(serving: readonly Serving[], next: Description): number 
   return (closest.find(({ hasFailed }) => hasFailed) ?? closest[0])?.contract;
 }
 
-const stageIdsOf = (faults: readonly string[]): string =>
-  stagesFor(faults)
-    .map(({ id }) => id)
-    .join(', ');
-
 /**
  * Grades are computed afresh from a kata's stages, and due times from its minutes, so both stay once a learner has begun.
  * Null if the description may be the next version's.
@@ -89,10 +84,11 @@ export async function whyPointsWouldMove(reading: Reading, kata: string, next: D
       select from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and a.kata = k.slug
       where m."cohortId" = k."cohortId" and m.role = 'learner')`;
   if (begun === undefined) return null;
-  const { faults, minutes } = begun.listing;
+  const { minutes } = begun.listing;
+  const stages = stageIds(begun.listing).join(', ');
   const keep = (what: string): string =>
     `Learners have begun this kata, and their points rest on its ${what}. Keep that in kata.json, or choose another slug for a new kata.`;
-  if (stageIdsOf(faults) !== stageIdsOf(next.faults))
-    return keep(`list of stages (${stageIdsOf(faults)}), which follows from its faults`);
+  if (stages !== stageIds(listingOf(next)).join(', '))
+    return keep(`list of stages (${stages}), which follows from its faults and goals`);
   return minutes === next.minutes ? null : keep(`limit of ${minutes} minutes`);
 }

@@ -11,7 +11,7 @@ import { folderRules } from '#content/kata-files/folder-texts.ts';
 import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
 import { stageNamesSchema } from '#content/kata-files/read-stages.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { stagesFor } from '#contract/folder/stages.ts';
+import { allStages } from '#contract/folder/stages.ts';
 import { root } from './root.ts';
 import { writeKataLists } from './write-kata-lists.ts';
 
@@ -66,7 +66,7 @@ async function rulesOf(kata: string): Promise<RuleWords[]> {
 
 async function stagesOf(kata: string): Promise<z.infer<typeof stageNamesSchema>> {
   const description = findDescription(kata);
-  if (description) return stageNamesSchema.parse(stagesFor(description.faults));
+  if (description) return allStages(description);
   return staged.parse(await load(suiteFile(kata, 'index.ts'))).default.stages;
 }
 
