@@ -13,7 +13,7 @@ export interface Environment extends Partial<Sleeper> {
   clearTimer?(timer: unknown): void;
 }
 
-const firstDayMs = 1_735_689_600_000;
+export const firstDayMs = 1_735_689_600_000;
 
 /** `startMs` is the environment's `now()`. `inMicrotask` runs a step whose failure cannot be thrown to the suite. */
 export function hostOf(

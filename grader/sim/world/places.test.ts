@@ -98,7 +98,8 @@ test('no timer fires before its node’s wrong clock has advanced by its delay',
   const schedule = { ids: clocks.map((_, id) => id), clocks, endAt: 20_000 };
   inOneWorld([schedule], function wait(environment) {
     const { now, random, setTimer } = environment;
-    const [set, milliseconds] = [now(), random() < 0.1 ? 1e-13 : random() * 100];
+    const set = now();
+    const milliseconds = random() < 0.1 ? 1e-13 : random() * 100;
     setTimer(milliseconds, () => {
       lateMs.push(now() - set - milliseconds, now() - (set + milliseconds));
       wait(environment);

@@ -17,6 +17,7 @@ export function pythonBindingOf(description: Description): string {
     operations: operationsOf(description, 'python').map(rowOf),
     calls: [...reply, ...outputsOf(description, 'python').map(rowOf)],
     hasDisk: hasDisk(description),
+    hasGroups: description.groups !== undefined,
   });
 }
 

@@ -62,8 +62,9 @@ func ListIfNil(value any) any {
 }
 
 type constants struct {
-	ID    int
-	Peers []int
+	ID     int
+	Peers  []int
+	Groups map[string]any
 }
 
 // Env has the methods that do not depend on the kata.
@@ -89,6 +90,17 @@ func takeBuffer() (buffer []byte) {
 func (e *Env) ID() int       { return e.given.ID }
 func (e *Env) Peers() []int  { return slices.Clone(e.given.Peers) }
 func (*Env) Random() float64 { return wire.Random() }
+
+// Groups is in the contract only if the kata has groups. In any other, an output of this name may hide it.
+func (e *Env) Groups() map[string][]int {
+	groups := map[string][]int{}
+	for name, ids := range e.given.Groups {
+		for _, id := range ids.([]any) {
+			groups[name] = append(groups[name], int(id.(float64)))
+		}
+	}
+	return groups
+}
 
 func (*Env) Send(to int, message any) {
 	var digits [20]byte

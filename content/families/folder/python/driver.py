@@ -132,7 +132,10 @@ class Driver(RemoteLife):
             guard.add_member(contract.Environment, name, forwarder(key, name, parameters))
         if kata["hasDisk"]:
             guard.add_member(contract.Environment, "disk", DISK)
+        if kata["hasGroups"]:
+            guard.add_member(contract.Environment, "groups", GROUPS)
 
 
 DISK = property(lambda _: Disk())
+GROUPS = property(lambda _: {name: tuple(ids) for name, ids in wire.life.constants["groups"].items()})
 encoded = Driver.VALUES.encoded
