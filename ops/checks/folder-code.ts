@@ -11,11 +11,17 @@ import { fileNameIn, languageTraits } from '#contract/language/languages.ts';
 import { storeFolder } from '../benchmarks/judge/store-folder.ts';
 import { root } from '../build/root.ts';
 
-/** The catalogue's katas in folders, and the benchmark's. */
-export const folderDescriptions = (): Description[] => [
-  ...folderKatas.map(({ slug }) => findDescription(slug)!),
-  parseDescription(readFolder(storeFolder)),
-];
+/** The catalogue's katas in folders, the benchmark's, and one with groups and no operation, as none of those is. */
+export function folderDescriptions(): Description[] {
+  const store = parseDescription(readFolder(storeFolder));
+  const groups = { servers: { size: 3, requests: false } };
+  const outputs = { lead: { arguments: {} } };
+  return [
+    ...folderKatas.map(({ slug }) => findDescription(slug)!),
+    store,
+    { ...store, slug: 'with-groups', groups, operations: {}, outputs },
+  ];
+}
 
 /** Returns the files' paths, relative to `root`. They are laid out like an older kata's, so the same settings apply. */
 export function writeFolderCode(language: 'python' | 'go'): string[] {

@@ -4,6 +4,7 @@ import { type Scalar, typeInWords, type ValueType } from '#contract/folder/value
 import { translate } from '#contract/language/vocabulary.ts';
 import { bulleted, columns, indented, type Lines, signature, spaced, textOf, wrapped } from './layout.ts';
 import { goPackageOf, type Method, namesIn, operationsOf, outputsOf } from './names.ts';
+import { countsBytes } from './scenes.ts';
 import * as terms from './terms.ts';
 
 const scalars: Record<Scalar, string> = {
@@ -58,6 +59,21 @@ const aboutGo = [
   'The only other packages are bytes, cmp, container/heap, container/list, container/ring, context, crypto/sha256, encoding/base64, encoding/binary, encoding/hex, encoding/json, errors, fmt, hash/fnv, io, iter, log, maps, math, math/bits, math/rand, math/rand/v2, slices, sort, strconv, strings, sync, sync/atomic, time, unicode and unicode/utf8. To debug, use fmt.Println.',
 ];
 
+/** As in grader/sandbox/go/runtime/dojo_life.go. */
+const roomyNodesMax = 8;
+
+/** What a kata's clocks, budgets and size mean for Go alone. */
+function particulars(description: Description): string[] {
+  const nodes = terms.largestCluster(description);
+  return [
+    description.faults.includes('clocks') && 'time.Now, time.Since, sleeps and tickers all follow the node’s clock.',
+    countsBytes(description) &&
+      'For a budget, a struct is a JSON object with all its fields, even those that are zero. In a message or an interface, a member "type" names your type. A []byte is a list of numbers.',
+    nodes > roomyNodesMax &&
+      `All of a cluster’s nodes share the judge’s memory. ${nodes} fit if each keeps under 0.75 MiB.`,
+  ].filter((text) => text !== false);
+}
+
 export function goContract(description: Description): string {
   const told = (text: string): string => inGo(description, text);
   const name = goPackageOf(description.slug);
@@ -70,6 +86,7 @@ export function goContract(description: Description): string {
     `The judge calls NewNode ${terms.starts(description)}. It may already send and set timers. Each node is a process of its own.`,
     ...terms.conditions(description),
     ...aboutGo,
+    ...particulars(description),
   ];
   const header = spaced(
     wrapped(`Package ${name} is a kata’s contract: ${told(terms.introduction(description))}`, width),
@@ -89,6 +106,7 @@ export function goContract(description: Description): string {
   const environment = spaced(
     member('ID returns this node’s id.', 'ID() int'),
     member(`Peers returns the ${terms.peers(description)} The slice is yours.`, 'Peers() []int'),
+    description.groups && member(`Groups returns ${terms.groups} The map is yours.`, 'Groups() map[string][]int'),
     member(`Send sends a copy. ${terms.fates(description)}`, 'Send(to int, message any)'),
     reply &&
       member(terms.sentences('Reply answers a request.', ...replies), `Reply(request int, value ${goTypeOf(reply)})`),
@@ -112,7 +130,7 @@ export function goContract(description: Description): string {
     spaced(
       [indented('// ', header).map((line) => line.replace('// \t', '//\t')), `package ${name}`],
       [
-        '// A Node gets clients’ requests and other nodes’ messages.',
+        `// A Node gets ${operations.length > 0 ? 'clients’ requests and ' : ''}other nodes’ messages.`,
         'type Node interface {',
         indented('\t', node),
         '}',

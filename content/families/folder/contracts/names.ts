@@ -123,13 +123,14 @@ const asCode = ['`%`', '`%(', '.%(', '.%`', '% was called', 'but % needs', 'An a
 
 /** Respells the names in the judge's sentences and an author's prose, and leaves plain words alone. */
 export function namesIn(description: Description, family: Family): Vocabulary {
-  const { members, parameter } = spellings[family];
+  const { members, method, parameter } = spellings[family];
+  const groups = description.groups && { groups: method('groups') };
   const calls = [...Object.values(description.operations), ...Object.values(description.outputs)];
   // An argument called `id` is not the environment's.
   const parameters = Object.fromEntries(
     calls.flatMap((call) => Object.keys(call.arguments).map((key) => [key, parameter(key)])),
   );
-  const pairs = Object.entries({ ...members, ...parameters, ...methodNamesIn(description, family) });
+  const pairs = Object.entries({ ...members, ...groups, ...parameters, ...methodNamesIn(description, family) });
   return Object.fromEntries(
     pairs
       .filter(([key, name]) => key !== name)

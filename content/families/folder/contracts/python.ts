@@ -77,6 +77,7 @@ export function pythonContract(description: Description): string {
   const environment = spaced(
     ['@property', method('id', [], 'int', 'This node’s id.')],
     ['@property', method('peers', [], 'tuple[int, ...]', `The ${terms.peers(description)}`)],
+    description.groups && ['@property', method('groups', [], 'Mapping[str, tuple[int, ...]]', `Holds ${terms.groups}`)],
     hasDisk && ['@property', method('disk', [], 'Disk', 'All that survives a crash.')],
     method('send', ['to: int', 'message: object'], 'None', `Any JSON. ${terms.fates(description)}`),
     answered.length > 0 && method('reply', replyTypes, 'None', told(terms.sentences('Answers a request.', ...replies))),
@@ -91,7 +92,7 @@ export function pythonContract(description: Description): string {
     ),
     method('clear_timer', ['timer: Timer | None'], 'None', 'Does nothing if the timer has fired.'),
     method('random', [], 'float', 'Uniform in [0, 1), and seeded.'),
-    method('now', [], 'float', terms.clock),
+    method('now', [], 'float', terms.clock(description)),
   );
   const node = spaced(
     '"""You define this class."""',
@@ -115,7 +116,10 @@ export function pythonContract(description: Description): string {
   return textOf(
     spaced(
       [header, '"""'],
-      ['from collections.abc import Callable', 'from typing import Any, TypeAlias'],
+      [
+        `from collections.abc import Callable${description.groups ? ', Mapping' : ''}`,
+        'from typing import Any, TypeAlias',
+      ],
       ['Timer: TypeAlias = int', '"""A timer’s id. Ids start at 1, so `if timer:` is a safe check."""'],
       hasDisk && ['class Disk:', indented(indent, disk)],
       ['class Environment:', indented(indent, environment)],

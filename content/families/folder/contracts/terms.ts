@@ -1,13 +1,18 @@
 /** The sentences that all of a kata's contracts and its fine print share. */
 import type { Description } from '#contract/folder/description.ts';
-import { calmDelayMsMax, openRequestsMax } from '#contract/folder/limits.ts';
+import { calmDelayMsMax, clockLimits, openRequestsMax } from '#contract/folder/limits.ts';
 import type { FaultName } from '#contract/folder/stages.ts';
-import { grouped } from '#contract/text/counted.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import { minuteMs } from '#contract/time-units.ts';
 
 export const hasDisk = ({ faults }: Description): boolean => faults.includes('restarts');
 
 export const hasReplies = ({ operations }: Description): boolean =>
   Object.values(operations).some(({ reply }) => reply !== undefined);
+
+export const hasOperations = ({ operations }: Description): boolean => Object.keys(operations).length > 0;
+
+export const hasScenes = ({ scenes = {} }: Description): boolean => Object.keys(scenes).length > 0;
 
 export const hasOutputs = ({ outputs }: Description): boolean => Object.keys(outputs).length > 0;
 
@@ -22,8 +27,17 @@ export const listed = (items: readonly (string | false)[], word: 'and' | 'or'): 
     .join(', ')
     .replace(/, (?!.*, )/, ` ${word} `);
 
+export const duration = (ms: number): string => (ms % 1_000 === 0 ? `${ms / 1_000} s` : `${grouped(ms)} ms`);
+
 export function introduction(description: Description): string {
-  const seen = listed(['requests', hasReplies(description) && 'replies', hasOutputs(description) && 'outputs'], 'and');
+  const seen = listed(
+    [
+      hasOperations(description) && 'requests',
+      hasReplies(description) && 'replies',
+      hasOutputs(description) && 'outputs',
+    ],
+    'and',
+  );
   return `${asSentence(description.title)} You design the messages; the judge sees only ${seen}.`;
 }
 
@@ -51,14 +65,43 @@ export function fates({ faults }: Description): string {
 }
 
 /** What may happen to a node. Empty if nothing can. */
-export function nodeFaults({ faults, survivors }: Description): string {
-  const who = survivors === 'majority' ? 'A minority of the nodes' : 'All nodes but one';
+export function nodeFaults(description: Description): string {
+  const { faults, groups = {} } = description;
+  const spared = Object.keys(groups).filter((name) => groups[name]!.survivors === 'all');
+  const mayAnyCrash = !description.groups || spared.length < Object.keys(groups).length;
+  const who = mortals(description);
   return sentences(
+    spared.length > 0 && `The nodes of ${groupNames(spared)} never crash.`,
     faults.includes('restarts') &&
-      'Any node may crash at any moment, even between two calls. It restarts with only what it saved.',
-    faults.includes('crashes') && `${who} may crash for good, even between two sends.`,
+      mayAnyCrash &&
+      `Any ${spared.length > 0 ? 'other ' : ''}node may crash at any moment, even between two calls. It restarts with only what it saved.`,
+    faults.includes('crashes') && who !== '' && `${who} may crash for good, even between two sends.`,
     faults.includes('pauses') && 'A node may pause, and its messages and timers then wait for it.',
   );
+}
+
+/** Who may crash for good. Empty if no group can spare a node. */
+function mortals({ groups, survivors: usual }: Description): string {
+  if (!groups) return usual === 'majority' ? 'A minority of the nodes' : 'All nodes but one';
+  const shares = Object.entries(groups).flatMap(([name, { size, survivors = usual }]) => {
+    const count = { all: 0, majority: Math.floor((size - 1) / 2), any: size - 1 }[survivors];
+    return count === 0 ? [] : `${counted(count, 'node')} of ${groupNames([name])}`;
+  });
+  return shares.length === 0 ? '' : `Up to ${listed(shares, 'and')}`;
+}
+
+/** Every language spells a group as this string. */
+const groupNames = (names: readonly string[]): string =>
+  listed(
+    names.map((name) => `“${name}”`),
+    'and',
+  );
+
+/** Empty unless clocks may be wrong. */
+export function wrongClocks({ faults }: Description): string {
+  if (!faults.includes('clocks')) return '';
+  const ahead = `${clockLimits.offsetMsMax / minuteMs} minutes ahead`;
+  return `A node’s clock may start up to ${ahead}, and run up to ${clockLimits.driftMax * 100} % fast or slow at a steady rate. Its timers follow it. It stays wrong when the other faults stop, and the time to settle is true time.`;
 }
 
 export function requests({ faults }: Description): string {
@@ -80,15 +123,34 @@ export const delays = ({ faults }: Description): string =>
 export function sizes(description: Description): string {
   const { min, max } = description.nodes;
   const count = max === 1 ? 'is 1 node' : `are ${min === max ? max : `${min} to ${max}`} nodes`;
-  return `There ${count}, and at most ${openRequestsMax} requests are ${hasReplies(description) ? 'open' : 'unfinished'} at a time.`;
+  const open = `, and at most ${openRequestsMax} requests are ${hasReplies(description) ? 'open' : 'unfinished'} at a time`;
+  return sentences(`There ${count}${hasOperations(description) ? open : ''}.`, groupSizes(description));
 }
+
+function groupSizes(description: Description): string {
+  const groups = Object.entries(description.groups ?? {});
+  if (groups.length === 0) return '';
+  const members = groups.map(([name, { size }]) => `${groupNames([name])} has ${size}`);
+  const asked = groups.filter(([, { requests }]) => requests).map(([name]) => name);
+  return sentences(
+    `They form groups: ${listed(members, 'and')}.`,
+    hasOperations(description) &&
+      (asked.length === groups.length
+        ? 'Any node may get requests.'
+        : `Only the nodes of ${groupNames(asked)} get requests.`),
+  );
+}
+
+/** The most nodes that any execution has. */
+export const largestCluster = ({ nodes, scenes = {} }: Description): number =>
+  Math.max(nodes.max, ...Object.values(scenes).map((scene) => scene.nodes ?? 0));
 
 export const copies = (description: Description): string =>
   `A node may send to itself. The judge copies what is sent${hasDisk(description) ? ' and saved' : ''}, and never calls a node from inside another call.`;
 
-export function settling({ settleMs }: Description): string {
-  const time = settleMs % 1_000 === 0 ? `${settleMs / 1_000} s` : `${grouped(settleMs)} ms`;
-  return `Faults stop in the end. Nodes then have ${time} to settle, from the last fault or request.`;
+export function settling(description: Description): string {
+  const last = hasOperations(description) ? 'fault or request' : 'start or fault';
+  return `Faults stop in the end. Nodes then have ${duration(description.settleMs)} to settle, from the last ${last}.`;
 }
 
 /** The paragraphs of a contract's first comment that follow its promises. */
@@ -96,16 +158,23 @@ export const conditions = (description: Description): string[] =>
   [
     sentences(nodeFaults(description), hasReplies(description) && requests(description)),
     sentences(settling(description), delays(description), sizes(description), copies(description)),
-  ].filter(Boolean);
+    wrongClocks(description),
+    hasScenes(description) && 'The task’s fine print lists scenes, which may have other sizes, delays and limits.',
+  ].filter((text): text is string => !!text);
 
 export const starts = (description: Description): string =>
   hasDisk(description) ? 'at the first start and after every crash' : 'once, when the node starts';
 
-export const peers = ({ nodes }: Description): string =>
-  `other nodes’ ids: not necessarily 0 … n − 1${nodes.min === 1 ? ', and perhaps none' : ''}.`;
+export const peers = ({ nodes, scenes = {} }: Description): string =>
+  `other nodes’ ids: not necessarily 0 … n − 1${nodes.min === 1 || Object.values(scenes).some((scene) => scene.nodes === 1) ? ', and perhaps none' : ''}.`;
 
-export const clock =
-  'Milliseconds since this node last started. Nodes start at different times, so their clocks disagree.';
+export const groups =
+  'each group’s ids, by the group’s name. They include this node’s id, and have the same order on every node.';
+
+export const clock = ({ faults }: Description): string =>
+  faults.includes('clocks')
+    ? 'Milliseconds since this node last started, by its own clock, plus that clock’s offset. Nodes’ clocks disagree.'
+    : 'Milliseconds since this node last started. Nodes start at different times, so their clocks disagree.';
 
 /** They stand in for a missing `doc`. */
 export const anyOperation = 'A client’s request.';

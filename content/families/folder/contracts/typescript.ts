@@ -55,6 +55,12 @@ export function typescriptContract(description: Description): string {
     'readonly id: number;',
     comment(`The ${terms.peers(description)}`),
     'readonly peers: readonly number[];',
+    description.groups && [
+      comment(`Holds ${terms.groups}`),
+      'readonly groups: {',
+      Object.keys(description.groups).map((name) => `  readonly ${name}: readonly number[];`),
+      '};',
+    ],
     comment(`Any JSON. ${terms.fates(description)}`),
     'send(to: number, message: unknown): void;',
     answered.length > 0 && [
@@ -70,7 +76,7 @@ export function typescriptContract(description: Description): string {
     'clearTimer(timer: Timer): void;',
     comment('Uniform in [0, 1), and seeded.'),
     'random(): number;',
-    comment(terms.clock),
+    comment(terms.clock(description)),
     'now(): number;',
     terms.hasDisk(description) && [
       'readonly disk: {',

@@ -1,0 +1,45 @@
+/** The sentences about a kata's scenes, and the budgets that the judge checks in them. */
+import type { Budget, Description } from '#contract/folder/description.ts';
+import { calmDelayMsMax, sceneLimits } from '#contract/folder/limits.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import { duration, hasOperations, sentences } from './terms.ts';
+
+type Scene = NonNullable<Description['scenes']>[string];
+
+const usualSize = ({ nodes: { min, max } }: Description): number => Math.min(max, Math.max(min, 3));
+
+export function sceneSize(description: Description, { nodes = usualSize(description), delayMs }: Scene): string {
+  const delay = delayMs === undefined ? `at most ${calmDelayMsMax} ms` : duration(delayMs);
+  return `It has ${counted(nodes, 'node')}, and without a fault a message takes ${delay}.`;
+}
+
+/** `reports` names what the kata has of replies and outputs. */
+export const sceneTerms = (description: Description, reports: string): string =>
+  sentences(
+    'A scene’s size and delay replace the usual ones.',
+    hasOperations(description) && 'Any number of its requests may be open at a time.',
+    reports !== '' && `It may have ${grouped(sceneLimits.reports)} ${reports}.`,
+  );
+
+export function budgetTerms({ scenes }: Description, { scene, cost, per, max, fromMs }: Budget): string {
+  // `grouped` takes only integers.
+  const [whole, fraction] = String(max).split('.');
+  const amount = `${grouped(Number(whole))}${fraction ? `.${fraction}` : ''}`;
+  const unit = `${cost === 'messages' ? 'message' : 'byte'}${max === 1 ? '' : 's'}`;
+  const spends = cost === 'bytesStored' ? 'have' : 'send';
+  const limit = [
+    `${per === 'node' ? 'each node' : 'all nodes together'} may ${spends} at most ${amount} ${unit}`,
+    cost === 'bytesStored' && 'on disk at any time',
+    per === 'request' && 'per request',
+  ];
+  const since = fromMs > 0 ? `, from ${duration(fromMs)} on` : '';
+  return `In the scene “${scenes![scene]!.title.replace(/\.$/, '')}”${since}, ${limit.filter(Boolean).join(' ')}.`;
+}
+
+export const countsBytes = ({ rules }: Description): boolean =>
+  Object.values(rules).some(({ budget }) => budget && budget.cost !== 'messages');
+
+export const messageCounting =
+  'Every message counts, even one that is lost or that a node sends to itself, until the time to settle has run out.';
+
+export const byteCounting = 'A value’s bytes are those of its JSON in UTF-8, without spaces.';
