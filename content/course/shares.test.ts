@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { stagesWithGoals } from '#contract/testing/verdicts.ts';
 import { findKata, judgedKatas } from '../catalogue.ts';
 import type { AttemptItem, SubmissionItem, WorkItem } from '../standing/work.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -33,6 +34,16 @@ test('stages count up to the first that did not hold', () => {
   expect(held('held', 'held', 'broken', 'held')).toBe(2);
   expect(held('not-started', 'held', 'held', 'held')).toBe(0);
   expect(held('held', 'not-reached', 'held', 'broken')).toBe(1);
+});
+
+test('goals count one by one, but only after every other stage', () => {
+  const earned = (...outcomes: Parameters<typeof stagesWithGoals>) =>
+    earnedStages('own-0123456789ab', stagesWithGoals(...outcomes));
+  expect(earned('held', 'held', 'broken', 'held')).toBe(3);
+  expect(earned('held', 'held', 'held', 'broken')).toBe(3);
+  expect(earned('held', 'held', 'broken', 'broken')).toBe(2);
+  expect(earned('held', 'broken', 'held', 'held')).toBe(1);
+  expect(earned()).toBe(0);
 });
 
 test('an older verdict holds nothing until it has today’s stages', () => {

@@ -1,6 +1,6 @@
 /** Partial credit: an equal share for each stage, and one more for all else that a kata asks for. Pure. */
 import { isOwnKata } from '#contract/folder/own-slug.ts';
-import { earnsShare } from '#contract/verdict/stages.ts';
+import { earnsShare, isGoal } from '#contract/verdict/stages.ts';
 import { findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countsInTime } from '../standing/evidence.ts';
@@ -25,16 +25,16 @@ export const fractionOf = ({ held, stages, rest }: Shares): number =>
 /**
  * For a verdict that did not pass, and so cannot have every stage's share. Stages count by id: an older verdict that
  * lacks today's first stage earns none until `regrade` supplies them. An own kata keeps its stages once learners have
- * begun, so its verdicts list today's.
+ * begun, so its verdicts list today's. Goals come last, and count one by one once all other stages do.
  */
 export function earnedStages(
   kata: string,
   results: readonly { id: string; outcome: string; earns?: boolean | undefined }[],
 ): number {
   const stages = isOwnKata(kata) ? results.map(({ id }) => id) : (findKata(kata)?.stages ?? []);
-  const earning = stages.slice(0, -1);
-  const first = earning.findIndex((id) => !results.some((result) => result.id === id && earnsShare(result)));
-  return first === -1 ? earning.length : first;
+  const earns = (id: string): boolean => results.some((result) => result.id === id && earnsShare(result));
+  const gap = stages.findIndex((id) => !isGoal(id) && !earns(id));
+  return gap === -1 ? Math.min(stages.filter(earns).length, Math.max(0, stages.length - 1)) : gap;
 }
 
 /**

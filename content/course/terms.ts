@@ -58,7 +58,7 @@ export const termsSchema = z.object({
   partial: term(z.boolean().default(false), {
     label: 'Partial credit',
     input: 'tick',
-    hint: 'Code earns a share per stage, up to the first that falls short. Written work earns its marks.',
+    hint: 'Code earns a share per stage, up to the first that falls short. Any goals then count one by one. Written work earns its marks.',
     applies: (_, kata) => Boolean(kata.stages?.length) || kata.prose !== undefined,
   }),
   /** Empty for all, which also admits languages that are added later. */

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { stagesWithGoals } from '#contract/testing/verdicts.ts';
 import { brokenRulesOf, medianOf, rulesIn } from './broken-rules.ts';
 import type { Try } from './stuck.ts';
 
@@ -11,6 +12,14 @@ it('a rule counts each submission that broke it, and counts as fixed once a late
     { rule: 'b', tries: 3, mended: false },
     { rule: 'c', tries: 1, mended: false },
   ]);
+});
+
+it('a goal counts as fixed only once its stage holds', () => {
+  const chatty = { ...failed('a'), stages: stagesWithGoals('held', 'held', 'broken', 'held') };
+  const wrong = { ...failed('lost'), stages: stagesWithGoals('held', 'broken', 'not-reached', 'not-reached') };
+  const bulky = { ...failed('b'), stages: stagesWithGoals('held', 'held', 'held', 'broken') };
+  expect(brokenRulesOf([chatty, wrong])[0]).toMatchObject({ rule: 'a', mended: false });
+  expect(brokenRulesOf([chatty, bulky])[0]).toMatchObject({ rule: 'a', mended: true });
 });
 
 it('a crash is no sign that a rule holds', () => {

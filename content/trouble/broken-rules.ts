@@ -2,7 +2,7 @@
  * Finds the rules that a learner broke in a kata, and whether they still break them. Every page that counts broken
  * rules uses this definition.
  */
-import { notStartedId } from '#contract/verdict/stages.ts';
+import { goalPrefix, notStartedId } from '#contract/verdict/stages.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
 import type { Try } from './stuck.ts';
 
@@ -34,9 +34,12 @@ export function brokenRulesOf<T extends Try>(tries: readonly T[]): RuleBroken<T>
 /**
  * Whether a try that doesn't name the rule shows that it holds. A crash is inconclusive, and so is a verdict with no
  * room for more violations. If only some of the kata was judged, the verdict says nothing about the other rules.
- * A lesson names only its current step's rules, so it mends only those of an earlier step.
+ * A lesson names only its current step's rules, so it mends only those of an earlier step. A goal goes unjudged
+ * while an earlier stage is broken, so only its own stage tells.
  */
-function keeps({ outcome, rules, progress, steps }: Try, { rule, last }: RuleBroken<Try>): boolean {
+function keeps({ outcome, rules, progress, stages, steps }: Try, { rule, last }: RuleBroken<Try>): boolean {
+  const goal = stages?.find(({ id }) => id === goalPrefix + rule);
+  if (goal) return goal.outcome === 'held';
   if (steps) return steps.passed > (last.steps?.passed ?? Infinity);
   if (progress?.heldRules?.includes(rule) === false) return false;
   if (outcome === 'passed' || progress?.unfinished) return true;

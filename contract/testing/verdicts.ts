@@ -1,4 +1,5 @@
 /** Small verdicts with a list of rules, for tests. */
+import type { BudgetReport } from '../verdict/budget.ts';
 import type { RuleResult, StageResult, Verdict, Violation } from '../verdict/verdict.ts';
 
 export const ruleThat = (outcome: RuleResult['outcome'], id: string, bonus = false): RuleResult => ({
@@ -88,4 +89,35 @@ export function failedAtStep(passed: number, perStage = [3, 1, 1]): Extract<Verd
   const shortfall = stages[passed + 1] === stage && { shortfall: { kind: 'violation' as const, violation } };
   const within = { stage: verdict.stages![stage]!.id, held: passed - stages.indexOf(stage), ...shortfall };
   return { ...verdict, steps: { perStage, within } };
+}
+
+/** Two faults' stages and then the goals A, B…, with these outcomes. */
+export const stagesWithGoals = (...outcomes: StageResult['outcome'][]): StageResult[] =>
+  outcomes.map((outcome, index) => {
+    const title = ['calm', 'loss'][index] ?? 'AB'[index - 2]!;
+    return { id: index < 2 ? title : `goal-${title.toLowerCase()}`, title, outcome, earns: outcome === 'held' };
+  });
+
+/** Each of the nodes has sent 100 times its id, and the first two are servers. */
+export const overBudget = (nodes: number): BudgetReport => ({
+  rule: 'a',
+  title: 'Few messages',
+  cost: 'messages',
+  per: 'node',
+  max: 150,
+  used: 100 * nodes,
+  scene: 'A busy second',
+  nodes: Array.from({ length: nodes }, (_, index) => ({
+    id: index + 1,
+    group: index < 2 ? 'servers' : 'caches',
+    used: 100 * (index + 1),
+  })),
+  overTime: [0, 500, 1_000].map((at) => ({ at, used: (at * nodes) / 10 })),
+});
+
+/** All holds but goal A, which is this budget. */
+export function failedByBudget(budget: BudgetReport): Extract<Verdict, { kind: 'failed' }> {
+  const verdict = failedWith([ruleThat('broken', 'a')], ['a']);
+  const violations = verdict.violations.map((violation) => ({ ...violation, stage: 'goal-a', budget }));
+  return { ...verdict, violations, stages: stagesWithGoals('held', 'held', 'broken', 'held') };
 }

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { leadOf } from './lead.ts';
 import { stagesOf } from './shown-outcome.ts';
+import { isGoal } from './stages.ts';
 import { rulesOf, stageResultSchema, type Verdict, violationSchema } from './verdict.ts';
 
 const mistakeSchema = violationSchema.pick({ invariant: true, headline: true });
@@ -42,12 +43,18 @@ export function changesSince(before: Baseline | undefined, verdict: Verdict): Ch
   if (before?.suite !== verdict.suite) return [];
   const heldBefore = new Set(before.stages.filter(({ outcome }) => outcome === 'held').map(({ id }) => id));
   const gained = stagesOf(verdict).filter(({ id, outcome }) => outcome === 'held' && !heldBefore.has(id));
-  const lost = stagesOf(verdict).find(({ id, outcome }) => outcome === 'broken' && heldBefore.has(id));
+  const lost = stagesOf(verdict).filter(({ id, outcome }) => outcome === 'broken' && heldBefore.has(id));
   const changes = mended(before, verdict);
-  if (gained.length > 0) changes.push({ kind: 'gained', what: gained.map(({ title }) => title).join(' · ') });
-  if (lost) changes.push({ kind: verdict.schedules > before.schedules ? 'uncovered' : 'lost', what: lost.title });
+  if (gained.length > 0) changes.push({ kind: 'gained', what: listed(gained) });
+  const [first] = lost;
+  // A goal that held had met the whole search, and breaks no other goal.
+  if (first && isGoal(first.id)) changes.push({ kind: 'lost', what: listed(lost) });
+  else if (first)
+    changes.push({ kind: verdict.schedules > before.schedules ? 'uncovered' : 'lost', what: first.title });
   return changes;
 }
+
+const listed = (stages: readonly { title: string }[]): string => stages.map(({ title }) => title).join(' · ');
 
 /** The mistake that the earlier verdict showed, if its rule now holds. Only a stage that holds was played in full. */
 function mended({ lead }: Baseline, verdict: Verdict): Change[] {

@@ -12,6 +12,8 @@ export const goalPrefix = 'goal-';
 /** A goal needs all stages that are none, but no other goal. */
 export const isGoal = (stage: string): boolean => stage.startsWith(goalPrefix);
 
+export const hasGoals = (kata: { stages?: readonly string[] }): boolean => kata.stages?.some(isGoal) ?? false;
+
 /** Whether nothing is wrong but stages that are not started. Such a result is no pass, but no error either. */
 export const isUnfinished = (result: { kind: string; unfinished?: true | undefined }): boolean =>
   result.unfinished === true;

@@ -137,6 +137,7 @@ export function passItem(row: PassRow): SubmissionItem {
 
 function submissionItem(row: SubmissionRow): SubmissionItem {
   if (row.outcome === 'passed') return passItem(row);
+  // Only the count is stored. Points do not depend on which goals make it up, so the first stages stand in for them.
   const earned = row.earnedStages ?? null;
   const results = (row.outcomes ?? []).map((outcome, index) => ({
     id: row.stages![index]!,

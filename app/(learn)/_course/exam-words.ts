@@ -5,11 +5,11 @@ import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
 import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
-import { inCohort, quotedLabel, scoreWords } from './grade-words.ts';
+import { inCohort, quotedLabel, scoreWords, stageRule } from './grade-words.ts';
 import type { DateWords } from './use-date-words.ts';
 
-export const earningRule = (byStages: boolean): string =>
-  byStages ? 'Each stage earns a share, up to the first that falls short.' : 'Only a pass earns points.';
+export const earningRule = (byStages: boolean, hasGoals: boolean): string =>
+  byStages ? `Each ${stageRule(hasGoals)}` : 'Only a pass earns points.';
 
 /** "today, 10:00 (11:00 Berlin time)" */
 export const bothTimes = ({ when, there }: DateWords): string => (there ? `${when} (${there})` : when);

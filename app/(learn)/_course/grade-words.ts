@@ -72,9 +72,13 @@ export function outlookWords(grade: OwnGrade): string {
   return `${sharesWords(shares)} ${lead} ${missingWords(missing)}.${condition}`.trim();
 }
 
+/** Follows "each". */
+export const stageRule = (hasGoals: boolean): string =>
+  `stage earns a share, up to the first that falls short.${hasGoals ? ' The goals come last, and count in any order.' : ''}`;
+
 function sharesWords(shares: OwnGrade['shares']): string {
   if (shares === null) return '';
   if (shares.held === shares.stages) return 'You have every stage’s share.';
-  if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that falls short.';
+  if (shares.held === 0) return `In a timed attempt, each ${stageRule(shares.hasGoals === true)}`;
   return `You have the ${shares.held === 1 ? 'share' : 'shares'} for ${shares.held} of ${shares.stages} stages.`;
 }

@@ -2,7 +2,7 @@
 import { Check, CircleDashed, CircleDot, type LucideIcon } from 'lucide-react';
 import { type Change, changeWords } from '#contract/verdict/change.ts';
 import type { Lesson } from '#contract/verdict/lesson.ts';
-import { sharesSentence, shownStages, stageWords } from '#contract/verdict/shown-outcome.ts';
+import { sharesSentence, shownStages, stageLabel, stageWords } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withCode } from '../execution/story/cited-sentence.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
@@ -56,12 +56,13 @@ export function StageRow({ stages, lesson }: { stages: readonly StageResult[]; l
     <>
       <Meter outcomes={outcomes} />
       <ol className="stage-row" aria-label="Stages">
-        {shown.map(({ id, title, outcome }) => {
+        {shown.map((stage) => {
+          const { id, outcome } = stage;
           const Glyph = glyphs[outcome];
           return (
             <li key={id} data-stage={outcome}>
               <Glyph {...smallIcon} />
-              <span>{withCode(title)}</span> <span className="sr-only">{stageWords[outcome]}</span>
+              <span>{withCode(stageLabel(stage))}</span> <span className="sr-only">{stageWords[outcome]}</span>
             </li>
           );
         })}

@@ -5,6 +5,7 @@ import { bothTimes, earningRule } from '#app/(learn)/_course/exam-words.ts';
 import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { counted } from '#contract/text/counted.ts';
+import { hasGoals } from '#contract/verdict/stages.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { memoryTask } from '#ui/attempt/mode-words.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
@@ -19,7 +20,9 @@ export function ExamTerms({ kata, offer }: { kata: Kata | null; offer: ExamOffer
       <div className="grid grid-cols-2 gap-x-6 text-13 text-ink-2">
         <p>
           <b className="block text-20 text-ink">{counted(offer.points, 'point')} </b>
-          {kata ? earningRule(offer.byStages) : 'You’ll see the kata, and how it earns points, when you start.'}{' '}
+          {kata
+            ? earningRule(offer.byStages, hasGoals(kata))
+            : 'You’ll see the kata, and how it earns points, when you start.'}{' '}
           {kata?.prose === 'argument' && 'The points need no argument.'}
         </p>
         <p>

@@ -7,6 +7,7 @@ import { isPast } from '#content/course/window.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { dayMs } from '#contract/time-units.ts';
+import { hasGoals } from '#contract/verdict/stages.ts';
 import { earningWords } from './earning-languages.ts';
 import { examProgressOf, type ExamProgress } from './exam-progress.ts';
 import { dateIn, labelOf, type DateAt, type OwnCourse } from './own-course.ts';
@@ -30,7 +31,7 @@ export interface OwnGrade extends Pick<
   /** The cohort's name. Null for a learner with only one. */
   cohort: string | null;
   /** Null without partial credit. */
-  shares: Pick<Shares, 'held' | 'stages'> | null;
+  shares: (Pick<Shares, 'held' | 'stages'> & { hasGoals?: true }) | null;
   /** "TypeScript or Python". Null if every language earns the points. */
   languages: string | null;
   /** The learner's own window for homework. An exam has its own. */
@@ -89,6 +90,7 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
   const dated = (atMs: number | null) => (exam || atMs === null ? null : dateIn(course, atMs));
   const inForce = (reason?: string) => ({ reason: hidesReasons(kata, reader) ? null : (reason ?? null) });
   const set = adjustments.findLast((one) => one.points !== null);
+  const goals = hasGoals(assignment.definition) && { hasGoals: true as const };
   return {
     kata,
     title,
@@ -102,7 +104,7 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
     outside,
     cohortId: course.enrolment.cohortId,
     cohort: reader.inSeveral ? course.cohort : null,
-    shares: kata !== null && shares ? { held: shares.held, stages: shares.stages } : null,
+    shares: kata !== null && shares ? { held: shares.held, stages: shares.stages, ...goals } : null,
     marked: grade.marked,
     languages: kata && earningWords(assignment, assignment.definition),
     opens: dated(grade.opensMs),

@@ -8,6 +8,7 @@ import { GradesBar } from '#app/(learn)/_course/grades-bar.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
+import { hasGoals } from '#contract/verdict/stages.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
 import { useInstructorNotes } from '#ui/announcement/use-instructor-notes.ts';
@@ -112,7 +113,12 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
                   buttons={<BarButtons {...buttons} />}
                 />
                 {active.attempt.exam ? (
-                  <ExamBar grade={page.grades[0]} trial={page.trial} timeUp={workbench.timeUp} />
+                  <ExamBar
+                    grade={page.grades[0]}
+                    trial={page.trial}
+                    hasGoals={hasGoals(page.kata)}
+                    timeUp={workbench.timeUp}
+                  />
                 ) : (
                   <GradesBar page={page} attempt={active.attempt} afterPass={workbench.passed} />
                 )}
