@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
 import { instructorNoteSchema } from '../teaching/announcements.ts';
+import { solutionCostsSchema } from '../verdict/budget.ts';
 import { changeSchema } from '../verdict/change.ts';
 import { lessonSchema } from '../verdict/lesson.ts';
 import { runOutcomeSchema } from '../verdict/run-report.ts';
@@ -49,6 +50,8 @@ export const submissionStateSchema = z.discriminatedUnion('kind', [
     verdict: verdictSchema,
     ruleNotes: ruleNotesSchema.optional(),
     explained: explainedSchema.optional(),
+    /** Only beside a pass that has budgets. */
+    solutionCosts: solutionCostsSchema.optional(),
     /** Since the attempt's previous verdict. */
     changes: z.array(changeSchema).optional(),
     /** Only in practice. Elsewhere the verdict has no `steps` either. */

@@ -31,3 +31,7 @@ export const budgetReportSchema = budgetUseSchema.extend({
   overTime: z.array(z.object({ at: z.number(), used: z.number().nonnegative() })),
 });
 export type BudgetReport = z.infer<typeof budgetReportSchema>;
+
+/** By rule: the least and the most of its budget that a kata's solutions used, over the seeds of its check. */
+export const solutionCostsSchema = z.record(z.string(), z.object({ least: z.number(), most: z.number() }));
+export type SolutionCosts = z.infer<typeof solutionCostsSchema>;

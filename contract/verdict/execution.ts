@@ -1,4 +1,5 @@
 /** The executions in a verdict, and their names in the viewer's address. */
+import type { BudgetReport } from './budget.ts';
 import type { RunSummary } from './run-report.ts';
 import { shortfallOf } from './steps.ts';
 import type { Trace } from './trace.ts';
@@ -41,3 +42,7 @@ export function traceOf(execution: Execution): Trace {
   if ('trace' in execution) return execution.trace;
   return (execution.kind === 'crash' ? execution : execution.violation).counterexample.trace;
 }
+
+/** Undefined unless it broke a budget. Pages then show this report, because the trace has nothing to step through. */
+export const budgetIn = (execution: Execution | null): BudgetReport | undefined =>
+  execution?.kind === 'violation' ? execution.violation.budget : undefined;

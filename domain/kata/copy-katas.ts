@@ -22,13 +22,13 @@ export async function copyOwnKatas(
   for (const [slug, copy] of slugs)
     await transaction.$executeRaw`
       with source as (
-        select k.*, v.files, v."weakSpots"
+        select k.*, v.files, v."weakSpots", v."solutionCosts"
         from "OwnKata" k join "KataVersion" v on v.kata = k.slug and v.number = k.version
         where k.slug = ${slug}
       ), katas as (
         insert into "OwnKata" (slug, "cohortId", name, version, listing, "showsSolutions", "createdAt")
         select ${copy}, ${to}::uuid, name, 1, listing, false, ${at}::timestamptz from source)
-      insert into "KataVersion" (kata, number, contract, files, "weakSpots", "createdAt")
-      select ${copy}, 1, 1, files, "weakSpots", ${at}::timestamptz from source`;
+      insert into "KataVersion" (kata, number, contract, files, "weakSpots", "solutionCosts", "createdAt")
+      select ${copy}, 1, 1, files, "weakSpots", "solutionCosts", ${at}::timestamptz from source`;
   return slugs;
 }

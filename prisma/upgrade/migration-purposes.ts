@@ -57,4 +57,6 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270104165000_worker_cpu_share': 'Lets a worker report that other programs starve the judge.',
   '20270104223000_earned_stages': 'Lets a stage of a kata in a folder earn its share although it has a counterexample.',
   '20270104230000_weak_spots': 'Keeps the mutants that the judge may miss with each version of an uploaded kata.',
+  '20270105070000_solution_costs':
+    'Keeps what an uploaded kata’s solutions cost, which a pass shows beside its own costs.',
 };

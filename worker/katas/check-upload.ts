@@ -1,6 +1,7 @@
 /** `kata check` for an upload. One that is fit becomes its kata's newest version. */
 import {
   checkKata,
+  type Finding,
   type Grading,
   programsOf,
   type Report,
@@ -12,7 +13,8 @@ import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/fol
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
-import type { ReportLine, WeakSpot } from '#contract/folder/task.ts';
+import { solutionCostsIn } from '#content/solution-costs/solution-costs.ts';
+import type { ReportLine } from '#contract/folder/task.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { addVersion } from '#domain/kata/add-version.ts';
 import { decodeFiles } from '#domain/kata/stored-files.ts';
@@ -35,8 +37,7 @@ export const checkUpload =
     try {
       const kata = judgeablePart(parseFolder(files), working, lines);
       const { outcome, findings } = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
-      const weakSpots = findings.flatMap((finding) => weakSpotIn(finding) ?? []);
-      if (outcome === 'fit') return (transaction) => accept(transaction, task.kata, files, lines, weakSpots);
+      if (outcome === 'fit') return (transaction) => accept(transaction, task.kata, files, lines, findings);
     } catch (error) {
       if (!(error instanceof FolderError)) throw error;
       lines.push(...error.problems.map(problemLine));
@@ -116,9 +117,14 @@ async function accept(
   kata: string,
   files: FolderFiles,
   lines: readonly ReportLine[],
-  weakSpots: readonly WeakSpot[],
+  findings: readonly Finding[],
 ): Promise<Ending> {
+  const weakSpots = findings.flatMap((finding) => weakSpotIn(finding) ?? []);
   const added = await addVersion(transaction, kata, files, weakSpots);
   if (added.kind === 'refused') return { outcome: 'unfit', lines: [...lines, problemLine(added.message)] };
+  const solutionCosts = solutionCostsIn(
+    findings.flatMap(({ role, verdicts }) => (role === 'solution' ? verdicts : [])),
+  );
+  await transaction.kataVersion.updateMany({ where: { kata, number: added.number }, data: { solutionCosts } });
   return { outcome: 'fit', lines: added.changesContract ? [...lines, newContract] : lines };
 }

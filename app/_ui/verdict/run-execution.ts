@@ -16,7 +16,9 @@ export function executionIn(report: RunOutcome): Execution | null {
   switch (found.kind) {
     case 'broken': {
       const { violation } = found;
-      return violation.counterexample.schedule.length > 0 ? { kind: 'violation', violation } : null;
+      return violation.counterexample.schedule.length > 0 && !violation.budget
+        ? { kind: 'violation', violation }
+        : null;
     }
     case 'crashed': {
       const { error, line, counterexample } = found;

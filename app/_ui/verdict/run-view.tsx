@@ -13,6 +13,7 @@ import { shownOf } from '../execution/story/execution.ts';
 import { outcomes, runSigns, Status } from '../signs/status.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
+import { BudgetTable } from './budget/budget-table.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { Remarks } from './remarks.tsx';
 import { summaryOf } from './run-execution.ts';
@@ -100,6 +101,7 @@ function Ran({ report, stepThrough, ...links }: RanProps) {
         </ul>
       )}
       <Remarks remarks={report.remarks} {...links} />
+      <BudgetTable budgets={report.budgets} />
       <InlineExecution
         name="Your run"
         counterexample={shown}

@@ -3,6 +3,7 @@
 import { StepForward } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { createContext, use, type MouseEvent } from 'react';
+import { budgetIn, executionOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { Button, buttonClass } from '../controls/button.tsx';
 import { Link, useLinkStatus } from '../controls/link.tsx';
@@ -78,10 +79,16 @@ function Face({ first }: { first: boolean }) {
   );
 }
 
+/** The name of the execution that the keys open. Null if there is nothing to step through. */
+export function firstToStepThrough(verdict: Verdict): string | null {
+  const name = firstExecution(verdict);
+  return name === null || budgetIn(executionOf(verdict, name)) ? null : name;
+}
+
 /** V outside an attempt, which has keys of its own. `verdict`: null while there is none. */
 export function useStepThroughKey(submission: string | undefined, verdict: Verdict | null): void {
   const router = useRouter();
   const commands = use(InAttempt);
-  const first = verdict && firstExecution(verdict);
+  const first = verdict && firstToStepThrough(verdict);
   useKeys({ v: submission && first && !commands ? () => router.push(executionPath(submission, first)) : undefined });
 }

@@ -5,6 +5,7 @@ import { wordsOf, type KataTrace } from '#content/find-words.ts';
 import { costInWords } from '#content/words/cost.ts';
 import type { Explained, RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
+import type { SolutionCosts } from '#contract/verdict/budget.ts';
 import type { Change } from '#contract/verdict/change.ts';
 import { crashName, sampleName, stepName } from '#contract/verdict/execution.ts';
 import { type Lesson, showsUnwritten } from '#contract/verdict/lesson.ts';
@@ -21,6 +22,7 @@ import { withCode } from '../execution/story/cited-sentence.tsx';
 import { Status } from '../signs/status.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
+import { BudgetTable } from './budget/budget-table.tsx';
 import { CurrentStep } from './current-step.tsx';
 import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
@@ -41,6 +43,7 @@ export interface VerdictViewProps extends LineLinks {
   verdict: Verdict;
   ruleNotes?: RuleNotes;
   explained?: Explained;
+  solutionCosts?: SolutionCosts;
   changes?: readonly Change[];
   lesson?: Lesson;
   /** When it was submitted, in milliseconds since the epoch. */
@@ -52,7 +55,8 @@ export interface VerdictViewProps extends LineLinks {
 }
 
 export function VerdictView(props: VerdictViewProps) {
-  const { verdict: given, ruleNotes, explained, changes, lesson, createdAt, edited, tool, ...links } = props;
+  const { verdict: given, ruleNotes, explained, changes, lesson, createdAt, edited, tool, ...rest } = props;
+  const { solutionCosts, ...links } = rest;
   const verdict = useMemo(() => asLesson(given), [given]);
   const { tone, glyph, word } = verdictSignOf({ verdict: given, lesson });
   const isUnwritten = showsUnwritten(given, lesson);
@@ -72,7 +76,9 @@ export function VerdictView(props: VerdictViewProps) {
   const isFolded = isUnwritten && findings.lead && lesson?.turn === 'gained' && lesson.passed === lesson.before + 1;
   const body = (
     <>
-      {!(lesson && isUnfinished(verdict)) && <Summary verdict={verdict} ruleNotes={ruleNotes} {...links} />}
+      {!(lesson && isUnfinished(verdict)) && (
+        <Summary verdict={verdict} ruleNotes={ruleNotes} solutionCosts={solutionCosts} {...links} />
+      )}
       {findings.lead ? (
         <Lead finding={findings.lead} name={ownName} verdict={verdict} fold={fold} {...links} />
       ) : verdict.kind === 'crashed' && verdict.counterexample ? (
@@ -119,11 +125,11 @@ export function VerdictView(props: VerdictViewProps) {
   );
 }
 
-type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission' | 'ruleNotes'> &
+type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission' | 'ruleNotes' | 'solutionCosts'> &
   LineLinks & { verdict: Extract<Verdict, { kind: Kind }> };
 
 /** What a verdict says before its counterexample. */
-function Summary({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
+function Summary({ verdict, ruleNotes, solutionCosts, ...links }: BodyProps<Verdict['kind']>) {
   if (isUnfinished(verdict))
     return (
       <p className="explain mt-3">
@@ -132,7 +138,7 @@ function Summary({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
     );
   switch (verdict.kind) {
     case 'passed':
-      return <Passed verdict={verdict} ruleNotes={ruleNotes} {...links} />;
+      return <Passed verdict={verdict} ruleNotes={ruleNotes} solutionCosts={solutionCosts} {...links} />;
     case 'failed':
       return <Remarks remarks={verdict.remarks} {...links} />;
     case 'crashed':
@@ -180,11 +186,12 @@ function Lead({ finding, verdict, submission, name, ...rest }: LeadProps) {
   );
 }
 
-function Passed({ verdict, ruleNotes, submission }: BodyProps<'passed'>) {
+function Passed({ verdict, ruleNotes, solutionCosts, submission }: BodyProps<'passed'>) {
   return (
     <>
       <p className="explain mt-3">{summarisePassed(verdict, countRules(verdict, ruleNotes, 'held'))}</p>
       {verdict.cost && <p className="mt-1 text-13 text-ink-2">{costInWords(verdict.cost)}</p>}
+      <BudgetTable budgets={verdict.budgets} solutionCosts={solutionCosts} />
       <Bonuses verdict={verdict} />
       {verdict.sample.events.length > 0 && <Sample verdict={verdict} submission={submission} />}
     </>

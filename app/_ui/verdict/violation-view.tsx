@@ -7,6 +7,7 @@ import { CitedSentence, withCode } from '../execution/story/cited-sentence.tsx';
 import { withCause } from '../execution/story/with-cause.ts';
 import { RuleLinks } from '../prompt/rule-links.tsx';
 import { WithCode } from '../text/with-code.tsx';
+import { BrokenBudget } from './budget/broken-budget.tsx';
 import { Place, type LineLinks } from './ending-view.tsx';
 import type { Finding } from './findings.ts';
 
@@ -31,6 +32,22 @@ export function ViolationView(props: ViolationViewProps) {
   const [active, setActive] = useState<number | null>(null);
   const counterexample = useMemo(() => withCause(violation.counterexample, violation.cause), [violation]);
   const trimming = useTrimming(kata, counterexample);
+  const reason = why && (
+    <p className="mt-3 text-13 text-ink-2">
+      <b className="font-medium text-ink">Why it matters.</b> <WithCode>{why}</WithCode>
+    </p>
+  );
+  if (violation.budget)
+    return (
+      <>
+        <BrokenBudget budget={violation.budget} message={message}>
+          <Pointers violation={violation} {...links} />
+          {notes}
+        </BrokenBudget>
+        {reason}
+        {fold?.(null)}
+      </>
+    );
   return (
     <>
       <p className="explain mt-1">
@@ -61,11 +78,7 @@ export function ViolationView(props: ViolationViewProps) {
         setActive={setActive}
       >
         {stepThrough}
-        {why && (
-          <p className="mt-3 text-13 text-ink-2">
-            <b className="font-medium text-ink">Why it matters.</b> <WithCode>{why}</WithCode>
-          </p>
-        )}
+        {reason}
       </InlineExecution>
     </>
   );

@@ -6,7 +6,14 @@ import { counted } from '#contract/text/counted.ts';
 import { type Change, changeWords } from '#contract/verdict/change.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
-import { headwayOf, sharesSentence, shownStages, stagesOf, stageWords } from '#contract/verdict/shown-outcome.ts';
+import {
+  headwayOf,
+  sharesSentence,
+  shownStages,
+  stageLabel,
+  stagesOf,
+  stageWords,
+} from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import {
   type Remark,
@@ -15,6 +22,7 @@ import {
   type Violation,
   violationsOf,
 } from '#contract/verdict/verdict.ts';
+import { budgetLines } from './budget-text.ts';
 import { tableOf } from './counterexample-text.ts';
 import { type Paint, painter, shown } from './paint.ts';
 import { bonusLines, countOf, ruleLines } from './rules-text.ts';
@@ -70,7 +78,7 @@ const changeLabels: Partial<Record<Change['kind'], string>> = {
   lost: 'No longer holds',
   uncovered: 'Held last time, in fewer schedules',
 };
-const stageLabels = { ...stageWords, held: 'held' };
+const outcomeLabels = { ...stageWords, held: 'held' };
 
 function changeLine({ kind, what }: Change, paint: Paint): string {
   const { label, isGood } = changeWords[kind];
@@ -80,11 +88,12 @@ function changeLine({ kind, what }: Change, paint: Paint): string {
 const stageSigns = { held: '●', broken: '○', 'not-reached': '◌', started: '◌', 'not-started': '◌' };
 
 function stageLines(stages: readonly StageResult[], paint: Paint): string[] {
-  const width = Math.max(...stages.map(({ title }) => title.length));
+  const width = Math.max(...stages.map((stage) => stageLabel(stage).length));
   const shares = sharesSentence(stages);
-  const lines = shownStages(stages).map(({ title, outcome }) => {
+  const lines = shownStages(stages).map((stage) => {
+    const { outcome } = stage;
     const style = outcome === 'held' ? 'green' : outcome === 'broken' ? 'red' : 'dim';
-    return `  ${paint(style, stageSigns[outcome])} ${title.padEnd(width)}  ${stageLabels[outcome]}`;
+    return `  ${paint(style, stageSigns[outcome])} ${stageLabel(stage).padEnd(width)}  ${outcomeLabels[outcome]}`;
   });
   return shares ? [...lines, '', shares] : lines;
 }
@@ -106,6 +115,7 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
       if (options.replay)
         return [
           `${paint('green', '● Replayed')}: this schedule breaks no required rule. Leave out --replay for a full verdict.`,
+          ...paragraph(budgetLines(verdict.budgets, paint)),
         ];
       const held = countOf(verdict, 'held') ?? verdict.invariants;
       const bonuses = bonusLines(verdict);
@@ -114,6 +124,7 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
       return [
         `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.${covers}`,
         ...(verdict.cost ? [costInWords(verdict.cost)] : []),
+        ...paragraph(budgetLines(verdict.budgets, paint)),
         ...paragraph(bonuses),
       ];
     }

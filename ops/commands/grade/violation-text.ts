@@ -1,11 +1,14 @@
 /** One mistake in a terminal: what happened, its cause, and the events that both cite. */
 import { type Cause, rulesOf, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
+import { brokenBudgetLines } from './budget-text.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
 import { type Paint, shown } from './paint.ts';
 
 /** Starts with an empty line. */
 export function violationLines(verdict: Verdict, violation: Violation, paint: Paint): string[] {
-  const { message, cause, counterexample } = violation;
+  const { message, cause, budget, counterexample } = violation;
+  if (budget)
+    return ['', heading(verdict, violation, paint), `  ${shown(message)}`, '', ...brokenBudgetLines(budget, paint)];
   const numbered = [...counterexample.causes, ...(cause?.causes ?? [])];
   const lines = ['', heading(verdict, violation, paint), `  ${markedSentence(message, counterexample)}`];
   if (cause)

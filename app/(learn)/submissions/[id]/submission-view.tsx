@@ -51,6 +51,7 @@ export function SubmissionView({ subject, state, leftOut, discussion }: Submissi
               verdict={followed.state.verdict}
               ruleNotes={followed.state.ruleNotes}
               explained={followed.state.explained}
+              solutionCosts={followed.state.solutionCosts}
               changes={followed.state.changes}
               lesson={followed.state.lesson}
               createdAt={createdAt}

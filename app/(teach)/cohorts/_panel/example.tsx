@@ -4,13 +4,15 @@ import { useState } from 'react';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { InlineExecution, useTrimming } from '#ui/execution/inline/counterexample.tsx';
 import { CitedSentence } from '#ui/execution/story/cited-sentence.tsx';
+import { BrokenBudget } from '#ui/verdict/budget/broken-budget.tsx';
 
 /** `title` is the rule's. If the code threw, there is only the counterexample. */
 type ExampleProps = { kata: string; title: string | null } & Pick<Violation, 'counterexample'> & Partial<Violation>;
 
-export function Example({ kata, title, invariant, message, counterexample }: ExampleProps) {
+export function Example({ kata, title, invariant, message, budget, counterexample }: ExampleProps) {
   const [active, setActive] = useState<number | null>(null);
   const trimming = useTrimming(kata, counterexample);
+  if (budget) return <BrokenBudget budget={budget} message={message} />;
   return (
     <>
       {message && (

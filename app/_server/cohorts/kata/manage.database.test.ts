@@ -87,7 +87,8 @@ it('a copy takes each kata’s newest version along, and leaves withdrawn and un
   const newest = zebraFolder({ title: 'Second edition' });
   await addOwnVersion(database(), kata, newest);
   const weakSpots = [{ mutant: 'figure-eight', kind: 'missed' }];
-  await database().kataVersion.updateMany({ where: { kata, number: 2 }, data: { weakSpots } });
+  const solutionCosts = { thrifty: { least: 1, most: 2 } };
+  await database().kataVersion.updateMany({ where: { kata, number: 2 }, data: { weakSpots, solutionCosts } });
   await showSolutions(instructor, { ...named, shown: true });
   const left = await addOwnKata(database(), cohort, zebraFolder({ slug: 'left' }));
   await uploadKata(instructor, cohort, zebraFolder({ slug: 'unchecked' }));
@@ -108,7 +109,7 @@ it('a copy takes each kata’s newest version along, and leaves withdrawn and un
   const { slug } = ownKatas[0]!;
   expect(slug).not.toBe(kata);
   expect(await readVersionFiles(database(), slug, 1)).toEqual(newest);
-  expect(await database().kataVersion.findFirst({ where: { kata: slug } })).toMatchObject({ weakSpots });
+  expect(await database().kataVersion.findFirst({ where: { kata: slug } })).toMatchObject({ weakSpots, solutionCosts });
   expect(ruleNotes).toMatchObject([{ kata: slug }]);
   const own = (await readCourse(database(), id)).assignments.filter(({ definition }) => definition.own);
   expect(own).toMatchObject([{ id: slug, title: 'Kept', due: '2087-02-03T23:59' }]);

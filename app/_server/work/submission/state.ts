@@ -15,7 +15,9 @@ import { languageSchema } from '#contract/language/languages.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { asLesson } from '#contract/verdict/steps.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
+import { readSolutionCosts } from '#domain/kata/read-solution-costs.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
 import { maySeeRules, type Hiding } from '../visibility/policy.ts';
 import { selectHeadway } from './headway.ts';
 import { placeOf } from './line.ts';
@@ -38,6 +40,8 @@ export async function shownState(
   const told = { ...state, verdict, ...(changes.length > 0 && { changes }) };
   // A rule's explanation restates the prompt, so an attempt from memory gets none.
   if (!seesRules) return rules ? { ...told, ...withheld(verdict, rules) } : told;
+  if (verdict.kind === 'passed' && verdict.budgets)
+    told.solutionCosts = await readSolutionCosts(database(), row.kata, verdict.version);
   return { ...told, ...(lesson && { lesson }), explained: await explain(row, verdict) };
 }
 
@@ -62,6 +66,7 @@ async function explain({ kata, language }: ShownRow, verdict: Verdict): Promise<
 /**
  * The titles of all rules would spell out the hidden prompt, and so would their ids. Only the rules that the verdict
  * names anyway stay on the list: those with a counterexample, and the bonuses of a pass. The others are counted.
+ * Budgets have their rules' titles, so they go too.
  */
 function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionState {
   const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
@@ -69,7 +74,8 @@ function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionSta
   const counts = { broken: 0, 'not-reached': 0, held: 0 };
   for (const rule of rules) if (!rule.bonus && !isNamed(rule)) counts[rule.outcome] += 1;
   const named = 'rules' in verdict ? { ...verdict, rules: rules.filter(isNamed) } : verdict;
-  return { kind: 'done', verdict: named, ruleNotes: { kind: 'withheld', counts } };
+  const shownVerdict = 'budgets' in named ? { ...named, budgets: undefined } : named;
+  return { kind: 'done', verdict: shownVerdict, ruleNotes: { kind: 'withheld', counts } };
 }
 
 export type StateRow = Pick<Submission, 'id' | 'kata' | 'state' | 'schedulesExplored' | 'schedulesPlanned' | 'verdict'>;

@@ -3,6 +3,7 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { exchange } from '#ui/execution/diagram/exchange.ts';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
+import { BudgetChart } from '#ui/verdict/budget/budget-chart.tsx';
 import { nextWords, type NextFacts } from './next-words.tsx';
 
 // Next refuses to bundle it for a server component, so Node loads it.
@@ -22,7 +23,11 @@ export function NextPanel(facts: NextFacts) {
       aria-labelledby="next"
       className="mt-5 mb-2 flex items-center gap-6 rounded-2 border border-line bg-panel px-5 py-4 max-wide:-mx-4 max-wide:mt-4 max-wide:flex-col max-wide:items-stretch max-wide:gap-3 max-wide:rounded-none max-wide:border-x-0 max-wide:px-4"
     >
-      {violation ? (
+      {violation?.budget ? (
+        <div className="w-56 flex-none max-wide:order-2 max-wide:w-auto">
+          <BudgetChart budget={violation.budget} />
+        </div>
+      ) : violation ? (
         <div className="flex-none max-wide:order-2 max-wide:self-center">
           <SpaceTimeThumbnail
             {...violation.counterexample}
@@ -42,7 +47,7 @@ export function NextPanel(facts: NextFacts) {
           </Link>
           {mend && (
             <Link href={`/submissions/${mend.id}`} className={buttonClass({ look: 'ghost' }, 'max-wide:flex-1')}>
-              {violation ? 'Step through the counterexample' : 'View verdict'}
+              {violation && !violation.budget ? 'Step through the counterexample' : 'View verdict'}
             </Link>
           )}
         </p>

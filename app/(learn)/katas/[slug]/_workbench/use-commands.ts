@@ -5,11 +5,10 @@ import { flushSync } from 'react-dom';
 import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import type { Front } from '#ui/desk/desk.tsx';
 import { unsavedFor } from '#ui/draft/draft-sync.ts';
-import { firstExecution } from '#ui/execution/story/execution.ts';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { useCaughtKeys, useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
-import type { ExecutionCommands } from '#ui/verdict/step-through.tsx';
+import { type ExecutionCommands, firstToStepThrough } from '#ui/verdict/step-through.tsx';
 import type { EditorTabs } from './editor/editor-pane.tsx';
 import type { LinksOf } from './jobs/job-view.tsx';
 import type { RunOpeners } from './jobs/run-panel.tsx';
@@ -73,7 +72,7 @@ export function useCommands(kata: string, workbench: WorkbenchState, front: Fron
     : {};
   const stepThrough = () => {
     if (tab === 'run') return (runOpeners.replay ?? runOpeners.run)?.();
-    const first = judged && firstExecution(judged.verdict);
+    const first = judged && firstToStepThrough(judged.verdict);
     if (first) executions?.view(first);
   };
   const focusPane = (index: number) => {

@@ -49,6 +49,7 @@ export function VerdictPane(props: VerdictPaneProps) {
             verdict={state.verdict}
             ruleNotes={state.ruleNotes}
             explained={state.explained}
+            solutionCosts={state.solutionCosts}
             changes={state.changes}
             lesson={state.lesson}
             tool={state.verdict.kind !== 'passed' && rest.ask}

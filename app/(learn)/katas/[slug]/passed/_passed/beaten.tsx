@@ -1,11 +1,13 @@
 /** The mistakes that the learner beat on the way to their pass, each a picture that opens in the viewer. */
 import { ofKata } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
+import { budgetIn } from '#contract/verdict/execution.ts';
 import type { PicturedMistake } from '#server/work/solution/select-mistakes.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
 import { executionPath, shownOf } from '#ui/execution/story/execution.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
+import { BudgetChart } from '#ui/verdict/budget/budget-chart.tsx';
 import type { Passed } from './load-passed.ts';
 
 export function Beaten({ kata, beaten: { count, pictured, isClean } }: { kata: string } & Pick<Passed, 'beaten'>) {
@@ -34,10 +36,15 @@ export function Beaten({ kata, beaten: { count, pictured, isClean } }: { kata: s
 function Card({ id, kata, mistake }: { id: string; kata: string; mistake: PicturedMistake }) {
   const { submission, name, headline, cause, execution } = mistake;
   const { trace, violatedAt, causes } = ofKata(kata, shownOf(execution));
+  const budget = budgetIn(execution);
   return (
     <li>
-      <SpaceTimeThumbnail id={id} title="Its counterexample" trace={trace} violatedAt={violatedAt} causes={causes} />
-      <Link href={executionPath(submission, name)}>
+      {budget ? (
+        <BudgetChart budget={budget} />
+      ) : (
+        <SpaceTimeThumbnail id={id} title="Its counterexample" trace={trace} violatedAt={violatedAt} causes={causes} />
+      )}
+      <Link href={budget ? `/submissions/${submission}` : executionPath(submission, name)}>
         <span className="line-clamp-4">
           <WithCode>{headline}</WithCode>
         </span>

@@ -12,7 +12,7 @@ import { attemptCrumbs, executionTitle } from '#app/(learn)/submissions/titles.t
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/material.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
+import { budgetIn, crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
 import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
@@ -73,6 +73,7 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
   // A regrade replaces the verdict with its executions, but the submission's page still has their conversations.
   if (submission && !execution && 'comments' in (await searchParams)) redirect(`/submissions/${id}`);
   if (!submission || !verdict || !execution) notFound();
+  if (budgetIn(execution)) redirect(`/submissions/${id}`);
   const kata = await selectKata(actor, submission.kata);
   const [material, running, discussion] = await Promise.all([
     readVerdictMaterial(submission.kata, verdict.version),

@@ -36,6 +36,7 @@ export function CodeAndVerdict({ subject, state: stateAtRender }: { subject: Sub
             verdict={state.verdict}
             ruleNotes={state.ruleNotes}
             explained={state.explained}
+            solutionCosts={state.solutionCosts}
             createdAt={subject.createdAt}
             edited={0}
             lineNow={(line) => line}

@@ -13,6 +13,7 @@ import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
+import { BrokenBudget } from '#ui/verdict/budget/broken-budget.tsx';
 import { framesOf } from './frames.ts';
 import { StagePicture } from './stage-picture.tsx';
 import { StageWords } from './stage-words.tsx';
@@ -36,7 +37,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
   const [blank, setBlank] = useState(false);
   const { leave, enter } = useFullScreen(back);
   const told = useMemo(
-    () => violation && upToTheBreak(ofKata(kata.slug, violation.counterexample)),
+    () => (violation && !violation.budget ? upToTheBreak(ofKata(kata.slug, violation.counterexample)) : null),
     [kata.slug, violation],
   );
   const frames = useMemo(() => (told ? framesOf(told.trace) : []), [told]);
@@ -62,7 +63,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
           Exit <kbd translate="no">Esc</kbd>
         </Button>
       </header>
-      <div className={`stage-body ${told ? '' : 'stage-body-words'}`}>
+      <div className={`stage-body ${violation ? '' : 'stage-body-words'}`}>
         <div className="stage-words" tabIndex={0} role="region" aria-label="What happens">
           <h1>
             <WithCode>{rule.title}</WithCode>
@@ -78,6 +79,11 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
           </div>
         </div>
         {frame && told && <StagePicture frame={frame} told={told} zoom={zooms[zoom]!} />}
+        {violation?.budget && (
+          <div className="stage-budget" tabIndex={0} role="region" aria-label="Costs">
+            <BrokenBudget budget={violation.budget} />
+          </div>
+        )}
       </div>
       <footer className="stage-foot">
         {frame && (

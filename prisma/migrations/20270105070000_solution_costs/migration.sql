@@ -1,0 +1,1 @@
+ALTER TABLE "KataVersion" ADD COLUMN "solutionCosts" JSONB NOT NULL DEFAULT '{}';
