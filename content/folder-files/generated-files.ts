@@ -57,7 +57,7 @@ export const generatedFiles = (
 const schemaOptions = { io: 'input', target: 'draft-7' } as const;
 
 /** The types that kit.d.ts imports. The schema has checked every name, so none needs escaping. */
-function shapesOf({ operations, outputs, rules }: Description): string {
+function shapesOf({ operations, outputs, rules, scenes = {}, groups = {} }: Description): string {
   const replies = Object.entries(operations).map(
     ([name, { reply }]) => `  ${name}: ${reply ? typeOf(reply) : 'never'};`,
   );
@@ -72,11 +72,17 @@ ${replies.join('\n')}
 
 export type Handed =${unionOf(callsOf('output', outputs))};
 
-export type RuleId =${unionOf(Object.keys(rules).map((id) => `'${id}'`))};
+export type RuleId =${unionOfTexts(Object.keys(rules).filter((id) => !rules[id]!.budget))};
+
+export type SceneId =${unionOfTexts(Object.keys(scenes))};
+
+export type GroupName =${unionOfTexts(Object.keys(groups))};
 `;
 }
 
 const unionOf = (members: string[]): string => members.map((member) => `\n  | ${member}`).join('') || ' never';
+
+const unionOfTexts = (texts: string[]): string => unionOf(texts.map((text) => `'${text}'`));
 
 const callsOf = (tag: string, calls: Description['outputs']): string[] =>
   Object.entries(calls).map(([name, call]) => {

@@ -1,6 +1,6 @@
 /** Reads a folder's steps.md, whose comments also describe the checks. It trusts nothing in it. Pure. */
 import type { Description } from '#contract/folder/description.ts';
-import { stagesFor } from '#contract/folder/stages.ts';
+import { allStages, goalStages } from '#contract/folder/stages.ts';
 import { checkRequestsMax, type FolderCheck, roundsOf } from '#contract/folder/steps.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import { type LessonStep, lessonSteps, type WrittenStep, writtenSteps } from './steps.ts';
@@ -9,7 +9,7 @@ const stepsMax = 20;
 const titleUnitsMax = 60;
 const textUnitsMax = 1_000;
 
-const checkSettings = ['nodes', 'requests', 'rules'];
+const checkSettings = ['nodes', 'requests', 'scene', 'rules'];
 const knownSettings = ['stage', 'hint', ...checkSettings];
 
 /** Sentences that name the file, and may quote its author. */
@@ -18,7 +18,7 @@ export function problemsOfSteps(markdown: string, description: Description, hint
   const steps = writtenSteps(markdown);
   if (steps.length === 0) return ['steps.md has no step. Start each one with a heading, as in "## Count on one node".'];
   if (steps.length > stepsMax) return [`steps.md has ${grouped(steps.length)} steps. Keep at most ${stepsMax}.`];
-  const stages = stagesFor(description.faults).map(({ id }) => id);
+  const stages = allStages(description).map(({ id }) => id);
   const problemsBy = (find: (step: WrittenStep, index: number) => string | undefined): string[] =>
     steps.flatMap((step, index) => {
       const problem = find(step, index);
@@ -54,14 +54,19 @@ export function folderSteps(markdown: string, description: Description): FolderS
 const hasCheck = ({ settings }: WrittenStep): boolean => checkSettings.some((name) => settings.has(name));
 
 function checkOf({ settings }: WrittenStep, step: number, description: Description): FolderCheck {
-  const { nodes, requests, rules } = Object.fromEntries(settings);
+  const { nodes, requests, scene, rules } = Object.fromEntries(settings);
+  const stage = settings.get('stage')!;
   const worstFirst = Object.keys(description.rules);
+  const otherGoals = goalStages(description.rules).flatMap(({ id, rule }) => (id === stage ? [] : rule));
   return {
     step,
-    stage: settings.get('stage')!,
+    stage,
+    ...(scene && { scene }),
     ...(nodes && { nodes: Number(nodes) }),
     ...(requests && { requests: requests.replace(/\s/g, '') }),
-    rules: rules ? worstFirst.filter((id) => namesIn(rules).includes(id)) : worstFirst,
+    rules: rules
+      ? worstFirst.filter((id) => namesIn(rules).includes(id))
+      : worstFirst.filter((id) => !otherGoals.includes(id)),
   };
 }
 
@@ -87,12 +92,14 @@ function problemOfSettings(
   stages: readonly string[],
   hints: number,
 ): string | undefined {
-  const { stage, hint, nodes, requests, rules } = Object.fromEntries(settings);
+  const { stage, hint, nodes, requests, scene, rules } = Object.fromEntries(settings);
   const { min, max } = description.nodes;
   const operations = requests === undefined ? [] : roundsOf(requests).flat();
   const unknown = (what: string, names: readonly string[], known: readonly string[]): string | undefined => {
     const odd = names.find((name) => !known.includes(name));
-    return odd === undefined ? undefined : `there is no ${what} ${quoted(odd)}. Use one of ${listOf(known)}.`;
+    return odd === undefined
+      ? undefined
+      : `there is no ${what} ${quoted(odd)}. ${known.length > 0 ? `Use one of ${listOf(known)}` : 'kata.json has none'}.`;
   };
 
   const setting = unknown('setting', [...settings.keys()], knownSettings);
@@ -104,11 +111,14 @@ function problemOfSettings(
     return `there is no hint ${quoted(hint)}. hints.md has ${counted(hints, 'hint')}, and the first is number 1.`;
   if (nodes !== undefined && !isWithin(nodes, min, max))
     return `nodes must be a number from ${min} to ${max}, as in kata.json.`;
+  if (scene !== undefined && (nodes ?? requests) !== undefined)
+    return 'a scene has its own nodes and requests. Remove those settings.';
   if (operations.length > checkRequestsMax)
     return `it has ${grouped(operations.length)} requests. Keep at most ${checkRequestsMax}.`;
   return (
     unknown('stage', [stage], stages) ??
     unknown('operation', operations, Object.keys(description.operations)) ??
+    unknown('scene', scene === undefined ? [] : [scene], Object.keys(description.scenes ?? {})) ??
     unknown('rule', rules === undefined ? [] : namesIn(rules), Object.keys(description.rules))
   );
 }

@@ -92,7 +92,7 @@ const budget = z.strictObject({
   scene: id,
   cost: z.enum(costNames),
   per: z.enum(budgetScopes).default('cluster'),
-  max: z.number().min(0).max(1e12),
+  max: z.number().min(0).max(1e12).multipleOf(0.1, 'may have one decimal place at most'),
   /** Earlier costs and requests do not count. */
   fromMs: z
     .int()

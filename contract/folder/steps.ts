@@ -10,6 +10,8 @@ export interface FolderCheck {
   nodes?: number;
   /** See `roundsOf`. Default: a few of the suite's requests, which may overlap. */
   requests?: string;
+  /** The id of a scene, which it plays as written, instead of those. */
+  scene?: string;
   /** The ids of the rules that must hold. */
   rules: readonly string[];
 }

@@ -3,6 +3,7 @@
  * suite (grader/kit). Types only, because both sides are bundled into the judge's script. The suite touches the program
  * only through `Program`.
  */
+import type { BudgetUse } from '../verdict/budget.ts';
 import type { Replay } from '../verdict/replay.ts';
 import type { RunSummary } from '../verdict/run-report.ts';
 import type { Trace } from '../verdict/trace.ts';
@@ -249,13 +250,24 @@ export type SessionResult = Tally &
         sample: Trace;
         bonus: string[];
         rules?: RuleResult[];
-        cost?: Cost;
+        cost?: Cost | undefined;
+        budgets?: BudgetUse[] | undefined;
       }
     | Crash
   );
 
 export type RunResult = Staged &
-  ({ kind: 'ran'; trace: Trace; summary?: RunSummary; pairs?: [number, number][]; complaints: string[] } | Crash);
+  (
+    | {
+        kind: 'ran';
+        trace: Trace;
+        summary?: RunSummary;
+        pairs?: [number, number][];
+        complaints: string[];
+        budgets?: BudgetUse[] | undefined;
+      }
+    | Crash
+  );
 
 /** What a session plays. */
 export interface Exploration {

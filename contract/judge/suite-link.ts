@@ -2,6 +2,7 @@
  * The line between the judge and a folder kata's suite. The suite is as hostile as a submission, so it lives in an
  * isolate of its own, and only JSON texts cross. The judge checks every answer.
  */
+import type { CostLog } from '../folder/costs.ts';
 import type { CrashSite } from './judge-session.ts';
 
 /** Takes a `Question`, and returns a `SuiteReply`. It never throws. */
@@ -10,11 +11,30 @@ export type AskSuite = (question: string) => string;
 /** `seed` restarts the suite's randomness. */
 export type Question = { seed: number } & (
   | { kind: 'outline' }
-  /** `targets` has a node's id for each request to make up. */
-  | { kind: 'plan'; nodes: readonly number[]; targets: readonly number[] }
+  | (PlanSource & { kind: 'plan'; groups?: GroupIds | undefined; follow?: Following })
   /** If `isShrinking`, no learner reads the sentences. */
   | ({ kind: 'judge'; isShrinking?: boolean } & Witnessed)
 );
+
+/** Each group's nodes, by its name. */
+export type GroupIds = Readonly<Record<string, readonly number[]>>;
+
+/** All that decides an execution's requests: `request` with a node's id for each one to make up, or else a scene. */
+export type PlanSource = { seed: number; nodes: readonly number[] } & (
+  | { targets: readonly number[]; scene?: undefined }
+  | { scene: string }
+);
+
+/** Asks for the next request of one of a plan's clients, instead of the plan. The answer is null once it has ended. */
+export interface Following {
+  /** The index of its first request in the plan. */
+  client: number;
+  /** The ids of that request's node and of all nodes, which may have changed if the suite had not looked at them. */
+  node: number;
+  nodes: readonly number[];
+  /** One per request so far. It is empty if a crash cancelled that. */
+  replies: readonly { value?: unknown }[];
+}
 
 /** A `failure`'s position is in the suite's generated code. */
 export type SuiteReply = { answer: unknown; failure?: undefined } | { failure: CrashSite };
@@ -23,6 +43,8 @@ export type SuiteReply = { answer: unknown; failure?: undefined } | { failure: C
 export interface Outline {
   always: string[];
   eventually: string[];
+  scenes: string[];
+  hasRequest: boolean;
   finalRequest?: unknown;
 }
 
@@ -33,12 +55,18 @@ export interface Planned {
   pinned: number[];
   /** Whether the suite looked at any node's id, which a request may then name. */
   namesNodes: boolean;
+  /** The indices of the requests whose clients react to their replies. */
+  reacting: number[];
+  /** What a scene did, in order: the name of each call, and its arguments. An `ask` takes the next of the `requests`. */
+  calls?: unknown[][];
 }
 
 /** One of the answers to `judge`. Its sentence is a list of texts, and of the `order` of each event that it cites. */
 export interface Breach {
   rule: string;
   sentence: (string | number)[];
+  /** Whether an `eventually` rule has read a cost, which more time would not lower. */
+  isAboutCost: boolean;
 }
 
 /** One of kit.d.ts's events. A reply's `request` is that request's `order`. */
@@ -56,7 +84,12 @@ export interface Witnessed {
   survivors: readonly number[];
   events: readonly WitnessedEvent[];
   faults: readonly string[];
+  faultsEndedAt: number;
   messages: number;
+  /** These three are absent unless the execution has any. */
+  groups?: GroupIds | undefined;
+  cuts?: readonly { from: number; to: number; since: number; until: number }[] | undefined;
+  scene?: { id: string; costs: CostLog } | undefined;
   /** Absent unless the `eventually` rules are due. */
   ending?: WitnessedEnding | undefined;
 }
@@ -68,9 +101,8 @@ export interface WitnessedEnding {
   finalsFrom: number;
   /** Its `order` is one past the last event's. */
   lateMessage?: Pick<WitnessedEvent, 'node' | 'at' | 'order'> | undefined;
-  /** The operations that take a reply, and what its deadline rests on. */
+  /** The operations that take a reply, and how long it may take. */
   answering: readonly string[];
-  faultsEndedAt: number;
   settleMs: number;
 }
 

@@ -1,3 +1,5 @@
+import type { BudgetReport } from '#contract/verdict/budget.ts';
+
 /**
  * The sentence that says what went wrong, together with the events it cites. Written as one template, so that the two
  * cannot drift apart: the n-th event mentioned is the n-th cause, and the latest of them is where the rule was broken.
@@ -23,6 +25,8 @@ export interface Finding {
   atFault?: number | undefined;
   /** In a ladder: the id of the first stage that this breach may break, if its schedule has a part for a later stage. */
   stage?: string | undefined;
+  /** Set if the rule is a budget. */
+  budget?: BudgetReport;
 }
 
 /** See `Finding.isOmission`. */

@@ -3,14 +3,15 @@
  *
  * A deep search finds a subtle bug under the mildest faults, so the stages that hold say little about a program's merit.
  * A stage that did not hold therefore still earns its share if the program meets its quotas. The stages stay cumulative,
- * and the last one needs a pass. These executions change no outcome, count or trace hash.
+ * and the last one before the goals must hold. These executions change no outcome, count or trace hash.
  */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
+import { isGoal } from '#contract/verdict/stages.ts';
 import type { RuleResult } from '#contract/verdict/verdict.ts';
 import type { Steps } from '../check/steps.ts';
 import { type Random, randomOf } from '../sim/random.ts';
 import { playOnce, unlessSuiteFails } from './scenario/playing.ts';
-import type { Quota, Stage } from './stages.ts';
+import { goalRules, type Quota, type Stage } from './stages.ts';
 import type { Played } from './world/inspecting.ts';
 import { tallyLog } from './world/log.ts';
 
@@ -47,7 +48,8 @@ export function* countEarnedStages(
   tally: Outcomes,
   onEarned: (earned: number) => Steps<void>,
 ): Steps<number> {
-  const required = tally.rules.filter(({ bonus }) => !bonus);
+  const goals = goalRules(stages);
+  const required = tally.rules.filter(({ id, bonus }) => !bonus && !goals.has(id));
   const log = tallyLog(subject.meter);
 
   /** Stops as soon as the answer is certain. An execution that the kata's own suite cannot judge has not held. */
@@ -65,7 +67,7 @@ export function* countEarnedStages(
     return held > 0 && held * count >= heldMin * (held + failed);
   }
 
-  const results = tally.stages ?? [];
+  const results = (tally.stages ?? []).filter(({ id }) => !isGoal(id));
   // A pass on very few schedules leaves stages unreached, and further executions could only spoil it.
   if (!results.some(({ outcome }) => outcome === 'broken')) return 0;
   let earned = 0;

@@ -29,7 +29,7 @@ import { type First, firstPart } from './sample.ts';
 import { playOnce, unlessSuiteFails } from './scenario/playing.ts';
 import type { Outcome } from './scenario/scenario.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
-import { stageOf, type StageSheet, stageSheet } from './stages.ts';
+import { goalRules, stageOf, type StageSheet, stageSheet } from './stages.ts';
 import { checkNextStep } from './step-checks.ts';
 import { type CeilingReached, tooManyEvents } from './too-many-events.ts';
 import { Overrun, sessionLog } from './world/log.ts';
@@ -75,6 +75,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const schedules = replayed ? 1 : options.schedules;
   const schedulesWithFailure = budgeted ? Math.min(schedules, plannedWithFailure) : schedules;
   const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
+  const goals = goalRules(options.stages);
   const sheet = ruleSheet(rules);
   const log = sessionLog(options.subject.meter);
   // One schedule says nothing about a stage, but the static checks must still know which stages to leave out.
@@ -97,6 +98,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   let checked: CheckedSteps = { finished: false };
   let firstFailure: number | undefined;
   let eventsAtFailure = 0;
+  /** Those of the schedules that an author wrote out. */
+  let writtenEvents = 0;
   /** By stage: how many of the drawn schedules were played. */
   const playedIn = stages.map(() => 0);
 
@@ -106,7 +109,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
 
   const searchEnd = (): number => Math.max(firstFailure ?? 0, directed) + effort * schedulesAfterFailure;
 
-  const spentShare = (): number => (log.events + explored * budget.perExecution) / budget.events;
+  const spentShare = (): number => (log.events - writtenEvents + explored * budget.perExecution) / budget.events;
 
   const hasSpent = (share: number): boolean => budgeted && next >= compulsory && spentShare() >= share;
 
@@ -175,7 +178,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   function* countOne({ play, seed }: Scheduled): Steps<void> {
     const outcome = yield* unlessSuiteFails(playOnce(options, play, seed, log));
     explored += 1;
-    if (outcome && (outcome.kind === 'crashed' || [...outcome.findings.keys()].some((id) => !bonus.has(id)))) hits += 1;
+    const isHit = outcome && (outcome.kind === 'crashed' || [...outcome.findings.keys()].some((id) => !bonus.has(id)));
+    // No verdict can miss such a hit.
+    if (isHit) hits = play.isWritten ? hitsMax! : hits + 1;
   }
 
   /** See `Plan.earlier`. */
@@ -231,7 +236,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       const events = outcome.told(finding)?.length ?? played;
       const breach = { play, seed, finding, observed: outcome.kept(), events, stage };
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
-      if (bonus.has(id) || firstFailure !== undefined) continue;
+      if (bonus.has(id) || goals.has(id) || firstFailure !== undefined) continue;
       firstFailure = next;
       eventsAtFailure = log.events;
     }
@@ -262,7 +267,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
         next += 1;
         if (!isPlayed) continue;
         playedIn[stageOf(stages, scheduled.play)]! += 1;
+        const before = log.events;
         yield* hitsMax === undefined ? exploreOne(scheduled, staging) : countOne(scheduled);
+        if (scheduled.play.isWritten) writtenEvents += log.events - before;
       }
       const broken = [...failures.keys()].filter((id) => !bonus.has(id)).length;
       return {
@@ -276,9 +283,10 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     *concluding(): Steps<SessionResult> {
       const staged = (yield* begun()).staging.results();
       const found = foundSoFar(staged);
-      if (firstFailure !== undefined || crashed) yield* keepProvisional(staged);
+      const hasFailed = firstFailure !== undefined || crashed;
       // A broken rule or a crash tells the learner more than a ceiling does.
-      else if (reached) return { ...found.tally, ...(yield* tooManyEvents(options, reached)) };
+      if (reached && !hasFailed) return { ...found.tally, ...(yield* tooManyEvents(options, reached)) };
+      if (hasFailed || [...goals].some((id) => failures.has(id))) yield* keepProvisional(staged);
       return (concluded = yield* conclusionOf(options, found));
     },
     *checking(): Steps<CheckedSteps> {

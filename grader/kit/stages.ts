@@ -3,8 +3,12 @@
  *
  * Stages that list the same scenarios form a ladder, in which each holds only if those before it do. A breach belongs to
  * the latest of its schedule's, its rule's and its finding's stage. Shrinking has no say, so it cannot change a grade.
+ *
+ * A ladder may end in goals, which each have one rule. A goal needs the ladder, but no other goal. Its breach does not
+ * end the search, because the other stages still need all of that.
  */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
+import { isGoal } from '#contract/verdict/stages.ts';
 import type { Finding } from '../check/finding.ts';
 import type { Random } from '../sim/random.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
@@ -81,10 +85,13 @@ export function stageOf(
   return Math.max(0, first, last, named);
 }
 
+export const goalRules = (stages: readonly Stage[]): Set<string> =>
+  new Set(stages.flatMap(({ id, rules = [] }) => (isGoal(id) ? rules : [])));
+
 export interface StageSheet {
   /** The scenarios to leave out. */
   unplayed: ReadonlySet<Play['plan']>;
-  /** The index of the stage that each required rule's finding breaks. It records nothing. */
+  /** The index of the stage that each required rule's finding breaks, without goals. It records nothing. */
   brokenBy(play: Play, findings: ReadonlyMap<string, Finding>): number[];
   /** Records an explored schedule. */
   note(play: Play, findings: ReadonlyMap<string, Finding>): void;
@@ -92,7 +99,7 @@ export interface StageSheet {
   noteCrash(play: Play, stage?: string): void;
   /** Records a schedule that could not be judged, so that its stage does not hold. */
   noteUnjudged(play: Play): void;
-  /** The index of the first broken stage, or Infinity. */
+  /** The index of the first broken stage that is no goal, or Infinity. */
   firstBroken(): number;
   results(): SessionStage[];
 }
@@ -108,9 +115,12 @@ export function stageSheet(
   const scenarios = new Set(stages.flatMap((stage) => stage.scenarios ?? []));
   const waiting = new Set([...scenarios].flatMap(({ directed }) => directed));
   const broken = new Set<number>();
+  const goals = goalRules(stages);
+  const brokenGoals = new Set<string>();
 
   function outcomeOf(stage: Stage, index: number, untried: ReadonlySet<number>): SessionStage['outcome'] {
     if (unstarted.has(stage.id)) return 'not-started';
+    if (stage.rules?.some((rule) => brokenGoals.has(rule))) return 'broken';
     const ladder = ladderUpTo(stages, index);
     if (ladder.some((step) => broken.has(step))) return broken.has(index) || stage.whole ? 'broken' : 'not-reached';
     const isSkipped = !isPlayed(stage) || plansOf(stage).some((plan) => unplayed.has(plan));
@@ -118,7 +128,9 @@ export function stageSheet(
   }
 
   const brokenBy: StageSheet['brokenBy'] = (play, findings) =>
-    [...findings].filter(([id]) => !bonus.has(id)).map(([id, finding]) => stageOf(stages, play, id, finding));
+    [...findings]
+      .filter(([id]) => !bonus.has(id) && !goals.has(id))
+      .map(([id, finding]) => stageOf(stages, play, id, finding));
 
   return {
     unplayed,
@@ -126,6 +138,7 @@ export function stageSheet(
     note(play, findings) {
       waiting.delete(play);
       for (const stage of brokenBy(play, findings)) broken.add(stage);
+      for (const rule of goals) if (findings.has(rule)) brokenGoals.add(rule);
     },
     noteCrash(play, stage) {
       waiting.delete(play);

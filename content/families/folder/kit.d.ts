@@ -1,5 +1,5 @@
 /** `quorum-dojo/kit`, format 1: all that a kata's suite.ts may import. */
-import type { Handed, Operation, Replies, RuleId } from './shapes.d.ts';
+import type { GroupName, Handed, Operation, Replies, RuleId, SceneId } from './shapes.d.ts';
 
 export type { Operation };
 
@@ -42,10 +42,31 @@ export interface Crash extends Moment {
 
 export type Event = Request | Reply | Output | Crash;
 
+/** The ids of each group's nodes. */
+export type Groups = { [Name in GroupName]: number[] };
+
+/** For this time, every message from one node to another was lost. `until` may lie beyond the history's end. */
+export interface Cut {
+  from: number;
+  to: number;
+  since: number;
+  until: number;
+}
+
+/** What a node cost during some time. Bytes are those of JSON in UTF-8. */
+export interface Costs {
+  node: number;
+  messages: number;
+  bytesSent: number;
+  /** The most that its disk held. */
+  bytesStored: number;
+}
+
 /** What clients saw of one execution. Every list of events is in order. */
 export interface History {
   /** The nodes' ids. */
   nodes: number[];
+  groups: Groups;
   /** The nodes that have not crashed for good. */
   survivors: number[];
   events: Event[];
@@ -57,6 +78,14 @@ export interface History {
   finalRequests: Request[];
   /** The kinds of fault that took place, as kata.json names them. */
   faults: string[];
+  /** The links that were cut. A single lost message is no cut. */
+  cuts: Cut[];
+  /** When the last fault so far ends, or 0 without any. Wrong clocks stay wrong, and do not count. */
+  faultsEndedAt: number;
+  /** The id of the scene, if the execution plays one as it is written. */
+  scene?: SceneId;
+  /** Only in such a scene: each node's costs between two times, to the nearest 100 ms. Default: the whole scene. */
+  costs(fromMs?: number, toMs?: number): Costs[];
   /** How many messages the nodes sent. */
   messages: number;
   /** The first message sent after the time to settle had run out. Absent in an `always` rule. */
@@ -87,14 +116,46 @@ export interface Client {
   /** The id of the node that gets the request. */
   node: number;
   nodes: number[];
-  /** The requests planned before this one. Any of them may be left out, or come later than this one. */
-  earlier: Operation[];
+  groups: Groups;
+  /** The requests planned before this one, or their clients' first. Any may be left out, or come later than this one. */
+  earlier: (Operation & { node: number })[];
+}
+
+/** A request. With `node`, it goes to the node that has this id. */
+export type Addressed = Operation & { node?: number };
+
+/**
+ * A client that reacts: a generator that yields up to 20 requests, and gets each one's reply. If a crash cancels a
+ * request, its `yield` throws. It may be left waiting at any `yield`, and is run afresh for each reply.
+ */
+export type Conversation = Generator<Addressed, void, any>;
+
+/** Writes out an execution. Only `wait` lets time pass, and the scene's end heals the network. Nodes go by their ids. */
+export interface Scene {
+  random: Random;
+  nodes: number[];
+  groups: Groups;
+  /** A node that is down or paused misses the request. */
+  ask(node: number, request: Operation | (() => Conversation)): void;
+  wait(ms: number): void;
+  /** Loses all messages between these nodes and the `others`, which by default are the rest. */
+  cut(nodes: number[], others?: number[]): void;
+  /** Lets messages between these nodes and the `others` take so long. */
+  slow(delayMs: number, nodes: number[], others?: number[]): void;
+  pause(node: number): void;
+  /** Ends every cut, slow link and pause. */
+  heal(): void;
+  /** The node stays down for good, unless `restart` follows. */
+  crash(node: number): void;
+  restart(node: number): void;
 }
 
 export interface Suite {
-  /** Makes up one request. The judge decides when it comes, and which faults it meets. */
-  request(client: Client): Operation;
-  /** Each survivor gets this request once the time to settle has run out. It must take a reply. */
+  /** Makes up one request, or one client's. The judge decides when it comes, and which faults it meets. */
+  request?(client: Client): Addressed | Conversation;
+  /** One for each scene in kata.json. */
+  scenes?: { [Id in SceneId]: (scene: Scene) => void };
+  /** Each survivor that takes requests gets this one once the time to settle has run out. It must take a reply. */
   finalRequest?: Operation;
   /** Rules that hold at every moment. Their history may end anywhere, with requests still open. */
   always?: { [Id in RuleId]?: Rule };
@@ -102,7 +163,7 @@ export interface Suite {
   eventually?: { [Id in RuleId]?: Rule };
 }
 
-/** A suite's default export. Each rule of kata.json belongs in `always` or in `eventually`. */
+/** A suite's default export. Each rule of kata.json belongs in `always` or in `eventually`, unless it is a budget. */
 export declare function defineSuite(suite: Suite): Suite;
 
 /**

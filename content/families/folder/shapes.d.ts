@@ -14,3 +14,9 @@ export type Handed = { output: string; [argument: string]: any };
 
 /** The ids of the rules. */
 export type RuleId = string;
+
+/** The ids of the scenes. */
+export type SceneId = string;
+
+/** The names of the groups. */
+export type GroupName = string;

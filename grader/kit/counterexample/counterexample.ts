@@ -96,14 +96,22 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
 export function violationIn(breach: Broken['first'], rule: string, broken: Broken, bonus: boolean): Violation {
   const { seed, play, observed } = breach;
   const { picture, cause } = breach.shown;
-  const { headline, message } = breach.finding;
+  const { headline, message, budget } = breach.finding;
   const counterexample = {
     seed,
     schedule: play.writtenOut(observed).asData(),
     ...picture,
     shrunkFrom: broken.first.events,
   };
-  return { invariant: rule, bonus, headline, message, ...(cause && { cause }), counterexample };
+  return {
+    invariant: rule,
+    bonus,
+    headline,
+    message,
+    ...(cause && { cause }),
+    ...(budget && { budget }),
+    counterexample,
+  };
 }
 
 /**
@@ -116,7 +124,7 @@ export function* located(
   { violation, last }: Told,
   extent = extents.full,
 ): Steps<LocatedViolation> {
-  if (last === null) return violation;
+  if (last === null || violation.budget) return violation;
   const { program } = shrinking;
   const { by } = last.finding;
   // A function's answer broke the rule, and no event took place.

@@ -58,6 +58,8 @@ export interface Plan<Schedule, Observed, Kept = Observed> {
    * The seed of the program's `Math.random`, if this schedule needs particular draws. Default: the session picks one.
    */
   programSeed?(schedule: Schedule): number | undefined;
+  /** Whether an author wrote it out. Every verdict plays it alike, and it costs nothing of the search's budget. */
+  isWritten?(schedule: Schedule): boolean;
   /**
    * Plays one schedule. It must touch the program only through the subject, and throw nothing but a `Crash`. For an
    * asynchronous program it is a generator that yields whenever the program's microtasks must run. `only` is the
@@ -152,6 +154,7 @@ export interface Play {
   plan: { id: string; play: unknown; repeats?: Repeats<unknown, unknown>; readableEventsMax?: number };
   schedule: unknown;
   programSeed?: number | undefined;
+  isWritten?: boolean | undefined;
   /** Checks every rule, or `only` this one. */
   attempt(subject: Subject, log: Log, only?: string): Steps<Outcome>;
   without(): [stage: string, Play][];
@@ -188,6 +191,7 @@ export function scenario<Schedule, Observed, Kept = Observed>(
     plan,
     schedule,
     programSeed: plan.programSeed?.(schedule),
+    isWritten: plan.isWritten?.(schedule),
     attempt: (subject, log, only) => attempt(plan, schedule, subject, log, only),
     without: () => plan.without?.(schedule).map(([stage, plainer]) => [stage, bind(plainer)]) ?? [],
     earlier: (kept) => plan.earlier?.(kept as Kept).map(bind) ?? [],

@@ -1,57 +1,73 @@
 /** The judge's side of every folder kata. */
 import type { Description } from '#contract/folder/description.ts';
 import { searchBudget } from '#contract/folder/limits.ts';
-import { stagesFor } from '#contract/folder/stages.ts';
+import { goalStages, stagesFor } from '#contract/folder/stages.ts';
 import type { FolderCheck } from '#contract/folder/steps.ts';
-import type { SessionResult } from '#contract/judge/judge-session.ts';
+import type { RunResult, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { scenario } from '#grader/kit/scenario/scenario.ts';
-import type { StepCheck } from '#grader/kit/stages.ts';
+import type { Stage } from '#grader/kit/stages.ts';
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
 import { clusterOf, type Schedule } from './cluster.ts';
 import { quotasFor } from './quotas.ts';
+import { withScenes } from './run.ts';
 import { schedulesOfCheck } from './schedules/of-check.ts';
-import { stageOf } from './schedules/stages.ts';
+import { sceneSchedules } from './schedules/scenes.ts';
 
-/** `checks` is absent if the folder has no steps. */
-export default function suiteOf(description: Description, checks?: readonly FolderCheck[]): KitSuite {
-  const { plan, world, link, cost } = clusterOf(description);
+/** `checks` is absent if the folder has no steps. If `isStrict`, a stage earns its share only by holding. */
+export default function suiteOf(
+  description: Description,
+  checks?: readonly FolderCheck[],
+  { isStrict = false } = {},
+): KitSuite {
+  const { plan, world, link, stageIndex, costs } = clusterOf(description);
   const cluster = scenario(plan);
-  const stepCheckOf = (check: FolderCheck): StepCheck => ({
-    plays: () => schedulesOfCheck(description, check).map((schedule) => cluster.playOf(schedule)),
-    rules: check.rules,
+  const plays = (schedules: readonly Schedule[]) => schedules.map((schedule) => cluster.playOf(schedule));
+  const scenes = sceneSchedules(description);
+  const stageWith = (id: string, title: string): Stage<Schedule> => ({
+    id,
+    title,
+    scenarios: [cluster],
+    checks: checks
+      ?.filter(({ stage }) => stage === id)
+      .map((check) => ({ plays: () => plays(schedulesOfCheck(description, check)), rules: check.rules })),
   });
+  const faultStages = stagesFor(description.faults).map(({ id, title }, index): Stage<Schedule> => {
+    const brings = (schedule: Schedule): boolean => stageIndex(schedule) === index;
+    const quotas: Stage['quotas'] = (random) =>
+      quotasFor(description, index, scenes.filter(brings), random).map(({ schedules, ...quota }) => ({
+        ...quota,
+        plays: plays(schedules),
+      }));
+    return { ...stageWith(id, title), brings, ...(!isStrict && { quotas }) };
+  });
+  const goals = goalStages(description.rules).map(({ id, title, rule }) => ({
+    ...stageWith(id, title),
+    rules: [rule],
+  }));
   const suite = defineSuite({
     ...world,
     isSeededOnly: true,
     budget: searchBudget,
     eventsAfterFailure: 20_000,
     scenarios: [cluster],
-    stages: stagesFor(description.faults).map(({ id, title }, index) => ({
-      id,
-      title,
-      scenarios: [cluster],
-      brings: (schedule: Schedule) => stageOf(schedule, description.faults) === index,
-      checks: checks?.filter(({ stage }) => stage === id).map(stepCheckOf),
-      quotas: (random) =>
-        quotasFor(description, index, random).map(({ schedules, ...quota }) => ({
-          ...quota,
-          plays: schedules.map((schedule) => cluster.playOf(schedule)),
-        })),
-    })),
+    stages: [...faultStages, ...goals],
     rules: plan.rules,
   });
   return {
     ...suite,
     link,
+    *running(program, options): Steps<RunResult> {
+      return yield* withScenes(yield* suite.running(program, options), description, program, plays(scenes));
+    },
     open(program, options) {
       const session = suite.open(program, options);
       return {
         ...session,
         *concluding(): Steps<SessionResult> {
-          const explored = cost();
+          const explored = costs();
           const result = yield* session.concluding();
-          return result.kind === 'explored' && explored ? { ...result, cost: explored } : result;
+          return result.kind === 'explored' ? { ...result, ...explored } : result;
         },
       };
     },

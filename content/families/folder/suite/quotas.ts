@@ -6,6 +6,7 @@ import type { Quota } from '#grader/kit/stages.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Played } from './play/findings.ts';
 import { longCutsFor } from './schedules/long-cuts.ts';
+import type { SceneSchedule } from './schedules/scenes.ts';
 import { type Seeded, usualSizeOf } from './schedules/seeded.ts';
 
 /** Demanding all would make a rare bug a lottery. A bar of nine in ten agreed less well with model-labelled marks. */
@@ -14,19 +15,26 @@ const plainExecutions = { count: 24, heldMin: 18 };
 /** With spares, for a kata whose requests seldom need an answer. */
 const plainSchedulesMax = 4 * plainExecutions.count;
 
-type ScheduleQuota = Omit<Quota, 'plays'> & { schedules: Seeded[] };
+type ScheduleQuota = Omit<Quota, 'plays'> & { schedules: (Seeded | SceneSchedule)[] };
 
 /** An untouched starter keeps every rule in an execution that needs no reply or output. */
 const isIdle = ({ execution }: Played): boolean => execution.clients.reports === 0;
 
-/** `stage` is an index. The cheaper quota comes first. */
-export function quotasFor(description: Description, stage: number, random: Random): ScheduleQuota[] {
+const eachMustHold = (schedules: ScheduleQuota['schedules']): ScheduleQuota[] =>
+  schedules.length === 0 ? [] : [{ schedules, count: schedules.length, heldMin: schedules.length }];
+
+/** `stage` is an index, and `scenes` are that stage's. An author writes those to stop cheats. The cheapest quota comes first. */
+export function quotasFor(
+  description: Description,
+  stage: number,
+  scenes: SceneSchedule[],
+  random: Random,
+): ScheduleQuota[] {
   const plain = { ...plainExecutions, schedules: plainSchedules(description, stage, random), isIdle };
-  if (stagesFor(description.faults)[stage]!.id !== 'loss') return [plain];
   // A program without quorums gets through plain executions if it waits long enough before it answers.
   // What only the longest cut finds is too subtle to cost this stage.
-  const longCuts = longCutsFor(description).slice(0, -1);
-  return [plain, { schedules: longCuts, count: longCuts.length, heldMin: longCuts.length }];
+  const longCuts = stagesFor(description.faults)[stage]!.id === 'loss' ? longCutsFor(description).slice(0, -1) : [];
+  return [plain, ...eachMustHold(longCuts), ...eachMustHold(scenes)];
 }
 
 /** Every other schedule has the usual size, and the rest go through all. */

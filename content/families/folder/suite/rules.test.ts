@@ -116,7 +116,7 @@ test('a mistake in a later stage lengthens the test of an earlier one', () => {
     let isSeeded = false;
     let count = 0;
     const { stages } = toy(described({ faults: ['restarts'] }), local, {
-      request: (client) => ((isSeeded = true), lenient.request(client)),
+      request: (client) => ((isSeeded = true), lenient.request!(client)),
       always: {
         fine({ faults }) {
           if (isSeeded && faults.length === 0) count++;

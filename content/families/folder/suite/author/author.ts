@@ -1,10 +1,11 @@
 /** The judge's end of the line to an author's suite. It trusts no answer, and throws a `KataError` for nonsense. */
 import type { Description } from '#contract/folder/description.ts';
-import { valueUnitsMax } from '#contract/folder/limits.ts';
+import { clientRequestsMax, valueUnitsMax } from '#contract/folder/limits.ts';
 import { type AskSuite, type Breach, KataError, type Question, type Witnessed } from '#contract/judge/suite-link.ts';
-import type { SuiteReply } from '#contract/judge/suite-link.ts';
+import type { Following, PlanSource, SuiteReply } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
 import type { Json } from '../../kit.d.ts';
+import { askedNodes, idsByGroup } from '../groups.ts';
 import { type Asked, misfitOf, type Signatures } from './signatures.ts';
 
 export interface Outline {
@@ -12,18 +13,26 @@ export interface Outline {
   finalRequest: Asked | undefined;
 }
 
+/** `node` is an index, if the suite has chosen one. */
+export type Addressed = Asked & { node?: number };
+
 export interface Plan {
-  requests: Asked[];
-  /** See `Planned`. */
+  requests: Addressed[];
+  /** See `Planned` for these. */
   pinned: readonly unknown[];
   namesNodes: boolean;
+  reacting: readonly unknown[];
+  calls: readonly unknown[][];
 }
 
 const partsMax = 200;
 
-function refuse(error: string): never {
+export function refuse(error: string): never {
   throw new KataError({ error });
 }
+
+const plannerIn = ({ scene }: PlanSource): string =>
+  scene === undefined ? 'The suite’s `request`' : `The scene \`${scene}\``;
 
 const fieldsOf = (value: unknown): Record<string, unknown> => Object(value) as Record<string, unknown>;
 
@@ -52,15 +61,29 @@ export class Author {
     return (this.#outline ??= this.#readOutline());
   }
 
-  /** Makes up one request for each of the `targets`, which are ids. */
-  plan(seed: number, nodes: readonly number[], targets: readonly number[]): Plan {
-    const { requests, pinned, namesNodes } = fieldsOf(this.#answer({ kind: 'plan', seed, nodes, targets }));
-    if (listOf(requests).length !== targets.length) refuse('The suite planned the wrong number of requests.');
+  plan(source: PlanSource): Plan {
+    // The outline's errors say what a suite lacks.
+    void this.outline;
+    const { requests, pinned, namesNodes, reacting, calls = [] } = fieldsOf(this.#answer(this.#planning(source)));
+    if (source.scene === undefined && listOf(requests).length !== source.targets.length)
+      refuse('The suite planned the wrong number of requests.');
+    const read = listOf(requests).map((request) => this.#readAddressed(request, source, source.nodes));
     return {
-      requests: listOf(requests).map((request) => this.#readRequest(request, 'The suite’s `request` returned')),
+      requests: read,
       pinned: listOf(pinned),
-      namesNodes: namesNodes === true,
+      namesNodes: namesNodes === true || read.some(({ node }) => node !== undefined),
+      reacting: listOf(reacting),
+      calls: listOf(calls).map(listOf),
     };
+  }
+
+  /** A client's next request, or undefined once it has ended. */
+  follow(source: PlanSource, follow: Following): Addressed | undefined {
+    const answer = this.#answer({ ...this.#planning(source), follow });
+    if (answer === null) return undefined;
+    if (follow.replies.length >= clientRequestsMax)
+      refuse(`${plannerIn(source)} has a client that does not end within ${clientRequestsMax} requests.`);
+    return this.#readAddressed(fieldsOf(answer)['request'], source, follow.nodes);
   }
 
   judge(seen: Witnessed): Breach[] {
@@ -68,14 +91,22 @@ export class Author {
     const isPart = (part: unknown): part is string | number =>
       typeof part === 'string' || (Number.isInteger(part) && (part as number) >= 0 && (part as number) < citable);
     return listOf(this.#answer({ kind: 'judge', seed: 0, isShrinking: this.isShrinking, ...seen })).map((breach) => {
-      const { rule, sentence } = fieldsOf(breach);
-      if (typeof rule !== 'string' || !Object.hasOwn(this.#description.rules, rule))
+      const { rule, sentence, isAboutCost } = fieldsOf(breach);
+      if (
+        typeof rule !== 'string' ||
+        !Object.hasOwn(this.#description.rules, rule) ||
+        this.#description.rules[rule]!.budget
+      )
         return refuse(`The suite reported the rule ${described(rule)}, which kata.json does not have.`);
       const parts = listOf(sentence).slice(0, partsMax);
       if (!parts.every(isPart)) return refuse(`The rule \`${rule}\` cites something that is no event of its history.`);
       if (parts.join('').trim() === '') refuse(`The rule \`${rule}\` returned an empty sentence.`);
-      return { rule, sentence: parts };
+      return { rule, sentence: parts, isAboutCost: isAboutCost === true };
     });
+  }
+
+  #planning(source: PlanSource): Question & { kind: 'plan' } {
+    return { kind: 'plan', ...source, groups: idsByGroup(this.#description, source.nodes) };
   }
 
   #answer(question: Question): unknown {
@@ -85,11 +116,23 @@ export class Author {
   }
 
   #readOutline(): Outline {
-    const { always, eventually, finalRequest } = fieldsOf(this.#answer({ kind: 'outline', seed: 0 }));
+    const outline = fieldsOf(this.#answer({ kind: 'outline', seed: 0 }));
+    const { always, eventually, finalRequest } = outline;
+    const { rules, scenes = {} } = this.#description;
+    if (this.#signatures.operations.size > 0 && outline['hasRequest'] !== true)
+      refuse('The suite’s default export must be defineSuite({ request, … }), with a function as `request`.');
+    const written = listOf(outline['scenes']);
+    for (const scene of written)
+      if (!Object.hasOwn(scenes, scene as string))
+        refuse(`The suite has the scene ${described(scene)}. Add it to kata.json.`);
+    for (const scene of Object.keys(scenes))
+      if (!written.includes(scene)) refuse(`kata.json has the scene "${scene}". Write it as a function in \`scenes\`.`);
     const checked = listOf(always).concat(listOf(eventually));
-    const listed: unknown[] = Object.keys(this.#description.rules);
+    const listed: unknown[] = Object.keys(rules).filter((rule) => !rules[rule]!.budget);
     for (const rule of checked)
-      if (!listed.includes(rule)) refuse(`The suite has the rule ${JSON.stringify(rule)}. Add it to kata.json.`);
+      if (Object.hasOwn(rules, rule as string) && !listed.includes(rule))
+        refuse(`The rule ${JSON.stringify(rule)} is a budget, which the judge checks. Remove it from the suite.`);
+      else if (!listed.includes(rule)) refuse(`The suite has the rule ${JSON.stringify(rule)}. Add it to kata.json.`);
     for (const rule of listed)
       if (checked.filter((one) => one === rule).length !== 1)
         refuse(`kata.json has the rule ${JSON.stringify(rule)}. Put it in either \`always\` or \`eventually\`.`);
@@ -97,6 +140,16 @@ export class Author {
       finalRequest === undefined ? undefined : this.#readRequest(finalRequest, 'The suite’s `finalRequest` is');
     if (final && !final.operation.reply) refuse('The suite’s `finalRequest` must be an operation with a reply.');
     return { eventually: new Set(eventually as string[]), finalRequest: final };
+  }
+
+  #readAddressed(request: unknown, source: PlanSource, ids: readonly number[]): Addressed {
+    const whose = `${plannerIn(source)} ${source.scene === undefined ? 'returned' : 'asks for'}`;
+    if (fieldsOf(request)['node'] === undefined) return this.#readRequest(request, whose);
+    const { node: id, ...rest } = fieldsOf(request);
+    const node = ids.indexOf(id as number);
+    if (!askedNodes(this.#description, ids.length).includes(node))
+      refuse(`${whose} a request whose \`node\` is ${described(id)}, but no node with that id gets requests.`);
+    return { ...this.#readRequest(rest, whose), node };
   }
 
   #readRequest(request: unknown, whose: string): Asked {

@@ -4,9 +4,9 @@ import { type Ended, endingKey } from './history.ts';
 import { callOf, operationOf, say } from './say.ts';
 import { keyText } from './values.ts';
 
-export const answered: Rule = ({ requests, [endingKey]: ending }: Ended) => {
+export const answered: Rule = ({ requests, faultsEndedAt, [endingKey]: ending }: Ended) => {
   if (!ending) throw new TypeError('`answered` belongs in `eventually`');
-  const { answering, faultsEndedAt, settleMs } = ending;
+  const { answering, settleMs } = ending;
   for (const request of requests) {
     if (!answering.includes(request.operation) || request.cancelled) continue;
     const { node, at, reply } = request;

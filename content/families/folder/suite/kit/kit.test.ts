@@ -18,7 +18,7 @@ function sentence(rule: (history: History) => unknown): string | undefined {
     { kind: 'request', node: 2, at: 30, order: 2, operation: 'get' },
     { kind: 'reply', node: 2, at: 40, order: 3, request: 2, value: 7 },
   ];
-  const seen = { nodes: [1, 2], survivors: [1, 2], events, faults: [], messages: 0 };
+  const seen = { nodes: [1, 2], survivors: [1, 2], events, faults: [], faultsEndedAt: 0, messages: 0 };
   const [breach] = answer({ always: { rule } }, { kind: 'judge', seed: 0, ...seen }) as Breach[];
   return breach?.sentence.map((part) => (typeof part === 'number' ? `#${part}` : part)).join('');
 }
@@ -81,7 +81,7 @@ test('a request may pick from a Set, and carry a Set or a Map', () => {
   });
   const { requests } = answer({ request }, { kind: 'plan', seed: 1, nodes: [1], targets: [1] }) as Planned;
   expect(requests).toEqual([{ operation: 'put', picked: 'a', value: { tags: [1] } }]);
-  expect(answer({ finalRequest: { operation: 'get', keys: new Set(['a']) } }, { kind: 'outline', seed: 0 })).toEqual({
+  expect(answer({ finalRequest: { operation: 'get', keys: new Set(['a']) } }, { kind: 'outline', seed: 0 })).toMatchObject({
     always: [],
     eventually: [],
     finalRequest: { operation: 'get', keys: ['a'] },

@@ -1,5 +1,7 @@
-/** No check runs a suite's types, so the kit also gets values that JSON would turn into `{}` or `null`. */
+/** A type error does not stop a suite, so the kit also gets values that JSON would turn into `{}` or `null`. */
+import type { GroupIds } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
+import type { Groups } from '../../kit.d.ts';
 
 /** An iterator may be endless. */
 const iteratedMax = 10_000;
@@ -20,6 +22,9 @@ export const sendable = (request: unknown): unknown =>
   isObject(request) && Object.values(request).some(isObject)
     ? JSON.parse(JSON.stringify(request, (_, value: unknown) => unpacked(value)))
     : request;
+
+export const copiedGroups = (groups: GroupIds | undefined): Groups =>
+  groups ? Object.fromEntries(Object.entries(groups).map(([name, ids]) => [name, ids.slice()])) : {};
 
 /** The value's JSON, except that `undefined`, `NaN` and the like keep their names. */
 export const written = (value: unknown): string => write(value, false, []);

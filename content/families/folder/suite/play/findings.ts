@@ -1,7 +1,9 @@
 /** Turns the suite's sentences, which cite the history, into findings, which cite the trace. */
 import { inMilliseconds } from '#content/words/time.ts';
 import type { Breach } from '#contract/judge/suite-link.ts';
+import type { BudgetReport } from '#contract/verdict/budget.ts';
 import type { Finding } from '#grader/check/finding.ts';
+import { isExceeded, overrunInWords } from './budgets.ts';
 import type { Execution } from './execution.ts';
 import type { Turn } from './context.ts';
 import type { Judged } from './settling.ts';
@@ -16,11 +18,13 @@ export interface Played {
   findings: ReadonlyMap<string, Finding>;
   /** Whether the `eventually` rules were checked. */
   hasSettled: boolean;
-  /** Events that the trace adds after the turns, to mark where the time ran out for a rule. */
+  /** Empty unless it is a scene. */
+  budgets: readonly BudgetReport[];
+  /** Events that the trace adds after the turns, to mark where the time ran out for a rule, or a budget's scene ended. */
   deadlines: readonly { at: number; node: number }[];
 }
 
-type Found = Pick<Played, 'findings' | 'hasSettled' | 'deadlines'>;
+type Found = Pick<Played, 'findings' | 'hasSettled' | 'budgets' | 'deadlines'>;
 
 const messageUnitsMax = 1_500;
 
@@ -33,7 +37,8 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
     const last = turns[found.causes.at(-1) ?? turns.length - 1]!;
     const { deadline = Infinity } = judged!;
     const isLate = found.causes.some((event) => turns[event]!.at > deadline);
-    if (kata.author.outline.eventually.has(breach.rule) && deadline !== Infinity && !isLate) {
+    const isAboutTime = kata.author.outline.eventually.has(breach.rule) && !breach.isAboutCost;
+    if (isAboutTime && deadline !== Infinity && !isLate) {
       const waited = `${kata.description.settleMs / 1_000} s after the last request or fault`;
       found.message += ` The time ran out at ${inMilliseconds(deadline)}`;
       found.cited.push(found.message.length);
@@ -47,7 +52,15 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
     }
     findings.set(breach.rule, found);
   }
-  return { findings, deadlines, hasSettled: judged?.deadline !== undefined };
+  const budgets = judged?.budgets ?? [];
+  for (const budget of budgets.filter(isExceeded)) {
+    const at = judged!.deadline ?? turns.at(-1)!.at;
+    const stopped = judged!.deadline === undefined ? ` The judge stopped the scene at ${inMilliseconds(at)}.` : '';
+    const message = overrunInWords(budget) + stopped;
+    const end = turns.length + deadlines.push({ at, node: 0 }) - 1;
+    findings.set(budget.rule, { message, causes: [end], cited: [message.length], budget });
+  }
+  return { findings, budgets, deadlines, hasSettled: judged?.deadline !== undefined };
 }
 
 function cited({ clients }: Execution, turns: readonly Turn[], { lateLetter }: Judged, { sentence }: Breach): Finding {

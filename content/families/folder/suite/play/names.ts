@@ -2,12 +2,10 @@
  * Names each event after its cause, and each message after the event that sent it. A name thus survives changes to
  * everything that did not lead to it. Two things share a name once in a billion pairs, and then merely share a fate.
  */
-import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { draw } from '#grader/sim/world/draw.ts';
 import type { Timer } from '#grader/sim/world/slot.ts';
 
 export const nameMax = 2 ** 30;
-export const tagsMax = 7;
 
 const derived = (cause: number, what: number, nth: number): number => Math.floor(draw(cause, what, nth) * nameMax);
 
@@ -18,8 +16,8 @@ export class Names {
   readonly #events: number[] = [];
   readonly #fired: number[] = [];
   /** By a receiver's tag: the last event that sent to it, and how many messages. */
-  readonly #lastSender = range(tagsMax).fill(-1);
-  readonly #sent = range(tagsMax);
+  readonly #lastSender: number[] = [];
+  readonly #sent: number[] = [];
 
   /** The running event's. */
   get current(): number {

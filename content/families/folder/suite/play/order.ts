@@ -48,8 +48,11 @@ export function stepsIn(played: Played): Step[] {
       return { event, node, kind: 'receive', from: flight.from, sentIn: letter.event, type, isRepeat };
     }
     if (kind === 'timer') return { event, node, kind, type: messageType(sent[0] && mail.letters[sent[0].id]) };
-    if (kind === 'local')
-      return { event, node, kind: 'request', request: requests.find((one) => one.event === event)!.request!.decision };
+    if (kind === 'local') {
+      const request = requests.find((one) => one.event === event)!.request!.decision;
+      // A client follows its request up by itself.
+      return execution.conversations.isFollowUp(request) ? undefined : { event, node, kind: 'request', request };
+    }
     if (kind !== 'crash') return undefined;
     const crash = decided.find((one) => one.kind === 'crash' && one.node === node && one.at === at);
     const downMs = crash?.kind === 'crash' ? crash.downMs : sprung.get(event - 1)?.downMs;
@@ -58,8 +61,9 @@ export function stepsIn(played: Played): Step[] {
   return storyUpTo(played, turns.length - 1).flatMap((event) => asStep(turns[event]!) ?? []);
 }
 
-export function faultsInOrder({ steps }: Order): Set<FaultName> {
+export function faultsInOrder({ cluster, steps }: Order): Set<FaultName> {
   const faults = new Set<FaultName>(['reordering']);
+  if (cluster.clocks) faults.add('clocks');
   for (const step of steps) {
     if (step.kind === 'crash') faults.add(crashAs(step.downMs));
     if (step.kind === 'receive' && step.isRepeat) faults.add('duplicates');

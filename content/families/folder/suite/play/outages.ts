@@ -1,4 +1,5 @@
 /** The crashes and pauses of one execution. Each ends by itself, and no more nodes stay down than the kata allows. */
+import { type Group, groupsIn } from '../groups.ts';
 import type { Context } from './context.ts';
 import { crashAs, type DownMs } from './script.ts';
 
@@ -8,14 +9,27 @@ export class Outages {
   readonly #downMs: (DownMs | undefined)[] = [];
   /** By node: when its latest pause ends. */
   readonly resumesAt: number[];
-  /** How many more nodes may crash for good. */
-  spare: number;
+  /** By node. A group's `spare` counts down. */
+  readonly #groups: Group[];
 
   constructor(context: Context) {
     this.#context = context;
-    const size = context.cluster.ids.length;
     this.resumesAt = context.cluster.ids.map(() => -1);
-    this.spare = context.kata.description.survivors === 'any' ? size - 1 : Math.floor((size - 1) / 2);
+    const groups = groupsIn(context.kata.description, context.cluster.ids.length);
+    this.#groups = groups.flatMap((group) => group.nodes.map(() => group));
+  }
+
+  /** How many more nodes may crash for good. */
+  get spare(): number {
+    return [...new Set(this.#groups)].reduce((sum, { spare }) => sum + spare, 0);
+  }
+
+  mayCrash(node: number): boolean {
+    return this.#groups[node]!.mayCrash;
+  }
+
+  mayStayDown(node: number): boolean {
+    return this.#groups[node]!.spare > 0;
   }
 
   isGone(node: number): boolean {
@@ -31,8 +45,8 @@ export class Outages {
   /** Returns whether the node may crash now. If so, the caller must crash it. */
   admit(node: number, downMs: DownMs): boolean {
     if (!this.#context.world.slots[node]!.up || this.#downMs[node] !== undefined) return false;
-    if (downMs === Infinity && this.spare === 0) return false;
-    if (downMs === Infinity) this.spare--;
+    if (downMs === Infinity ? !this.mayStayDown(node) : !this.mayCrash(node)) return false;
+    if (downMs === Infinity) this.#groups[node]!.spare--;
     this.#downMs[node] = downMs;
     const { faults, world } = this.#context;
     faults.note(crashAs(downMs), world.now + (downMs === Infinity ? 0 : downMs));

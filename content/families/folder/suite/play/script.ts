@@ -6,6 +6,8 @@
  * delay therefore leaves the other decisions aimed at the same messages.
  */
 import type { FaultName } from '#contract/folder/stages.ts';
+import type { PlanSource } from '#contract/judge/suite-link.ts';
+import type { Clock } from '#grader/sim/world/schedule.ts';
 import type { Asked } from '../author/signatures.ts';
 
 /** A message takes this long, unless a schedule says otherwise. */
@@ -20,6 +22,12 @@ export interface Cluster {
   seed: number;
   /** Whether a request may name a node, which must then keep its id. */
   namesNodes: boolean;
+  /** By node. Undefined if all are right. */
+  clocks?: readonly Clock[] | undefined;
+  /** Where the requests came from, if any of their clients reacts. */
+  source?: PlanSource | undefined;
+  /** Set if it plays a scene as that is written. No script has this. */
+  scene?: { id: string; delayMs: number; requestTimes: readonly number[] };
 }
 
 /** A delay within the calm's limit, or a fault. A slow message waits for a `release`, or else for the `calm`. */
@@ -39,6 +47,8 @@ export interface RequestDecision extends Asked {
   node: number;
   name: number;
   id: number;
+  /** Whether its client may follow it up. `name` is then its index in the cluster's `source`. */
+  reacts?: true;
 }
 
 /** The links from these nodes to those. If `isMutual`, the links back as well. */
@@ -108,8 +118,8 @@ export function faultOf(planned: Fate | Decision, allowed: readonly FaultName[])
   }
 }
 
-export function faultsIn({ decisions, fates, traps }: Script, allowed: readonly FaultName[]): Set<FaultName> {
-  const faults = new Set<FaultName>();
+export function faultsIn({ cluster, decisions, fates, traps }: Script, allowed: readonly FaultName[]): Set<FaultName> {
+  const faults = new Set<FaultName>(cluster.clocks ? ['clocks'] : []);
   for (const planned of [fates.values(), decisions])
     for (const one of planned) {
       const fault = faultOf(one, allowed);

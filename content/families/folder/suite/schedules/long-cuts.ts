@@ -50,10 +50,10 @@ export class LongCut implements Adversary {
   /** An event's index. */
   #waitsSince = 0;
 
-  constructor({ author }: Kata, mix: Mix) {
+  constructor(kata: Kata, mix: Mix) {
     this.#mix = mix;
-    this.#workload = new Workload(mix, author, 10);
-    this.cluster = { ...mix.cluster, namesNodes: this.#workload.namesNodes };
+    this.#workload = new Workload(mix, kata, 10);
+    this.cluster = this.#workload.cluster;
     this.isPatient = mix.isPatient;
   }
 
@@ -123,8 +123,14 @@ export class LongCut implements Adversary {
   /** An update on one side is followed by a query on the other, and then the sides swap. Returns a test for its reply. */
   #ask(nth: number, { from, to }: Links, firstSide: number): () => boolean {
     const { clients } = this.#controls;
-    const nodes = (firstSide + Math.ceil(nth / 2)) % 2 === 0 || to.length === 0 ? from : to;
-    const request = this.#workload.takeA(nth % 2 === 0 ? 'update' : 'query', this.#mix.random.pick(nodes));
+    const { random, asked } = this.#mix;
+    if (this.#workload.left.length === 0) return () => false;
+    const side = (firstSide + Math.ceil(nth / 2)) % 2 === 0 || to.length === 0 ? from : to;
+    const nodes = side.filter((node) => asked.includes(node));
+    const request = this.#workload.takeA(
+      nth % 2 === 0 ? 'update' : 'query',
+      random.pick(nodes.length > 0 ? nodes : asked),
+    );
     this.#controls.decide(request);
     return () => clients.isAnswered(request);
   }

@@ -5,8 +5,11 @@
 import { seededIds } from '#content/families/cluster/suite/seeded.ts';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
+import { clockLimits, nodesMax } from '#contract/folder/limits.ts';
 import { type FaultName, stagesFor } from '#contract/folder/stages.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
+import type { Clock } from '#grader/sim/world/schedule.ts';
+import { askedNodes } from '../groups.ts';
 import type { Controls } from '../play/adversary.ts';
 import type { Cluster, Links } from '../play/script.ts';
 import { has, type NodeSet, only, someFrom } from './node-set.ts';
@@ -16,6 +19,8 @@ export interface Mix {
   style: Style;
   cluster: Omit<Cluster, 'namesNodes'>;
   everyone: NodeSet;
+  /** The nodes that get requests. */
+  asked: readonly number[];
   faults: ReadonlySet<FaultName>;
   /** Whether a message may take less than the usual delay. */
   isUneven: boolean;
@@ -30,17 +35,18 @@ const confusableIds = [1, 11, 2, 12, 21, 10, 3];
 export function mixOf(description: Description, { stage, style, size, seed }: Seeded): Mix {
   const random = randomOf(seed);
   const everyone = only(size) - 1;
+  const asked = askedNodes(description, size);
   if (style === 'tour' || style === 'isolation') {
     const ids = range(size);
     const cluster = { ids, tags: ids, startsAt: ids.map(() => 0), seed };
-    return { style, cluster, everyone, faults: new Set(), isUneven: false, isPatient: false, random };
+    return { style, cluster, everyone, asked, faults: new Set(), isUneven: false, isPatient: false, random };
   }
   const tags = range(size);
   const lateMs = random.pick([0, 0, 0, 40, 300]);
   const starts = tags.map(() => random.between(0, lateMs));
   const earliest = Math.min(...starts);
   const ids = idsOf(random, style, tags.length);
-  const cluster = { ids, tags, startsAt: starts.map((at) => at - earliest), seed };
+  const startsAt = starts.map((at) => at - earliest);
 
   const faults = new Set<FaultName>();
   for (const [index, { brings }] of stagesFor(description.faults)
@@ -53,8 +59,9 @@ export function mixOf(description: Description, { stage, style, size, seed }: Se
   const mayBeUneven = stage > 0 || !description.faults.includes('reordering');
   return {
     style,
-    cluster,
+    cluster: { ids, tags, startsAt, seed, clocks: faults.has('clocks') ? wrongClocks(random, size) : undefined },
     everyone,
+    asked,
     faults,
     isUneven: mayBeUneven && random.chance(0.6),
     isPatient: random.chance(0.06),
@@ -62,13 +69,28 @@ export function mixOf(description: Description, { stage, style, size, seed }: Se
   };
 }
 
+/** A margin that is too small shows only if one clock is as slow as it may be, and others as fast. */
+function wrongClocks(random: Random, size: number): Clock[] {
+  const { offsetMsMax, driftMax } = clockLimits;
+  const spreadMs = random.pick([0, 2_000, offsetMsMax, offsetMsMax]);
+  return range(size).map(() => ({
+    offsetMs: random.between(0, spreadMs),
+    rate: 1 + driftMax * random.pick([-1, -1, -1, 1, 1, 1, 1, 0, -0.5, 0.5]),
+  }));
+}
+
 function idsOf(random: Random, style: Style, size: number): number[] {
+  // The wider gaps below would pass 100.
+  if (size > nodesMax.drawn) return random.chance(0.5) ? range(size) : someIds(random, range(2 * size + 1), size);
   if (style === 'long' && random.chance(0.5)) return confusableIds.slice(0, size);
   if (random.chance(0.55)) return seededIds(random, size);
   // Small gaps upset arithmetic that large ones do not, and so do ids with the same remainder.
   const free = random.chance(0.4) ? range(2 * size + 1) : range(size).map((nth) => nth * size);
-  return range(size).map(() => free.splice(random.below(free.length), 1)[0]!);
+  return someIds(random, free, size);
 }
+
+const someIds = (random: Random, free: number[], count: number): number[] =>
+  range(count).map(() => free.splice(random.below(free.length), 1)[0]!);
 
 /** The faults that a style needs, if its stage has them. */
 const needed: Partial<Record<Style, readonly FaultName[]>> = {

@@ -3,14 +3,21 @@ import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
 import { type FolderCheck, schedulesPerCheck } from '#contract/folder/steps.ts';
+import { isGoal } from '#contract/verdict/stages.ts';
+import type { SceneSchedule } from './scenes.ts';
 import { type Seeded, usualSizeOf } from './seeded.ts';
 
 /** Unless the check names a size, every other schedule has the usual one, and the rest go through all. */
-export function schedulesOfCheck(description: Description, { stage, nodes, requests }: FolderCheck): Seeded[] {
+export function schedulesOfCheck(
+  description: Description,
+  { stage, nodes, requests, scene }: FolderCheck,
+): (Seeded | SceneSchedule)[] {
+  if (scene !== undefined) return [{ kind: 'scene', id: scene }];
+  const stages = stagesFor(description.faults);
   const { min, max } = description.nodes;
   return range(schedulesPerCheck).map((nth) => ({
     kind: 'seeded',
-    stage: stagesFor(description.faults).findIndex(({ id }) => id === stage),
+    stage: isGoal(stage) ? stages.length - 1 : stages.findIndex(({ id }) => id === stage),
     style: 'short',
     size: nodes ?? (nth % 2 === 0 ? usualSizeOf(description) : min + ((nth >> 1) % (max - min + 1))),
     seed: nth,

@@ -25,12 +25,19 @@ export interface Seeded {
   seed: number;
   /** A step's check may list the requests of a `short` one. */
   requests?: string;
+  /** The id of the scene that a `short` one takes its requests from. */
+  workload?: string;
 }
 
-/** By whether the kata's requests take replies. Those that do not are mostly broadcasts, which need no quorum. */
+/**
+ * By whether the kata's requests take replies. Those that do not are mostly broadcasts, which need no quorum. Between
+ * groups, and without requests, less depends on leaders.
+ */
 const styleWeights = {
   withReplies: { leaders: 80, partition: 3.5, short: 12, burst: 1.5, long: 1.5, sequence: 2, cascade: 0 },
   without: { leaders: 25, partition: 5, short: 35, burst: 8, long: 5, sequence: 0, cascade: 22 },
+  inGroups: { leaders: 35, partition: 14, short: 45, burst: 2.5, long: 2, sequence: 1.5, cascade: 0 },
+  noRequests: { leaders: 20, partition: 10, short: 70, burst: 0, long: 0, sequence: 0, cascade: 0 },
 };
 const drawnStyles = Object.keys(styleWeights.without) as (keyof typeof styleWeights.without)[];
 export const styles: readonly Style[] = ['tour', 'isolation', ...drawnStyles];
@@ -51,19 +58,31 @@ const favouriteStages: Partial<Record<Style, readonly [id: string, chance: numbe
   sequence: ['last', 0.8],
 };
 
-export function seededOf({ faults, nodes, operations }: Description): (random: Random) => Seeded {
+function weightsFor({ operations, groups }: Description): typeof styleWeights.without {
+  if (Object.keys(operations).length === 0) return styleWeights.noRequests;
+  if (!Object.values(operations).some(({ reply }) => reply)) return styleWeights.without;
+  return groups ? styleWeights.inGroups : styleWeights.withReplies;
+}
+
+/** The share of the schedules that take their requests from a workload, if the kata has any. */
+const workloadShare = 0.4;
+
+export function seededOf(description: Description): (random: Random) => Seeded {
+  const { faults, nodes, scenes = {} } = description;
+  const workloads = Object.keys(scenes).filter((id) => scenes[id]!.workload);
   const stages = stagesFor(faults);
-  const weights = styleWeights[Object.values(operations).some(({ reply }) => reply) ? 'withReplies' : 'without'];
+  const weights = weightsFor(description);
   const sizes = range(nodes.max + 1).slice(nodes.min);
   return (random) => {
-    const style = weighted(random, drawnStyles, (one) => weights[one]);
+    const workload = workloads.length > 0 && random.chance(workloadShare) && { workload: random.pick(workloads) };
+    const style = workload ? 'short' : weighted(random, drawnStyles, (one) => weights[one]);
     const stage = stageFor(random, style, stages);
-    const drawn = weighted(random, sizes, (size) => sizeWeights[style === 'leaders' ? style : 'others'][size]!);
+    const drawn = weighted(random, sizes, (size) => sizeWeights[style === 'leaders' ? style : 'others'][size] ?? 1);
     const other = random.pick(sizes);
     // A cascade is cheap and needs nodes. Many requests cost less, and fill a window sooner, on few links.
     const isBusy = style === 'burst' || style === 'long';
     const size = style === 'cascade' ? Math.max(drawn, other) : isBusy ? Math.min(drawn, Math.max(2, other)) : drawn;
-    return { kind: 'seeded', stage, style, size, seed: random.uint32() };
+    return { kind: 'seeded', stage, style, size, seed: random.uint32(), ...workload };
   };
 }
 

@@ -1,7 +1,7 @@
 /** The requests of a seeded schedule. The suite makes them up in advance, and an adversary chooses when they come. */
-import type { Author } from '../author/author.ts';
 import type { Asked } from '../author/signatures.ts';
-import type { RequestDecision } from '../play/script.ts';
+import type { Kata } from '../play/context.ts';
+import type { Cluster, RequestDecision } from '../play/script.ts';
 import type { Mix } from './mix.ts';
 
 /** A request's type of reply tells what it is for. A `conditional` update answers whether it took effect. */
@@ -13,38 +13,41 @@ function sortFor({ operation: { reply } }: Asked): Sort {
 }
 
 export class Workload {
-  readonly namesNodes: boolean;
-  /** The requests that are left, in the suite's order. Each has a node, in case the suite has looked at it. */
+  readonly cluster: Cluster;
+  /** The requests that are left, in the suite's order. Each has a node, in case the suite has looked at it. A kata without operations has none. */
   readonly left: RequestDecision[];
   /** The names of those whose node the suite has looked at. */
   readonly #pinned: readonly unknown[];
+  readonly #asked: readonly number[];
   #lastKey: unknown;
 
   /** `target` is the node of every request. Without it, each gets its own. */
-  constructor({ random, cluster, style }: Mix, author: Author, count: number, target?: number) {
+  constructor({ random, cluster, style, asked }: Mix, { author, signatures }: Kata, count: number, target?: number) {
     const { ids } = cluster;
     const isTour = style === 'tour';
     const nodes = Array.from(
-      { length: count },
-      (_, nth) => target ?? (isTour ? nth % ids.length : random.below(ids.length)),
+      { length: signatures.operations.size > 0 ? count : 0 },
+      (_, nth) => target ?? (isTour ? asked[nth % asked.length]! : random.pick(asked)),
     );
-    const targets = nodes.map((node) => ids[node]!);
-    const { requests, pinned, namesNodes } = author.plan(random.uint32(), ids, targets);
+    const source = { seed: random.uint32(), nodes: ids, targets: nodes.map((node) => ids[node]!) };
+    const { requests, pinned, namesNodes, reacting } = author.plan(source);
     // Steps of any size visit every remainder of a prime, in an order that means nothing.
     const first = random.below(997);
     const step = random.between(100, 900);
-    this.left = requests.map(({ operation, given }, name) => {
+    this.left = requests.map(({ operation, given, node }, name) => {
       const id = isTour ? name + 1 : ((first + name * step) % 997) + 1;
-      return { kind: 'request', node: nodes[name]!, name, id, operation, given };
+      const request: RequestDecision = { kind: 'request', node: node ?? nodes[name]!, name, id, operation, given };
+      return reacting.includes(name) ? { ...request, reacts: true } : request;
     });
-    this.#pinned = pinned;
-    this.namesNodes = namesNodes;
+    this.#pinned = pinned.concat(requests.flatMap(({ node }, name) => (node === undefined ? [] : name)));
+    this.#asked = asked;
+    this.cluster = { ...cluster, namesNodes, source: reacting.length > 0 ? source : undefined };
   }
 
-  /** Takes the request at this place of those left. It goes to `node`, unless the suite has chosen one. */
+  /** Takes the request at this place of those left. It goes to `node`, unless the suite has chosen one, or that gets none. */
   take(node: number | undefined, place = 0): RequestDecision {
     const request = this.left.splice(place, 1)[0]!;
-    if (node !== undefined && !this.#pinned.includes(request.name)) request.node = node;
+    if (node !== undefined && this.#asked.includes(node) && !this.#pinned.includes(request.name)) request.node = node;
     this.#lastKey = request.given[0];
     return request;
   }

@@ -4,6 +4,7 @@ import type { Played } from '../play/findings.ts';
 import type { Kata } from '../play/context.ts';
 import { type Fate, lossAs, type Script } from '../play/script.ts';
 import { type Shrinkable, shrinkable, wholeScript, writtenOut } from '../play/shrinkable.ts';
+import type { SceneSchedule } from '../schedules/scenes.ts';
 import type { Seeded } from '../schedules/seeded.ts';
 import { type Order, type Step, stepsIn } from '../play/order.ts';
 import { shorterOrders } from './shorter-orders.ts';
@@ -16,7 +17,7 @@ import {
   trimmedScripts,
 } from './scripts.ts';
 
-export type Schedule = Seeded | Script | Order;
+export type Schedule = Seeded | Script | Order | SceneSchedule;
 
 /** `steps` is there only while the judge shrinks, because most failing executions are never shrunk. */
 export type Kept = Shrinkable & { steps?: Step[] };
@@ -60,12 +61,15 @@ export function shrinkingFor({ description: { faults, nodes }, author }: Kata): 
     // Figure 8 of the Raft paper takes about 35.
     readableEventsMax: 45,
     kept(played) {
-      const mayOrder = author.isShrinking && withheld === 'slow' && played.execution.mail.letters.length <= messagesMax;
+      const { cluster, mail } = played.execution;
+      const mayOrder =
+        author.isShrinking && withheld === 'slow' && mail.letters.length <= messagesMax && !cluster.scene;
       return { ...shrinkable(played), ...(mayOrder && { steps: stepsIn(played) }) };
     },
     *smaller(schedule, shown) {
       const played = shown.observed;
-      if (!played) return;
+      // A rule may rely on all that a scene does.
+      if (!played || schedule.kind === 'scene') return;
       const at = failedAt(shown);
       // A rule may cite an earlier event than the one that broke it.
       if (schedule.kind !== 'script') return yield* [writtenOut(played, at), wholeScript(played)];
@@ -91,7 +95,7 @@ export function shrinkingFor({ description: { faults, nodes }, author }: Kata): 
     },
     writtenOut(schedule, played) {
       const isFlood = schedule.kind === 'seeded' && played.letters.length > messagesMax;
-      return schedule.kind === 'script' || isFlood ? schedule : wholeScript(played);
+      return schedule.kind === 'script' || schedule.kind === 'scene' || isFlood ? schedule : wholeScript(played);
     },
   };
 }

@@ -2,6 +2,7 @@
 import { indexWithout, nodesWithout } from '#content/families/cluster/suite/smaller.ts';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { withoutChunks } from '#grader/check/shrink.ts';
+import type { Clock } from '#grader/sim/world/schedule.ts';
 import { type Cluster, type Fate, type Script, type Timed, usualDelayMs } from '../play/script.ts';
 import { type Shrinkable, writtenOut } from '../play/shrinkable.ts';
 
@@ -24,6 +25,7 @@ export const looseScript = (schedule: Script, played: Shrinkable, failedAt: numb
 /** With fewer requests, nodes or faults. */
 export function* smallerScripts(script: Script, nodesMin: number): Generator<Script> {
   const { decisions, fates, traps, cluster } = script;
+  if (cluster.clocks) yield { ...script, cluster: { ...cluster, clocks: undefined } };
   for (const kind of ['crash', 'pause', 'cut', 'repeat'])
     if (decisions.some((one) => one.kind === kind))
       yield { ...script, decisions: decisions.filter((one) => one.kind !== kind) };
@@ -49,12 +51,25 @@ export function* plainerScripts(script: Script): Generator<Script> {
   const indexes = range(cluster.ids.length);
   if (cluster.startsAt.some((at) => at > 0))
     yield { ...script, cluster: { ...cluster, startsAt: indexes.map(() => 0) } };
+  if (cluster.clocks) yield* plainerClocks(script, cluster.clocks);
   if (!cluster.namesNodes && cluster.ids.some((id, index) => id !== index))
     yield { ...script, cluster: { ...cluster, ids: indexes } };
   if (requests.some((one, index) => one.kind === 'request' && one.id !== index + 1)) {
     const numbered = decisions.map((one) => (one.kind === 'request' ? { ...one, id: requests.indexOf(one) + 1 } : one));
     yield { ...script, decisions: numbered };
   }
+}
+
+/** With all offsets or all rates right, and then with one right clock more. */
+function* plainerClocks(script: Script, clocks: readonly Clock[]): Generator<Script> {
+  const candidates = [
+    clocks.map((clock) => ({ ...clock, offsetMs: 0 })),
+    clocks.map((clock) => ({ ...clock, rate: 1 })),
+    ...clocks.map((_, node) => clocks.with(node, { offsetMs: 0, rate: 1 })),
+  ];
+  for (const plainer of candidates)
+    if (JSON.stringify(plainer) !== JSON.stringify(clocks))
+      yield { ...script, cluster: { ...script.cluster, clocks: plainer } };
 }
 
 /** With shorter waits, cuts and pauses. */
@@ -112,10 +127,11 @@ function sooner(script: Script, from: number, ms: number): Script {
   return { ...script, decisions };
 }
 
-/** A request that names a node would make no sense without it. */
+/** A request that names a node would make no sense without it, and a client that reacts may name any later. */
 function isNamed({ cluster, decisions }: Script, node: number): boolean {
   const id = new RegExp(`\\b${cluster.ids[node]}\\b`);
-  return cluster.namesNodes && decisions.some((one) => one.kind === 'request' && id.test(JSON.stringify(one.given)));
+  const names = (one: Timed): boolean => one.kind === 'request' && (one.reacts ?? id.test(JSON.stringify(one.given)));
+  return cluster.namesNodes && decisions.some(names);
 }
 
 function withoutNode(script: Script, gone: number): Script {
@@ -128,6 +144,13 @@ function withoutNode(script: Script, gone: number): Script {
 }
 
 export function clusterWithout(cluster: Cluster, gone: number): Cluster {
-  const without = (list: readonly number[]): number[] => list.toSpliced(gone, 1);
-  return { ...cluster, ids: without(cluster.ids), tags: without(cluster.tags), startsAt: without(cluster.startsAt) };
+  const without = <Item>(list: readonly Item[]): Item[] => list.toSpliced(gone, 1);
+  const { ids, tags, startsAt, clocks } = cluster;
+  return {
+    ...cluster,
+    ids: without(ids),
+    tags: without(tags),
+    startsAt: without(startsAt),
+    clocks: clocks && without(clocks),
+  };
 }

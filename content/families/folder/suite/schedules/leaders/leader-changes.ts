@@ -1,13 +1,16 @@
 /**
  * The adversary that changes leaders. It strings epochs together, each with a quorum that knows as little as possible of
  * the last. It keeps the program's time: it acts when the network is quiet, and otherwise waits for the next round.
+ * In a kata with groups it mostly works within one, and leaves all other messages alone.
  */
+import type { Description } from '#contract/folder/description.ts';
+import { groupsIn } from '../../groups.ts';
 import type { Adversary, Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
 import type { Action, Kata, Letter, Turn } from '../../play/context.ts';
 import { type Cluster, type DownMs, type Fate, usualDelayMs } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
-import { has, type NodeSet, only, pickFrom, someFrom } from '../node-set.ts';
+import { countIn, has, type NodeSet, only, pickFrom, someFrom } from '../node-set.ts';
 import { type Sort, Workload } from '../workload.ts';
 import { Epoch, type EpochPlan, type Setting } from './epoch.ts';
 import { type Does, drawHabits } from './habits.ts';
@@ -23,11 +26,19 @@ const idleEpochsMax = 3;
 /** Few executions end with the time to settle, which is dear, and lets all slow messages arrive at once. */
 const settling = { chance: 0.05, slowMax: 200 };
 
+function drawMembers(description: Description, { random, everyone, cluster }: Mix): NodeSet {
+  const replicated = groupsIn(description, cluster.ids.length).filter(({ name, nodes }) => name && nodes.length > 1);
+  if (replicated.length === 0 || random.chance(0.2)) return everyone;
+  return random.pick(replicated).nodes.reduce((set, node) => set | only(node), 0);
+}
+
 export class LeaderChanges implements Adversary {
   readonly cluster: Cluster;
   readonly endAt = null;
   readonly isPatient = false;
   readonly #mix: Mix;
+  /** The nodes whose leaders change. */
+  readonly #members: NodeSet;
   readonly #does: Does;
   readonly #workload: Workload;
   /** What tells a client that a request has succeeded. */
@@ -40,20 +51,23 @@ export class LeaderChanges implements Adversary {
   #controls!: Controls;
   #setting!: Setting;
 
-  constructor({ author, signatures }: Kata, mix: Mix) {
+  constructor(kata: Kata, mix: Mix) {
+    const { description, signatures } = kata;
     this.#mix = mix;
+    this.#members = drawMembers(description, mix);
     this.#does = drawHabits(mix);
     this.#epochsMax = mix.random.pick([5, 8, 12]);
-    this.#workload = new Workload(mix, author, 2 * this.#epochsMax + 4);
+    this.#workload = new Workload(mix, kata, 2 * this.#epochsMax + 4);
     this.#result = signatures.operations.values().some(({ reply }) => reply) ? 'reply' : 'output';
-    this.cluster = { ...mix.cluster, namesNodes: this.#workload.namesNodes };
+    this.cluster = this.#workload.cluster;
   }
 
   begin(controls: Controls): void {
-    const { random, everyone } = this.#mix;
-    const rounds = new Rounds(controls);
+    const { random } = this.#mix;
+    const everyone = this.#members;
+    const rounds = new Rounds(controls, everyone);
     const network = new Network(this.#mix, controls, rounds, () => void (this.#epoch?.step() && this.#nextEpoch()));
-    const majority = (this.cluster.ids.length >> 1) + 1;
+    const majority = (countIn(everyone) >> 1) + 1;
     const { clients } = (this.#controls = controls);
     this.#setting = { random, does: this.#does, rounds, network, clients, everyone, majority, ask: this.#ask };
     controls.at(Math.max(...this.cluster.startsAt) + usualDelayMs, () => this.#nextEpoch());
@@ -81,7 +95,8 @@ export class LeaderChanges implements Adversary {
     const hasReplied = seen.some(({ witnessed }) => witnessed.kind === this.#result);
     if (hasReplied || round?.cause === 'answers')
       this.#epoch?.noteProgress(turn.node, turn.received ? rounds.around(turn.received) : undefined);
-    if (hasReplied) this.#epoch?.noteReply(turn.node);
+    // A node outside the group may be passing its leader's answer on.
+    if (hasReplied) this.#epoch?.noteReply(has(this.#members, turn.node) ? turn.node : this.#epoch.leader);
     if (round && this.#epoch) this.#epoch.noteRound(round, hasReplied && round.cause !== 'request');
     else if (round) round.reach = this.#mix.everyone;
   }
@@ -159,7 +174,8 @@ export class LeaderChanges implements Adversary {
     const isIdle = past.length - 1 - past.findLastIndex((epoch) => epoch.counts.rounds > 0) >= idleEpochsMax;
     // A last reply still gets its audit.
     const spare = !isAudit && counts.replies > 0 ? 2 : 0;
-    return isIdle || past.length >= this.#epochsMax + spare || this.#workload.left.length === 0;
+    const isOutOfRequests = this.#workload.left.length === 0 && this.#controls.kata.signatures.operations.size > 0;
+    return isIdle || past.length >= this.#epochsMax + spare || isOutOfRequests;
   }
 
   #planAfter(last: Epoch | undefined): EpochPlan {
@@ -184,7 +200,7 @@ export class LeaderChanges implements Adversary {
 
   /** Most often a node that both quorums share, because only its memory links them. */
   #toRestart(last: Epoch, { leader, quorum, lastLeader }: EpochPlan): NodeSet {
-    const { random, everyone } = this.#mix;
+    const { random, everyone } = this.#setting;
     if (this.#does('restartLeader')) return random.pick([everyone, only(leader), only(last.leader), only(last.leader)]);
     return only(pickFrom(random, quorum, ~only(leader), last.quorum, ~lastLeader));
   }

@@ -71,6 +71,8 @@ export class Network {
   };
 
   #passes({ flight: { from, to } }: Letter, round: Round | undefined): boolean {
+    const { members } = this.#rounds;
+    if (!has(members, from) || !has(members, to)) return true;
     if (!round) return from === to || (has(this.connected, from) && has(this.connected, to));
     return to === round.node && from !== to ? round.hears && has(this.connected, to) : has(round.reach, to);
   }

@@ -2,7 +2,7 @@
 import { Packed } from '#contract/judge/packed.ts';
 import type { Controls } from '../../play/adversary.ts';
 import type { Letter, Turn } from '../../play/context.ts';
-import { countIn, type NodeSet, only } from '../node-set.ts';
+import { countIn, has, type NodeSet, only } from '../node-set.ts';
 
 /** What set a round off: a request, a timer, another node's own message, or the answers to the round before. */
 type Cause = 'request' | 'timer' | 'message' | 'answers';
@@ -39,13 +39,16 @@ export class Rounds {
   readonly begun: Round[][];
   /** By receiver: the messages that belong to no round, such as a request that is passed on to a leader. */
   readonly singles: Letter[][];
+  /** Rounds take place among these nodes. A message from any other is like a request. */
+  readonly members: NodeSet;
   readonly #controls: Controls;
   /** By a flight's id. */
   readonly #rounds: (Round | undefined)[] = [];
   /** By node: the digests of its rounds' messages. */
   readonly #said: Set<number>[];
 
-  constructor(controls: Controls) {
+  constructor(controls: Controls, members: NodeSet) {
+    this.members = members;
     this.#controls = controls;
     this.begun = controls.cluster.tags.map(() => []);
     this.singles = controls.cluster.tags.map(() => []);
@@ -59,9 +62,11 @@ export class Rounds {
 
   /** Call it after each event. Returns the round that the event began, if any. */
   note({ event, node, kind, received, sent }: Turn): Round | undefined {
-    if (sent.length === 0) return undefined;
+    const { members } = this;
+    if (sent.length === 0 || !has(members, node)) return undefined;
     const { mail, world, clients } = this.#controls;
-    const letters = mail.letters.slice(-sent.length);
+    const letters = mail.letters.slice(-sent.length).filter(({ flight }) => has(members, flight.to));
+    if (letters.length === 0) return undefined;
     const before = received ? this.#rounds[received.id] : undefined;
     if (before && before.calls.includes(mail.letters[received!.id]!)) {
       for (const letter of letters) this.#rounds[letter.flight.id] = before;
@@ -69,20 +74,21 @@ export class Rounds {
       return undefined;
     }
     let receivers = 0;
-    for (const { to } of sent) receivers |= only(to);
-    if (countIn(receivers) < 2) return void (before ?? this.singles[sent[0]!.to]!.push(...letters));
+    for (const { flight } of letters) receivers |= only(flight.to);
+    if (countIn(receivers) < 2) return void (before ?? this.singles[letters[0]!.flight.to]!.push(...letters));
     const said = this.#said[node]!;
     const { size } = said;
     for (const letter of letters) said.add(digest(letter));
     const isRepeat = kind === 'timer' && said.size === size;
     if (kind === 'timer' && !isRepeat && !clients.isOpenAt(node)) this.hasElections = true;
+    const isRequest = kind === 'local' || (received !== null && !has(members, received.from));
     const isNext = before?.node === node;
     const { life } = world.slots[node]!;
     const last = this.begun[node]!.at(-1);
     const round: Round = {
       node,
       event,
-      cause: kind === 'local' ? 'request' : !received ? 'timer' : isNext ? 'answers' : 'message',
+      cause: isRequest ? 'request' : !received ? 'timer' : isNext ? 'answers' : 'message',
       isRepeat,
       age: last?.life === life ? last.age + 1 : 1,
       life,

@@ -4,22 +4,21 @@
  */
 import { roundsOf } from '#contract/folder/steps.ts';
 import { KataError } from '#contract/judge/suite-link.ts';
-import type { Author } from '../../author/author.ts';
 import type { Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Turn } from '../../play/context.ts';
-import type { RequestDecision } from '../../play/script.ts';
+import type { Kata, Turn } from '../../play/context.ts';
+import type { Cluster, RequestDecision } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
 import { Workload } from '../workload.ts';
-import type { Faults } from './traffic.ts';
+import type { Faults, Requests } from './traffic.ts';
 
 /** How long a request lasts that takes no reply. */
 const withoutReplyMs = 30;
 /** How many requests the suite makes up, at first and at most, for those that the check lists to be among them. */
 const drawn = { first: 20, max: 400 };
 
-export class ListedRequests {
-  readonly namesNodes: boolean;
+export class ListedRequests implements Requests {
+  readonly cluster: Cluster;
   /** Those that have yet to begin. */
   readonly #rounds: RequestDecision[][];
   /** The names of the running round's open requests. */
@@ -28,11 +27,11 @@ export class ListedRequests {
   #faults!: Faults;
   #isOver = false;
 
-  constructor(mix: Mix, author: Author, requests: string) {
+  constructor(mix: Mix, kata: Kata, requests: string) {
     const rounds = roundsOf(requests);
-    const { decisions, namesNodes } = planned(mix, author, rounds.flat(), drawn.first);
+    const { decisions, cluster } = planned(mix, kata, rounds.flat(), drawn.first);
     this.#rounds = rounds.map(({ length }) => decisions.splice(0, length));
-    this.namesNodes = namesNodes;
+    this.cluster = cluster;
   }
 
   begin(controls: Controls, faults: Faults): void {
@@ -77,21 +76,21 @@ export class ListedRequests {
 /** The arguments are the suite's own. Its rules must already allow for requests that are left out or overtaken. */
 function planned(
   mix: Mix,
-  author: Author,
+  kata: Kata,
   operations: readonly string[],
   count: number,
-): { decisions: RequestDecision[]; namesNodes: boolean } {
-  const workload = new Workload(mix, author, count);
-  const first = workload.left[0]!.node;
+): { decisions: RequestDecision[]; cluster: Cluster } {
+  const workload = new Workload(mix, kata, count);
+  const first = mix.asked.indexOf(workload.left[0]!.node);
   const decisions: RequestDecision[] = [];
   for (const [nth, operation] of operations.entries()) {
     const place = workload.left.findIndex((one) => one.operation.name === operation);
-    if (place < 0 && count < drawn.max) return planned(mix, author, operations, drawn.max);
+    if (place < 0 && count < drawn.max) return planned(mix, kata, operations, drawn.max);
     if (place < 0)
       throw new KataError({
         error: `steps.md asks for \`${operation}\`, but the suite’s \`request\` made too few of those in ${count} tries.`,
       });
-    decisions.push(workload.take((first + nth) % mix.cluster.ids.length, place));
+    decisions.push(workload.take(mix.asked[(first + nth) % mix.asked.length], place));
   }
-  return { decisions, namesNodes: workload.namesNodes };
+  return { decisions, cluster: workload.cluster };
 }

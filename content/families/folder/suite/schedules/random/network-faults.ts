@@ -66,7 +66,7 @@ export class NetworkFaults {
   after({ kind, at }: Turn): void {
     if (kind !== 'local' || at < this.#restsUntil) return;
     const { random, style } = this.#mix;
-    if (random.chance(this.#cut)) this.#cutSoon();
+    this.perhapsCut();
     if (style !== 'long' || this.#repeat === 0) return;
     // A bounded memory has forgotten a message from long ago.
     const { letters } = this.#controls.mail;
@@ -96,7 +96,8 @@ export class NetworkFaults {
     this.#controls.at(time, () => void this.#controls.decide({ kind, message: letter.name }, letter));
   }
 
-  #cutSoon(): void {
+  perhapsCut(): void {
+    if (!this.#mix.random.chance(this.#cut)) return;
     const ms = timeouts(this.#controls, this.#mix.random.pick([0.1, 0.4, 1.2, 3]));
     const cut = { kind: 'cut', ...drawLinks(this.#mix), ms } as const;
     this.#controls.at(0, () => void this.#controls.decide(cut));

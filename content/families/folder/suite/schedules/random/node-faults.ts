@@ -41,25 +41,31 @@ export class NodeFaults {
 
   trap(done: readonly Action[], next: Action): DownMs | undefined {
     const { random, style } = this.#mix;
-    if (done.length === 0 || !this.#isArmed || style === 'sequence') return undefined;
+    const { world, outages } = this.#controls;
+    const { node } = world.step;
+    if (done.length === 0 || !this.#isArmed || style === 'sequence' || !outages.mayCrash(node)) return undefined;
     const chance = style === 'cascade' ? Number(this.#hasPassedOn()) : next === 'save' ? 0.45 : this.#chances.within;
-    return random.chance(chance) ? this.#spend() : undefined;
+    return random.chance(chance) ? this.#spend(node) : undefined;
   }
 
   after({ kind, node, at, sent }: Turn, seen: readonly Entry[]): void {
     const { random, cluster, style } = this.#mix;
     const { afterReport, afterDeed, pause } = this.#chances;
-    if (kind === 'local') this.#requestsToWait--;
+    if (kind === 'local') this.countRequest();
     if (kind === 'crash' || (sent.length === 0 && seen.length === 0)) return;
     if (pause > 0 && at >= this.restsUntil && random.chance(pause)) this.#pauseSoon(node);
-    if (!this.#isArmed || style === 'cascade') return;
+    if (!this.#isArmed || style === 'cascade' || !this.#controls.outages.mayCrash(node)) return;
     const isReport = seen.some(({ witnessed }) => witnessed.kind !== 'request');
     if (!random.chance(isReport ? afterReport : afterDeed)) return;
-    const downMs = this.#spend();
+    const downMs = this.#spend(node);
     // If several nodes restart at once, nobody remembers for them.
     const withOthers = isReport && downMs !== Infinity ? random.pick([0, 0, 0.5, 1]) : 0;
     for (const one of cluster.tags) if (one === node || random.chance(withOthers)) this.#crashSoon(one, downMs);
     if (style === 'sequence') this.#requestsToWait = this.#roundNumber();
+  }
+
+  countRequest(): void {
+    this.#requestsToWait--;
   }
 
   get #isArmed(): boolean {
@@ -78,10 +84,10 @@ export class NodeFaults {
     return to !== node && to !== received?.from && outages.isRunning(to);
   }
 
-  #spend(): DownMs {
+  #spend(node: number): DownMs {
     const { random, faults, style } = this.#mix;
     this.#crashesLeft--;
-    const mayStayDown = faults.has('crashes') && this.#controls.outages.spare > 0;
+    const mayStayDown = faults.has('crashes') && this.#controls.outages.mayStayDown(node);
     if (!faults.has('restarts') || (mayStayDown && random.chance(style === 'cascade' ? 0.6 : 0.3))) return Infinity;
     return random.chance(0.6) ? 1 : timeouts(this.#controls, random.pick([0.02, 0.06, 0.25, 4]));
   }

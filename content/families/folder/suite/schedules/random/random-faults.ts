@@ -7,9 +7,8 @@ import type { Entry } from '../../play/clients.ts';
 import type { Action, Letter, Turn } from '../../play/context.ts';
 import type { Cluster, DownMs, Fate } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
-import type { ListedRequests } from './listed-requests.ts';
 import { NodeFaults } from './node-faults.ts';
-import type { Traffic } from './traffic.ts';
+import type { Requests } from './traffic.ts';
 import { NetworkFaults } from './network-faults.ts';
 
 /** After so many messages a program has had enough faults, and after so many messages or events enough requests. */
@@ -21,16 +20,16 @@ export class RandomFaults implements Adversary {
   readonly endAt = null;
   readonly isPatient: boolean;
   readonly #mix: Mix;
-  readonly #traffic: Traffic | ListedRequests;
+  readonly #traffic: Requests;
   #controls!: Controls;
   #network!: NetworkFaults;
   #nodes!: NodeFaults;
   #isCalming = false;
 
-  constructor(mix: Mix, traffic: Traffic | ListedRequests) {
+  constructor(mix: Mix, traffic: Requests) {
     this.#mix = mix;
     this.#traffic = traffic;
-    this.cluster = { ...this.#mix.cluster, namesNodes: this.#traffic.namesNodes };
+    this.cluster = traffic.cluster;
     this.isPatient = this.#mix.isPatient;
   }
 
@@ -44,6 +43,11 @@ export class RandomFaults implements Adversary {
         this.#nodes.restsUntil = until;
       },
       calm: (then) => this.#calm(then),
+      stir: () => {
+        if (this.#isCalming) return;
+        this.#network.perhapsCut();
+        this.#nodes.countRequest();
+      },
     });
   }
 
@@ -60,7 +64,7 @@ export class RandomFaults implements Adversary {
   }
 
   after(turn: Turn, seen: readonly Entry[]): void {
-    this.#traffic.after(turn, seen);
+    this.#traffic.after?.(turn, seen);
     const { mail, clients } = this.#controls;
     const messages = mail.letters.length;
     const isBusy = Math.max(turn.event, messages) > busyMax[this.#mix.style === 'sequence' ? 'sequence' : 'usual'];

@@ -3,11 +3,10 @@
  * a result, because only a chain of requests shows that one has missed another. A client that waits in vain moves on.
  */
 import { openRequestsMax } from '#contract/folder/limits.ts';
-import type { Author } from '../../author/author.ts';
 import type { Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
-import type { Turn } from '../../play/context.ts';
-import type { RequestDecision } from '../../play/script.ts';
+import type { Kata, Turn } from '../../play/context.ts';
+import type { Cluster, RequestDecision } from '../../play/script.ts';
 import { type Mix, timeouts } from '../mix.ts';
 import { Workload } from '../workload.ts';
 
@@ -20,6 +19,17 @@ export interface Faults {
   rest(until: number): void;
   /** Ends them for good, and then runs a task. */
   calm(then: () => void): void;
+  /** Gives them the chance that a request does. */
+  stir(): void;
+}
+
+/** Decides when the requests of a random schedule come, and when it ends. */
+export interface Requests {
+  readonly cluster: Cluster;
+  begin(controls: Controls, faults: Faults): void;
+  after?(turn: Turn, seen: readonly Entry[]): void;
+  /** Gives up the remaining requests. A right program may call a dead peer for ever, about each of them. */
+  quit(): void;
 }
 
 interface Habits {
@@ -52,7 +62,7 @@ function habitsOf({ style, random }: Mix): Habits {
   return { ...usual, clients, requests: clients + 3, loyalty: random.pick([0, 0.8, 1]) };
 }
 
-export class Traffic {
+export class Traffic implements Requests {
   readonly #mix: Mix;
   readonly #habits: Habits;
   readonly #workload: Workload;
@@ -64,16 +74,16 @@ export class Traffic {
   #phase: 'faulty' | 'calming' | 'calm' | 'over' = 'faulty';
   #restsUntil = 0;
 
-  constructor(mix: Mix, author: Author) {
+  constructor(mix: Mix, kata: Kata) {
     this.#mix = mix;
     this.#habits = habitsOf(mix);
     // A request whose node the suite looks at keeps the one that was planned, so loyalty must begin here.
-    const target = this.#habits.loyalty > 0.5 ? mix.random.pick(mix.cluster.tags) : undefined;
-    this.#workload = new Workload(mix, author, this.#habits.requests, target);
+    const target = this.#habits.loyalty > 0.5 ? mix.random.pick(mix.asked) : undefined;
+    this.#workload = new Workload(mix, kata, this.#habits.requests, target);
   }
 
-  get namesNodes(): boolean {
-    return this.#workload.namesNodes;
+  get cluster(): Cluster {
+    return this.#workload.cluster;
   }
 
   begin(controls: Controls, faults: Faults): void {
@@ -100,7 +110,6 @@ export class Traffic {
     }
   }
 
-  /** Gives up the remaining requests. A right program may call a dead peer for ever, about each of them. */
   quit(): void {
     if (this.#phase === 'over') return;
     this.#phase = 'over';
@@ -140,9 +149,9 @@ export class Traffic {
   }
 
   #chooseNode(wanted: number | undefined): number | undefined {
-    const { random, cluster, style } = this.#mix;
+    const { random, asked, style } = this.#mix;
     if (style === 'tour' || style === 'sequence') return wanted;
-    const running = cluster.tags.filter((node) => this.#controls.outages.isRunning(node));
+    const running = asked.filter((node) => this.#controls.outages.isRunning(node));
     const choice = random.chance(this.#habits.loyalty) ? this.#lastNode : wanted;
     return choice !== undefined && running.includes(choice) ? choice : (random.pick(running) ?? 0);
   }
