@@ -14,10 +14,10 @@ const { default: checks } = (await import(process.argv[2]!)) as { default: Stati
 await checks.warm();
 process.on('message', (submitted: Submitted) => {
   checks.check(submitted).then(
-    (findings) => process.send!({ kind: 'checked', findings, spent: isSpent() }),
+    (findings) => process.send!({ kind: 'answered', answer: findings, spent: isSpent() }),
     (error: unknown) => process.send!({ kind: 'broken', note: String((error as Error | null)?.stack ?? error) }),
   );
 });
 const isSpent = (): boolean => checks.sound?.() === false || process.memoryUsage.rss() > residentMibMax * 1024 * 1024;
 process.on('disconnect', () => process.exit());
-process.send!({ kind: 'ready', rules: checks.rules });
+process.send!({ kind: 'ready', value: checks.rules });
