@@ -119,6 +119,7 @@ export default {
     may(facade, contract, facadeKit, '^content/families/[^/]+/facade/', `${kata}[^/]+[.]d[.]ts$`),
     may(sandbox, contract),
     packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
+    packages(`${sandbox}type-check/`, 'typescript'),
     may(browser, contract, sandbox),
     packages(browser, 'acorn', 'acorn-walk', 'sucrase'),
     may(judge, contract, sandbox),

@@ -18,6 +18,7 @@ export default {
     'grader/sandbox/testing/endless-job.ts',
     'grader/sandbox/static-checks/static-child.ts',
     'grader/sandbox/trials/trial-child.ts',
+    'grader/sandbox/type-check/type-child.ts',
     'ops/server/{front,pages}/main.ts',
     'ops/commands/live/{election/node,payments/server}/main.ts',
     'ops/server/pages/testing/toy-page.ts',

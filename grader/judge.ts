@@ -23,6 +23,7 @@ import { kataScriptOf } from './kata-script.ts';
 import { withTargets } from './sandbox/trials/targets.ts';
 import { tryWalls } from './sandbox/trials/try-walls.ts';
 import { describeWalls, type Wall } from './sandbox/trials/walls.ts';
+import { createTypeChecker, type TypeProblem } from './sandbox/type-check/type-checker.ts';
 
 export { billed } from './sandbox/processes/processor-time.ts';
 export { supply } from './sandbox/processes/supply.ts';
@@ -32,7 +33,7 @@ export type { Wall } from './sandbox/trials/walls.ts';
 export type KataJudge = Pick<Judge, 'grade' | 'run' | 'inspect'>;
 
 /** What it does for a kata's author. */
-export type AuthorsJudge = KataJudge & Pick<Judge, 'measureMemory' | 'countHits'>;
+export type AuthorsJudge = KataJudge & Pick<Judge, 'measureMemory' | 'countHits' | 'checkTypes'>;
 
 export interface Judge {
   /**
@@ -56,6 +57,11 @@ export interface Judge {
    * exceeds a limit on the way.
    */
   countHits(request: RunRequest, hitsMax: number): Promise<HitCount | undefined>;
+  /**
+   * Lists the first few type errors in a folder's suite. `files` holds 'suite.ts' and the three texts of
+   * `generatedFiles` in 'types/'. Undefined if the checker gave up; if that is our failure, `log` hears why.
+   */
+  checkTypes(files: ReadonlyMap<string, string>): Promise<TypeProblem[] | undefined>;
   /**
    * The same processes, for a kata that the judge was not created with. It judges `kata` whichever a request names, and
    * is `forAuthor`. Keep `kata` for further jobs, because its suite is admitted once per object.
@@ -104,6 +110,7 @@ export function createJudge(options: JudgeOptions): Judge {
   const meter = createMemoryMeter(limits.memoryMib, options.openProcess);
   const lanes = children + spares;
   const parser = options.parser ?? createParser(undefined, lanes);
+  const typeChecker = createTypeChecker(log);
 
   const kataOf = (slug: string): JudgedKata => {
     const kata = katas.find((one) => one.slug === slug);
@@ -130,7 +137,8 @@ export function createJudge(options: JudgeOptions): Judge {
 
   return {
     ...judgeOf(kataOf, context, meter),
-    on: (kata) => judgeOf(() => kata, { ...context, forAuthor: true }, meter),
+    checkTypes: typeChecker.check,
+    on: (kata) => ({ ...judgeOf(() => kata, { ...context, forAuthor: true }, meter), checkTypes: typeChecker.check }),
 
     async warm() {
       pool.wake();
@@ -155,7 +163,7 @@ export function createJudge(options: JudgeOptions): Judge {
     },
 
     async close() {
-      await Promise.all([pool.close(), meter.close()]);
+      await Promise.all([pool.close(), meter.close(), typeChecker.close()]);
       await Promise.all([...checkers.values()].map(async (checker) => (await checker).close()));
       await parser.stop();
       await stopBundling();
@@ -163,7 +171,11 @@ export function createJudge(options: JudgeOptions): Judge {
   };
 }
 
-function judgeOf(kataOf: (slug: string) => JudgedKata, context: JobContext, meter: MemoryMeter): AuthorsJudge {
+function judgeOf(
+  kataOf: (slug: string) => JudgedKata,
+  context: JobContext,
+  meter: MemoryMeter,
+): Omit<AuthorsJudge, 'checkTypes'> {
   return {
     async grade(request, onProgress, onSuiteReport) {
       const kata = narrowedTo(request.part, kataOf(request.kata));

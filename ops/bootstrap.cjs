@@ -4,7 +4,7 @@
  * if that is the same release or a later one of its major version.
  *
  *     node ops/bootstrap.cjs ops/start.ts [arguments]
- *     node ops/bootstrap.cjs [--install judge|live|site|all]      only installs
+ *     node ops/bootstrap.cjs [--install judge|author|live|site|all]      only installs
  *
  * It is written in ES5, so that even a very old Node gets far enough to say that it is too old.
  */

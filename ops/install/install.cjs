@@ -21,7 +21,13 @@ const { inBatches, unpack } = require('./unpack.cjs');
  * @typedef {{ packages: Packages, nodeVersion: string | undefined }} Missing
  */
 
-const purposes = { judge: 'the judge', live: 'live runs', site: 'the site', all: 'development' };
+const purposes = {
+  judge: 'the judge',
+  author: 'writing katas',
+  live: 'live runs',
+  site: 'the site',
+  all: 'development',
+};
 
 /**
  * Resolves to the Node that should run our modules. Writes nothing if nothing is missing.

@@ -1,7 +1,7 @@
 /** Which of package.json's libraries each command needs. needs.test.ts compares these lists with the code. */
 'use strict';
 
-/** @typedef {'judge' | 'live' | 'site' | 'all'} Needs */
+/** @typedef {'judge' | 'author' | 'live' | 'site' | 'all'} Needs */
 
 const toReadSolutions = ['@noble/hashes', 'es-module-lexer', 'esbuild', 'iconv-lite', 'node', 'zod'];
 
@@ -15,6 +15,9 @@ const judge = [
   'prettier',
   'pyodide',
 ];
+
+/** A learner's first verdict does not wait for the compiler that checks a suite's types. */
+const author = [...judge, 'typescript'];
 
 const serverClients = ['@redis/client', 'etcd3', 'node-zookeeper-client'];
 
@@ -64,9 +67,9 @@ const needsByModule = {
   'content/testing/print-mutant.ts': 'judge',
   'ops/commands/example.ts': 'judge',
   'ops/commands/grade.ts': 'judge',
-  'ops/commands/kata.ts': 'judge',
   'ops/commands/katas.ts': 'judge',
   'ops/commands/submit.ts': 'judge',
+  'ops/commands/kata.ts': 'author',
   'ops/commands/live.ts': 'live',
   'ops/build/package.ts': 'site',
   'ops/commands/backup.ts': 'site',
@@ -96,6 +99,8 @@ function librariesFor(needs, all) {
   switch (needs) {
     case 'judge':
       return all.filter((name) => judge.includes(name));
+    case 'author':
+      return all.filter((name) => author.includes(name));
     case 'live':
       return all.filter((name) => live.includes(name));
     case 'site':
@@ -103,7 +108,7 @@ function librariesFor(needs, all) {
     case 'all':
       return all;
     default:
-      throw new Error('--install takes one of: judge, live, site, all.');
+      throw new Error('--install takes one of: judge, author, live, site, all.');
   }
 }
 

@@ -19,9 +19,12 @@ const suites = ['content/katas/*/{suite,suite/static,facade}/index.ts', 'content
 const pages = ['app/**/*.{ts,tsx}', 'instrumentation-client.ts'];
 /** `live` has no sandbox, so its parser also does without walls if their trial lacks a library. */
 const walls = ['grader/sandbox/confine/choose-step.ts', 'grader/sandbox/confine/code-paths.ts'];
+/** Only an author's commands and the site's workers check types. */
+const typeCheck = ['grader/sandbox/type-check/type-process.ts'];
 
 it.each([
-  { needs: 'judge', found: suites, sample: ['isolated-vm', 'pyodide', 'libpg-query'] },
+  { needs: 'judge', found: suites, unused: typeCheck, sample: ['isolated-vm', 'pyodide', 'libpg-query'] },
+  { needs: 'author', found: suites, sample: ['isolated-vm', 'typescript'] },
   { needs: 'live', found: [], unused: walls, sample: ['etcd3', 'pg'] },
   {
     needs: 'site',
@@ -41,7 +44,11 @@ it.each([
 );
 
 it.each([
-  ['judge', ['node-gyp-build', '@esbuild/linux-x64'], /next|prisma|postgres|monaco|pyright|etcd|grpc|zookeeper/],
+  [
+    'judge',
+    ['node-gyp-build', '@esbuild/linux-x64'],
+    /next|prisma|postgres|monaco|pyright|etcd|grpc|zookeeper|typescript/,
+  ],
   [
     'live',
     ['@grpc/grpc-js', 'node-zookeeper-client', '@redis/client', 'pg-protocol'],

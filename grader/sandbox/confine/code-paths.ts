@@ -8,6 +8,9 @@ const require = createRequire(import.meta.url);
 const sandbox = dirname(dirname(fileURLToPath(import.meta.url)));
 const root = dirname(dirname(sandbox));
 
+/** Node reads it to learn that our files are modules. */
+export const packageFile = join(root, 'package.json');
+
 /**
  * A sandbox process reads its own code, acorn, isolated-vm, and the files from which isolated-vm's loader chooses a
  * binary.
@@ -16,7 +19,7 @@ export function sandboxCode(): string[] {
   const isolatedVm = dirname(require.resolve('isolated-vm'));
   const loader = dirname(createRequire(join(isolatedVm, 'package.json')).resolve('node-gyp-build'));
   const acorn = ['acorn', 'acorn-walk'].map((name) => dirname(require.resolve(`${name}/package.json`)));
-  return [sandbox, ...acorn, isolatedVm, loader, join(root, 'package.json'), '/etc/alpine-release'];
+  return [sandbox, ...acorn, isolatedVm, loader, packageFile, '/etc/alpine-release'];
 }
 
 /** Our own code that static checks may import. */

@@ -15,7 +15,8 @@ const { fillCopy, sourcesOf } = require('./fill-copy.cjs');
 const copiesKept = 2;
 
 /**
- * Resolves to a complete copy that serves these needs. The site's copy serves the judge too.
+ * Resolves to a complete copy that serves these needs. The site's copy serves the judge too. An author uses the judge's,
+ * to which the bootstrap adds the one library that it lacks.
  * @param {string} root of the package
  * @param {string} programs
  * @param {import('./commands.cjs').Needs} needs
@@ -24,7 +25,8 @@ async function readyCopy(root, programs, needs) {
   const hash = createHash('sha256').update(`${process.platform} ${process.arch}`);
   for (const file of sourcesOf(root)) hash.update(`\0${file}\0`).update(fs.readFileSync(join(root, file)));
   const release = hash.digest('hex').slice(0, 12);
-  const kind = needs === 'judge' && fs.existsSync(join(programs, `site-${release}`)) ? 'site' : needs;
+  const forJudge = fs.existsSync(join(programs, `site-${release}`)) ? 'site' : 'judge';
+  const kind = needs === 'judge' || needs === 'author' ? forJudge : needs;
   const copy = join(programs, `${kind}-${release}`);
   if (fs.existsSync(copy)) return noteUse(copy);
 
@@ -33,7 +35,7 @@ async function readyCopy(root, programs, needs) {
   const growing = join(programs, `growing-${process.pid}`);
   try {
     remove(growing);
-    await fillCopy({ root, copy: growing, needs, earlier: copiesOf(programs, kind) });
+    await fillCopy({ root, copy: growing, needs: kind, earlier: copiesOf(programs, kind) });
     fs.renameSync(growing, copy);
   } catch (error) {
     remove(growing);

@@ -82,7 +82,9 @@ describe('the package', () => {
   });
 
   it('no command of the package installs the tests’ tools', () => {
-    expect(new Set(Object.keys(commands).map((name) => read(name).needs))).toEqual(new Set(['site', 'judge', 'live']));
+    expect(new Set(Object.keys(commands).map((name) => read(name).needs))).toEqual(
+      new Set(['site', 'judge', 'author', 'live']),
+    );
   });
 });
 
