@@ -1,5 +1,6 @@
 /** Combines the cuts of single links into partitions: which nodes could not reach one another, and when. */
 import type { Cut, Trace } from '#contract/verdict/trace.ts';
+import { inRanges } from './id-ranges.ts';
 import type { Names } from './scene.ts';
 
 /** A stretch of time in which the same links are cut. */
@@ -39,7 +40,7 @@ export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
 
 /** "0 | 1 2". If the nodes are still connected: "2 can’t send", "2 can’t receive", "0 → 2 cut". */
 export function partitionInWords({ id: name }: Pick<Names, 'id'>, { sides, cuts }: Partition): string {
-  if (sides.length > 1) return sides.map((side) => side.map(name).join(' ')).join(' | ');
+  if (sides.length > 1) return sides.map((side) => inRanges(side.map(name)).join(' ')).join(' | ');
   const count = (end: 'from' | 'to', node: number) => cuts.filter((cut) => cut[end] === node).length;
   const { from, to } = cuts[0]!;
   if (cuts.length > 1 && count('from', from) === cuts.length) return `${name(from)} can’t send`;

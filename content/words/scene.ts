@@ -2,6 +2,7 @@
  * What an event's words may need to know about the rest of the trace, such as its lanes' names. Built once per trace.
  */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { Unfolded } from './columns.ts';
 
 export interface Scene {
   trace: Trace;
@@ -13,6 +14,7 @@ export interface Scene {
   cited: ReadonlySet<number>;
   /** The broken rule's id, if there is one. */
   rule?: string;
+  unfolded?: Unfolded;
 }
 
 /** The event before this one on the same lane; undefined for the first. */

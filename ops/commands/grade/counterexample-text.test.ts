@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lateWin } from '#content/families/election/words/testing/pollers.ts';
+import { missedAcrossSplit, missedInShard, missedOnGrid } from '#content/families/folder/words/testing/large-traces.ts';
 import { missedDeadline, staleRead } from '#content/families/folder/words/testing/traces.ts';
 import { readOpening } from '#content/kata-files/read-kata.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
@@ -145,4 +146,24 @@ test('a table of Raft’s log names the judge’s calls, and shows logs without 
     /propose\("b"\) +leader, term 1, log 1a 1b, commit 1\n.*crash +down; on disk: term 1, log 1a 1b/,
   );
   expect(text).toContain('send “c” (term 2, after index 1 of term 1, commit 0) to 0, 2 (lost)');
+});
+
+test('a table of 25 nodes names its scene, and lists only the nodes that matter', () => {
+  const lines = table(missedOnGrid.trace, missedOnGrid.causes);
+  expect(lines[0]).toBe('  Scene: One of 25 nodes is cut off during a broadcast.');
+  expect(lines[1]).toMatch(/^ {2}Nodes 0–2, .* are folded\. Add --json for their events\.$/);
+  expect(new Set(lines.flatMap((line) => /^[ \d]+ (\d+) +receive/.exec(line)?.[1] ?? [])).size).toBe(4);
+  expect(lines.at(-1)).toBe('  Partition from 2400 ms to 2600 ms: 0–16 18–24 | 17');
+});
+
+test('a broadcast to 24 nodes takes one short line', () => {
+  const lines = table(missedAcrossSplit.trace, missedAcrossSplit.causes).map((line) => line.trim());
+  expect(lines).toContain('sends gossip {value: "v2"} to 0, 1 and 3–11, and to 12–24 (all lost)');
+});
+
+test('a table gives each event’s group, and what its node’s clock showed', () => {
+  const { trace, causes } = missedInShard(2);
+  const lines = table(trace, causes);
+  expect(lines).toContain('  The clock of node 1 runs 8 % fast and starts 4 min ahead.');
+  expect(lines).toContainEqual(expect.stringMatching(/ 15 +240016\.2 {2}1 shardA +receive/));
 });

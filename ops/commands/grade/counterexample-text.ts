@@ -1,8 +1,11 @@
 /** A counterexample in a terminal: its sentence with numbered marks, and a table of its events. */
 import { spansInUse } from '#content/families/election/words/polling.ts';
 import { rowsOf } from '#content/families/folder/words/table.ts';
+import { foldedInWords } from '#content/words/columns.ts';
+import { keyLanes } from '#content/words/key-lanes.ts';
 import { partitionInWords, partitionsOf } from '#content/words/partitions.ts';
 import { member } from '#content/words/reading.ts';
+import { clockReading, groupName, settingInWords } from '#content/words/setting.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import { sentenceIn, spelt, typeInLine } from '#content/words/spelling.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -41,8 +44,11 @@ export function markedSentence(
 }
 
 /** One row per event or run of repeated polls, and under an event a line for what it sent. */
-export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Paint): string[] {
+export function tableOf(counterexample: Counterexample, paint: Paint): string[] {
+  const unfolded = keyLanes(counterexample);
+  const { trace, causes, violatedAt } = counterexample;
   const cited = new Set([...causes, violatedAt]);
+  const isListed = (index: number): boolean => cited.has(index) || (unfolded?.has(trace.events[index]!.node) ?? true);
   const folds = new Map(foldsIn(trace, cited).map((fold) => [fold.first, fold]));
   const clientsRow = trace.clients && rowsOf(trace);
   const lastOf = (index: number): number => folds.get(index)?.last ?? index;
@@ -50,13 +56,17 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
   for (let index = 0; index < trace.events.length; index = lastOf(index) + 1) firsts.push(index);
   const isWhole = firsts.length <= wholeRowsMax || trace.clients || isRaft(trace);
   const from = Math.max(0, Math.min(firsts.indexOf(violatedAt) - rowsMax + 5, firsts.length - rowsMax));
+  const clockCell = (text: string): string[] => (trace.clocks ? [text] : []);
   const rows = firsts.flatMap((index, place) => {
     const event = trace.events[index]!;
     const number = numberOf(causes, index);
     if (!isWhole && number === 0 && (place < from || place >= from + rowsMax)) return [];
     const fold = folds.get(index);
-    if (fold) return [{ index, cells: ['', String(event.at), '…', shown(fold.what), ''], sent: [] }];
-    const head = [String(number || ''), String(event.at), laneOf(trace, event.node)];
+    if (fold) return [{ index, cells: ['', String(event.at), ...clockCell(''), '…', shown(fold.what), ''], sent: [] }];
+    if (!isListed(index)) return [];
+    const node = `${laneOf(trace, event.node)} ${shown(groupName(trace, event.node))}`.trimEnd();
+    const clock = trace.clocks ? [clockReading(trace, event.node, index).toFixed(1)] : [];
+    const head = [String(number || ''), String(event.at), ...clock, node];
     if (clientsRow) {
       const { what, deeds } = clientsRow(index);
       return [{ index, cells: [...head, shown(what), ''], sent: deeds.map(shown) }];
@@ -65,17 +75,19 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
     const state = storeStateText(trace, event) ?? replicaStateText(trace, event) ?? stateText(trace, event);
     return [{ index, cells: [...head, what, state], sent: sentLines(trace, event.sent ?? []) }];
   });
-  const header = ['', 'at', 'node', 'event', trace.clients ? '' : 'state'];
+  const header = ['', 'at', ...clockCell('clock'), 'node', 'event', trace.clients ? '' : 'state'];
   const widths = header.map((title, column) =>
     Math.max(title.length, ...rows.map(({ cells }) => cells[column]!.length)),
   );
   const line = (cells: readonly string[]): string =>
     `  ${cells
-      .map((cell, column) => (column === 1 ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!)))
+      .map((cell, column) =>
+        ['at', 'clock'].includes(header[column]!) ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!),
+      )
       .join('  ')
       .trimEnd()}`;
   const gap = (events: number): string[] =>
-    events > 0 ? [paint('dim', `  … ${counted(events, 'event')} not shown`)] : [];
+    events > 0 && !unfolded ? [paint('dim', `  … ${counted(events, 'event')} not shown`)] : [];
   const isFolded = ({ since, end }: Span): boolean =>
     [...folds.values()].some(
       ({ first, last }) => trace.events[first]!.at <= since && end !== undefined && end.at <= trace.events[last]!.at,
@@ -85,12 +97,19 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
     (trace.omitted ?? []).flatMap(({ before, what }) =>
       before === index && what ? [paint('dim', `  … ${shown(what)}`)] : [],
     );
+  const folded = foldedInWords(trace, unfolded);
+  const setting = [
+    ...settingInWords(trace, unfolded && [...unfolded].toSorted((one, other) => one - other)),
+    ...(folded ? [`${folded} Add --json for their events.`] : []),
+  ];
   return [
+    ...setting.map((text) => `  ${shown(text)}`),
+    ...(setting.length > 0 ? [''] : []),
     paint('dim', line(header)),
     ...rows.flatMap(({ index, cells, sent }, row) => [
       ...gap(index - lastOf(rows[row - 1]?.index ?? -1) - 1),
       ...omittedBefore(index),
-      ...[cells, ...sent.map((text) => ['', '', '', `  ${text}`])]
+      ...[cells, ...sent.map((text) => ['', '', ...clockCell(''), '', `  ${text}`])]
         .map(line)
         .map((text) => (index === violatedAt ? paint('red', text) : text)),
     ]),

@@ -8,7 +8,9 @@ import { momentOf, namesOf } from '../story/names.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';
 import { legendOf } from './layout/legend.ts';
 import type { Window } from './layout/window.ts';
-import { Drawing, Heads } from './svg/drawing.tsx';
+import { turnedHeadsWidth } from './shapes/heads.ts';
+import { Drawing } from './svg/drawing.tsx';
+import { Heads } from './svg/heads.tsx';
 import { LegendMarks } from './svg/legend-marks.tsx';
 import { penOf } from './svg/pen.ts';
 import { Words } from './svg/words-mark.tsx';
@@ -114,7 +116,7 @@ function sheetOf(layout: SpaceTimeLayout, { from, to }: Window) {
 /** The lanes' names stay in view while the time scrolls by. */
 export const PictureHeads = memo(function PictureHeads({ layout }: { layout: SpaceTimeLayout }) {
   const turned = layout.direction === 'right';
-  const [width, height] = turned ? [92, layout.width] : [layout.width, 26];
+  const [width, height] = turned ? [turnedHeadsWidth, layout.width] : [layout.width, layout.measures.heads + 5];
   return (
     <div className="picture-heads" style={{ width, height }}>
       <svg className="st" width={width} height={height} aria-hidden="true">

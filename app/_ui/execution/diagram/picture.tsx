@@ -5,6 +5,7 @@
  */
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { wordsOf } from '#content/find-words.ts';
+import type { Unfolded } from '#content/words/columns.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type BoxSize, useBox } from '#ui/browser/use-box.ts';
 import { eventsToOpenOn } from '../story/deciding-event.ts';
@@ -18,6 +19,7 @@ import { within } from './layout/window.ts';
 import { PictureCursor } from './picture-cursor.tsx';
 import { PictureHeads, PictureLegend, PictureMarks, PictureWords } from './picture-parts.tsx';
 import { EventTip } from './picture-tip.tsx';
+import { columnsFor } from './shapes/lane-order.ts';
 import type { Direction } from './shapes/sizes.ts';
 import { legendRoom, type Scroller, useInView, useNear } from './use-scrolling.ts';
 
@@ -32,6 +34,7 @@ export interface PictureProps {
   atFault?: number;
   /** The broken rule's id, for the words at the violation. */
   rule?: string;
+  unfolded?: Unfolded;
   /** The latest event that has happened; `null`: everything has. */
   cursor: number | null;
   onPick: (index: number) => void;
@@ -66,17 +69,29 @@ const wide = 560;
 const leastLane = { down: 44, right: 64 };
 
 function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scroller: Scroller }) {
-  const { trace, lines, violatedAt, causes, atFault, rule, cursor, onPick, direction, title } = props;
+  const { trace, lines, violatedAt, causes, atFault, rule, unfolded, cursor, onPick, direction, title } = props;
   const id = useId();
   const telling = useMemo(() => tellingOf(trace, { violatedAt, causes, rule }), [trace, violatedAt, causes, rule]);
   const turned = direction === 'right';
   const beneath = size.height - legendRoom;
   const [room, along, fill] = turned ? [beneath, size.width, size.width] : [size.width, size.height, beneath];
-  const across = Math.max(room, trace.nodes * leastLane[direction]);
+  const columns = useMemo(() => columnsFor(trace, unfolded).length, [trace, unfolded]);
+  const across = Math.max(room, columns * leastLane[direction]);
   const scale = size.width >= wide ? 'full' : 'mini';
   const layout = useMemo(
-    () => layoutSpaceTime(trace, { size: scale, width: across, fill, direction, violatedAt, causes, lines, telling }),
-    [trace, scale, across, fill, direction, violatedAt, causes, lines, telling],
+    () =>
+      layoutSpaceTime(trace, {
+        size: scale,
+        width: across,
+        fill,
+        direction,
+        violatedAt,
+        causes,
+        lines,
+        telling,
+        unfolded,
+      }),
+    [trace, scale, across, fill, direction, violatedAt, causes, lines, telling, unfolded],
   );
   const stop = useMemo(
     () => (cursor === null ? null : stopAt(layout, cursor, violatedAt)),
@@ -93,7 +108,7 @@ function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scr
     [openedAt, trace, violatedAt, causes, atFault],
   );
   useInView(scroller, layout, stop, opening);
-  const description = useMemo(() => describeTrace(trace, violatedAt), [trace, violatedAt]);
+  const description = useMemo(() => describeTrace(trace, violatedAt, unfolded), [trace, violatedAt, unfolded]);
   const [pointed, setPointed] = useState<number | null>(null);
   const direct = useMemo(() => (wordsOf(trace).diagram.showsCausality ? causality(trace) : null), [trace]);
   const relations = useMemo(

@@ -4,6 +4,8 @@
  * before it, after it and concurrently. A list below tells the same story.
  */
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import type { Unfolded } from '#content/words/columns.ts';
+import { wholeLanesMost } from '#content/words/key-lanes.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace, spokenEvent } from '../story/describe.ts';
 import { causality, relationsTo } from '../story/happened-before.ts';
@@ -12,6 +14,7 @@ import { layoutSpaceTime } from './layout/layout.ts';
 import { within } from './layout/window.ts';
 import { PictureLegend } from './picture-parts.tsx';
 import { PointedAt } from './pointed-at.tsx';
+import { columnsFor } from './shapes/lane-order.ts';
 import { Drawing } from './svg/drawing.tsx';
 import { PinnedHeads } from './svg/pinned-heads.tsx';
 import { usePaneWindow } from './use-pane-window.ts';
@@ -28,6 +31,8 @@ export interface SpaceTimeProps {
   rule?: string;
   /** Messages that arrive after the end of a trace that was cut. */
   arrivesLater?: ReadonlySet<number>;
+  /** Default: the key lanes of a large cluster. */
+  unfolded?: Unfolded;
   /** An event that the page highlights, for example while the reader points at its number in the sentence. */
   active?: number | null;
   /** An event that relations refer to, instead of the one under the pointer. The page then explains them itself. */
@@ -46,11 +51,15 @@ export interface SpaceTimeProps {
 
 /** Pixels that stay in view around an event, for its label and its messages. */
 const margin = 96;
+/** A lane's minimum width in pixels, if the reader has unfolded so many that the diagram must scroll sideways. */
+const leastLane = 48;
 
-export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProps) {
+export function SpaceTime({ list = true, fits = false, unfolded, ...props }: SpaceTimeProps) {
   const { trace, title, violatedAt, causes, atFault, rule, arrivesLater, active, held, onActive, sketched } = props;
   const id = useId();
-  const [box, width] = useWidth<HTMLDivElement>(376);
+  const [box, room] = useWidth<HTMLDivElement>(376);
+  const columns = useMemo(() => (unfolded ? columnsFor(trace, unfolded).length : 0), [trace, unfolded]);
+  const width = columns > wholeLanesMost ? Math.max(room, columns * leastLane) : room;
   const [own, setOwn] = useState<number | null>(null);
   const layout = useMemo(
     () =>
@@ -63,8 +72,9 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
         arrivesLater,
         tight: fits,
         labelledTo: sketched,
+        unfolded,
       }),
-    [trace, width, violatedAt, causes, rule, arrivesLater, fits, sketched],
+    [trace, width, violatedAt, causes, rule, arrivesLater, fits, sketched, unfolded],
   );
   const drawn = within(layout, { from: 0, to: sketched ?? Infinity });
   const targets = sketched ? [] : layout.events;
@@ -93,8 +103,12 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
   }, [activeY]);
   return (
     <div className="min-w-0">
-      <div ref={scroller} className={fits ? 'st-window' : undefined} style={{ maxHeight }}>
-        <div ref={box} className="st-sheet">
+      <div
+        ref={scroller}
+        className={[fits && 'st-window', width > room && 'st-wide'].filter(Boolean).join(' ') || undefined}
+        style={{ maxHeight }}
+      >
+        <div ref={box} className="st-sheet" style={width > room ? { gridTemplateColumns: `${width}px` } : undefined}>
           <svg
             className="st st-mini"
             viewBox={`0 0 ${layout.width} ${layout.height}`}
@@ -107,7 +121,9 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
             onPointerLeave={() => point(null)}
           >
             <title id={`${id}-title`}>{title}</title>
-            <desc id={`${id}-desc`}>{describeTrace(trace, violatedAt)} Arrow keys move from event to event.</desc>
+            <desc id={`${id}-desc`}>
+              {describeTrace(trace, violatedAt, unfolded)} Arrow keys move from event to event.
+            </desc>
             <Drawing layout={drawn} id={id} relations={relations} heads={!fits} />
             {targets.map(({ index, x, y }) => (
               <circle
@@ -130,7 +146,7 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
           {fits && <PinnedHeads layout={layout} />}
         </div>
       </div>
-      {props.legend && <PictureLegend layout={layout} width={width} id={id} />}
+      {props.legend && <PictureLegend layout={layout} width={room} id={id} />}
       {held === undefined && pointed !== null && relations && (
         <PointedAt trace={trace} pointed={pointed} relations={relations} />
       )}

@@ -36,12 +36,18 @@ export function usePaneWindow(
     const deciding = decidingEvent(shown);
     const needed = deciding === undefined ? [] : [shown.violatedAt!, deciding];
     const cited = shown.causes.toSorted((one, other) => other - one);
-    return room && windowShowing(layout.ys, needed, cited, room);
+    return room && windowShowing(layout.ys, needed, cited, room, layout.measures.heads);
   }, [layout, shown, room]);
   const { height, offset } = fitted ?? {};
   useLayoutEffect(() => {
     if (offset !== undefined) scroller.current?.scrollTo({ top: offset });
   }, [scroller, height, offset, shown]);
+  // If the lanes do not all fit, it shows the violation's.
+  const brokenX = layout.events.find(({ broken }) => broken)?.x;
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (element?.matches('.st-wide') && brokenX !== undefined) element.scrollLeft = brokenX - element.clientWidth / 2;
+  }, [scroller, brokenX]);
   return height;
 }
 

@@ -18,6 +18,12 @@ const execution: ExportedExecution = {
   trace: {
     nodes: 2,
     ids: [26, 3],
+    groups: [{ name: 'shard', nodes: [0, 1] }],
+    clocks: [
+      { offsetMs: 0, rate: 1 },
+      { offsetMs: 5, rate: 1.1 },
+    ],
+    scene: 'Two nodes lose touch',
     cuts: [{ from: 0, to: 1, since: 4 }],
     events: [
       { at: 0, node: 0, kind: 'start', state: { votedFor: null }, timers: [12], console: 'up\n' },

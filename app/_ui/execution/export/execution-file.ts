@@ -50,8 +50,9 @@ export function writeExecution(execution: ExportedExecution): string {
   )}\n`;
 }
 
-function writeTrace({ nodes, ids, lanes, clients, cuts, spans, omitted, events }: Trace): string {
-  const fields = Object.entries({ nodes, ids, lanes, clients, cuts, omitted }).map(inOneLine);
+function writeTrace(trace: Trace): string {
+  const { nodes, ids, lanes, groups, clocks, scene, clients, cuts, spans, omitted, events } = trace;
+  const fields = Object.entries({ nodes, ids, lanes, groups, clocks, scene, clients, cuts, omitted }).map(inOneLine);
   return object([...fields, ['spans', spans && list(spans, '    ')], ['events', list(events, '    ')]], '  ');
 }
 

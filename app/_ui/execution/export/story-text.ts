@@ -3,6 +3,7 @@
  * each event.
  */
 import { ofKata } from '#content/find-words.ts';
+import { settingInWords } from '#content/words/setting.ts';
 import { counted } from '#contract/text/counted.ts';
 import { causeNumber, citedParts, type Sentence } from '../story/citations.ts';
 import { type Shown, withoutLaterEvents } from '../story/execution.ts';
@@ -18,11 +19,13 @@ export function storyText(execution: ExportedExecution): string {
   const { kata, invariant: rule, headline, message, suite, seed, violatedAt } = execution;
   const title = inOneLine(rule ? `${kata}: ${rule}` : kata);
   const source = seed === undefined ? `Suite ${suite}` : `Suite ${suite}, seed ${seed}`;
+  const setting = settingInWords(execution.trace);
   return [
     title,
     ...(headline === undefined ? [] : [inOneLine(headline)]),
     ...(message === undefined ? [] : ['', citedSentence(execution)]),
     '',
+    ...(setting.length > 0 ? [...setting, ''] : []),
     ...story(execution),
     '',
     violatedAt === undefined ? source : `(1) marks an event cited above; → marks the violation. ${source}.`,

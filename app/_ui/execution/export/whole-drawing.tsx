@@ -5,11 +5,15 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { ofKata } from '#content/find-words.ts';
+import type { Unfolded } from '#content/words/columns.ts';
 import { layoutSpaceTime, type SpaceTimeLayout } from '../diagram/layout/layout.ts';
 import { type Legend, legendOf } from '../diagram/layout/legend.ts';
 import { within } from '../diagram/layout/window.ts';
+import { turnedHeadsWidth } from '../diagram/shapes/heads.ts';
+import { columnsFor } from '../diagram/shapes/lane-order.ts';
 import { type Direction, measuresOf } from '../diagram/shapes/sizes.ts';
-import { Drawing, Heads } from '../diagram/svg/drawing.tsx';
+import { Drawing } from '../diagram/svg/drawing.tsx';
+import { Heads } from '../diagram/svg/heads.tsx';
 import { LegendMarks } from '../diagram/svg/legend-marks.tsx';
 import { penOf } from '../diagram/svg/pen.ts';
 import { type Shown, withoutLaterEvents } from '../story/execution.ts';
@@ -22,6 +26,7 @@ export interface Look {
   direction: Direction;
   /** Whether causes are lit and all else is faint. */
   cone: boolean;
+  unfolded?: Unfolded;
 }
 
 export interface Sheet {
@@ -36,19 +41,20 @@ export interface Sheet {
 /** Pixels between two lanes, enough for their labels. */
 const laneGap: Record<Direction, number> = { down: 230, right: 150 };
 /** Room for the lane names if the sheet starts in the middle of the execution. */
-const headRoom: Record<Direction, number> = { down: 30, right: 92 };
+const headRoom = ({ direction, measures }: SpaceTimeLayout): number =>
+  direction === 'down' ? measures.heads + 9 : turnedHeadsWidth;
 
 /**
  * Draws `execution`, passes the drawing to `take`, and removes it again. `lengthMax` is in pixels along the time axis.
  */
 export function withWholeDrawing<T>(
   execution: ExportedExecution,
-  { direction, cone }: Look,
+  { direction, cone, unfolded }: Look,
   lengthMax: number,
   take: (svg: SVGSVGElement, sheet: Sheet) => T,
 ): T {
   const shown = withoutLaterEvents(ofKata(execution.kata, withCause(execution, execution.cause)));
-  const layout = layoutOf(shown, direction, execution.invariant);
+  const layout = layoutOf({ ...shown, unfolded }, direction, execution.invariant);
   const to = endOf(layout, shown, lengthMax);
   const from = Math.max(0, to - lengthMax);
   const sheet = sheetOf(layout, from, to);
@@ -68,17 +74,22 @@ export function withWholeDrawing<T>(
   }
 }
 
-function layoutOf({ trace, causes, violatedAt }: Shown, direction: Direction, rule?: string): SpaceTimeLayout {
+function layoutOf(
+  { trace, causes, violatedAt, unfolded }: Shown,
+  direction: Direction,
+  rule?: string,
+): SpaceTimeLayout {
   const { axis, side } = measuresOf('full', direction);
   const kept = new Set([...causes, violatedAt ?? -1]);
   return layoutSpaceTime(trace, {
     size: 'full',
-    width: Math.round(axis + laneGap[direction] * (trace.nodes - 1 + 2 * side)),
+    width: Math.round(axis + laneGap[direction] * (columnsFor(trace, unfolded).length - 1 + 2 * side)),
     direction,
     causes,
     violatedAt,
     lines: linesOf(trace, kept),
     rule,
+    unfolded,
   });
 }
 
@@ -92,7 +103,7 @@ function endOf({ height, ys }: SpaceTimeLayout, { violatedAt }: Shown, lengthMax
 function sheetOf(layout: SpaceTimeLayout, from: number, to: number): Sheet {
   const { direction, width } = layout;
   const cut = from > 0;
-  const start = cut ? from - headRoom[direction] : 0;
+  const start = cut ? from - headRoom(layout) : 0;
   const along = to - start;
   const drawn =
     direction === 'right' ? { x: start, y: 0, width: along, height: width } : { x: 0, y: start, width, height: along };

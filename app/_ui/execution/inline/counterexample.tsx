@@ -2,8 +2,10 @@
 /** An execution as a diagram and a folded table. Pointing at an event in one marks it in the other. */
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { ofKata, wordsOf } from '#content/find-words.ts';
+import type { Unfolded } from '#content/words/columns.ts';
 import { counted } from '#contract/text/counted.ts';
 import { Fold } from '#ui/controls/fold.tsx';
+import { DiagramBar, useLaneChoice } from '../diagram/diagram-bar.tsx';
 import { SpaceTime } from '../diagram/space-time.tsx';
 import { TraceLogs } from '../logs/trace-logs.tsx';
 import type { Shown } from '../story/execution.ts';
@@ -60,6 +62,7 @@ const firstScreen = 720;
 export function InlineExecution({ fits, held, legend, children, fold, ...props }: InlineExecutionProps) {
   const { name, rule, trimming, active, setActive } = props;
   const { trace, causes, violatedAt, arrivesLater } = trimming.told;
+  const { unfolded, choose } = useLaneChoice(props.counterexample);
   // A diagram without a violation opens at its start, so the rest can follow a moment later.
   const isWhole = useDeferredValue(true, violatedAt !== undefined);
   if (trace.events.length === 0)
@@ -72,6 +75,7 @@ export function InlineExecution({ fits, held, legend, children, fold, ...props }
   return (
     <>
       <figure className="mt-3">
+        <DiagramBar trace={trace} unfolded={unfolded} choose={choose} />
         <TraceLogs trace={trace} event={active ?? violatedAt} className="mb-3" />
         <SpaceTime
           title={name}
@@ -85,6 +89,7 @@ export function InlineExecution({ fits, held, legend, children, fold, ...props }
           onActive={setActive}
           list={false}
           atFault={props.counterexample.atFault}
+          unfolded={unfolded}
           held={held}
           legend={legend}
           sketched={isWhole ? undefined : firstScreen}
@@ -92,11 +97,11 @@ export function InlineExecution({ fits, held, legend, children, fold, ...props }
       </figure>
       {children}
       {fold ? (
-        fold(<Events {...props} />)
+        fold(<Events {...props} unfolded={unfolded} />)
       ) : (
         <div className="verdict-folds">
           <Fold title="Events as a table" aside={counted(trace.events.length, 'event')}>
-            {isWhole && <Events {...props} />}
+            {isWhole && <Events {...props} unfolded={unfolded} />}
           </Fold>
         </div>
       )}
@@ -104,12 +109,13 @@ export function InlineExecution({ fits, held, legend, children, fold, ...props }
   );
 }
 
-function Events({ name, rule, counterexample, trimming, active, setActive }: InlineExecutionProps) {
+function Events(props: InlineExecutionProps & { unfolded: Unfolded }) {
+  const { name, rule, counterexample, trimming, active, setActive, unfolded } = props;
   const { told, whole, setWhole, after, idle } = trimming;
   const { trace, causes, violatedAt } = told;
   const { shrunkFrom = 0 } = counterexample;
   const missing = trace.omitted?.reduce((sum, { events }) => sum + events, 0) ?? 0;
-  const note = useMemo(() => wordsOf(trace).tableNote(sceneOf(trace, { rule })), [trace, rule]);
+  const note = useMemo(() => wordsOf(trace).tableNote(sceneOf(trace, { rule, unfolded })), [trace, rule, unfolded]);
   return (
     <>
       <p className="text-12 text-ink-3">
@@ -141,6 +147,7 @@ function Events({ name, rule, counterexample, trimming, active, setActive }: Inl
           causes={causes}
           violatedAt={violatedAt}
           rule={rule}
+          unfolded={unfolded}
         />
       </div>
     </>

@@ -1,6 +1,7 @@
 /** Draws the table that a kata's words make of a trace. */
 import { Fragment, useMemo, type ReactNode } from 'react';
 import { wordsOf } from '#content/find-words.ts';
+import type { Unfolded } from '#content/words/columns.ts';
 import type { TableCell, TableColumn, TraceTable } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { CauseNumber } from '../story/cause-number.tsx';
@@ -15,6 +16,7 @@ interface EventTableProps {
   violatedAt?: number;
   /** The broken rule's id. */
   rule?: string;
+  unfolded?: Unfolded;
   /** The rows to highlight, by event index. */
   marked?: ReadonlySet<number>;
   onPoint?: (index: number | null) => void;
@@ -35,10 +37,10 @@ const cellClasses: Record<NonNullable<TableColumn['kind']>, string | undefined> 
   fill: 'event-cell',
 };
 
-export function EventTable({ trace, caption, causes, violatedAt, rule, marked, onPoint }: EventTableProps) {
+export function EventTable({ trace, caption, causes, violatedAt, rule, unfolded, marked, onPoint }: EventTableProps) {
   const { layout, columns, rows } = useMemo(
-    () => wordsOf(trace).table(sceneOf(trace, { causes, rule })),
-    [trace, causes, rule],
+    () => wordsOf(trace).table(sceneOf(trace, { causes, rule, unfolded })),
+    [trace, causes, rule, unfolded],
   );
   return (
     <table className={layoutClasses[layout]} onPointerLeave={() => onPoint?.(null)}>

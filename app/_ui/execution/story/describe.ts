@@ -1,7 +1,9 @@
 /** Describes the diagram for screen readers: one sentence for the whole, and one per event. */
 import { wordsOf } from '#content/find-words.ts';
+import { foldedInWords, type Unfolded } from '#content/words/columns.ts';
 import { capitalised } from '#content/words/reading.ts';
 import type { Names } from '#content/words/scene.ts';
+import { settingInWords } from '#content/words/setting.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import type { Telling } from '#content/words/telling.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -46,7 +48,7 @@ export function spokenEvent(trace: Trace, index: number): string {
   return `${describeEvent(trace, index)}, ${momentOf(trace, index)}${outcome ? `. ${outcome}` : ''}`;
 }
 
-export function describeTrace(trace: Trace, violatedAt?: number): string {
+export function describeTrace(trace: Trace, violatedAt?: number, unfolded?: Unfolded): string {
   const noun = wordsOf(trace).laneNoun.toLowerCase();
   const lanes = trace.nodes === 1 ? `One ${noun}` : counted(trace.nodes, noun);
   if (trace.events.length === 0) return `${lanes}, no events.`;
@@ -55,9 +57,7 @@ export function describeTrace(trace: Trace, violatedAt?: number): string {
     violatedAt !== undefined && trace.events[violatedAt]
       ? ` The rule breaks at ${momentOf(trace, violatedAt)}: ${describeEvent(trace, violatedAt)}.`
       : '';
-  const bars = wordsOf(trace)
-    .diagram.spans(trace, new Set())
-    .slice(-6)
-    .map((one) => ` ${spanInWords(one)}`);
-  return `${lanes}, ${trace.events.length} events, time runs downward from ${span}.${broken}${bars.join('')}`;
+  const bars = wordsOf(trace).diagram.spans(trace, new Set()).slice(-6).map(spanInWords);
+  const more = [...bars, ...settingInWords(trace, unfolded && [...unfolded]), foldedInWords(trace, unfolded)];
+  return `${lanes}, ${trace.events.length} events, time runs downward from ${span}.${broken}${more.map((one) => one && ` ${one}`).join('')}`;
 }

@@ -1,5 +1,6 @@
 /** What the viewer opens and shows of a verdict's executions. */
 import { wordsOf } from '#content/find-words.ts';
+import type { Unfolded } from '#content/words/columns.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { crashName, type Execution, executionOf, stepName } from '#contract/verdict/execution.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
@@ -27,6 +28,8 @@ export interface Shown {
   cited?: readonly number[];
   /** The broken rule's id. With it, the violation's label says what is wrong. */
   rule?: string;
+  /** The nodes of a large cluster that the reader follows. */
+  unfolded?: Unfolded;
 }
 
 export function shownOf(execution: Execution): Shown {

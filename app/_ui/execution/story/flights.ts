@@ -1,5 +1,6 @@
 /** Finds the messages that are in flight after an event. */
 import { wordsOf } from '#content/find-words.ts';
+import type { Unfolded } from '#content/words/columns.ts';
 import { openSpans, type Span } from '#content/words/open-spans.ts';
 import { isHeld, isUnreceived, messagesSent } from '#content/words/passages.ts';
 import type { Names } from '#content/words/scene.ts';
@@ -16,8 +17,15 @@ interface Sending extends Span {
   message?: TraceMessage;
 }
 
-export function flightsOf(trace: Trace, names: Names, time: TimeUnit): (index: number) => readonly Flight[] {
-  const outAfter = openSpans(sendingsOf(trace), mostShown);
+export function flightsOf(
+  trace: Trace,
+  names: Names,
+  time: TimeUnit,
+  unfolded: Unfolded,
+): (index: number) => readonly Flight[] {
+  const isFollowed = ({ message }: Sending) =>
+    !unfolded || !message || unfolded.has(message.from) || unfolded.has(message.to);
+  const outAfter = openSpans(sendingsOf(trace).filter(isFollowed), mostShown);
   return (index) =>
     outAfter(index).map(({ message, from }) => {
       const since = from === index ? 'now' : `since ${moment(trace.events[from]!.at, time)}`;

@@ -1,4 +1,5 @@
 /** Prepares a trace for its kata's words. */
+import type { Unfolded } from '#content/words/columns.ts';
 import { previousOnLane } from '#content/words/lanes.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -11,13 +12,15 @@ export interface Cited {
   causes?: readonly number[];
   /** The broken rule's id, such as `single-leader-per-term`. With it, the violation's label says what is wrong. */
   rule?: string;
+  unfolded?: Unfolded;
 }
 
-export const sceneOf = (trace: Trace, { violatedAt, causes = [], rule }: Cited = {}): Scene => ({
+export const sceneOf = (trace: Trace, { violatedAt, causes = [], rule, unfolded }: Cited = {}): Scene => ({
   trace,
   names: namesOf(trace),
   previous: previousOnLane(trace),
   causes: ownCauses({ trace, causes }),
   cited: new Set(violatedAt === undefined ? causes : [...causes, violatedAt]),
   rule,
+  unfolded,
 });

@@ -11,7 +11,7 @@ export function stateReaderOf(trace: Trace, cited: Cited = {}): (index: number) 
   const scene = sceneOf(trace, cited);
   const { state, time } = wordsOf(trace);
   const partsAfter = state(scene);
-  const flightsAfter = flightsOf(trace, scene.names, time);
+  const flightsAfter = flightsOf(trace, scene.names, time, scene.unfolded);
   return (index) => {
     const { parts, notes } = partsAfter(index);
     return {

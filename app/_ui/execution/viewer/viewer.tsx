@@ -4,6 +4,7 @@ import { Activity, memo, useCallback, useMemo, useState } from 'react';
 import { ofKata } from '#content/find-words.ts';
 import { grouped } from '#contract/text/counted.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
+import { DiagramBar, useLaneChoice } from '../diagram/diagram-bar.tsx';
 import { Picture } from '../diagram/picture.tsx';
 import { exportOf } from '../export/execution-file.ts';
 import { TraceLogs } from '../logs/trace-logs.tsx';
@@ -76,9 +77,11 @@ export function Viewer(props: ViewerProps) {
 
 function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
   const { execution, kata, part, suite, rule, crumbs, at, attempt, path, code, comments, takeOver } = props;
-  const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
+  const whole = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
+  const { unfolded, choose } = useLaneChoice(whole);
+  const shown = useMemo(() => ({ ...whole, unfolded }), [whole, unfolded]);
   const story = useMemo(() => storyOf(shown), [shown]);
-  const narration = useMemo(() => narrationOf(shown), [shown]);
+  const narration = useMemo(() => narrationOf(whole), [whole]);
   const [startAt] = useState(() => at ?? firstStep(story, execution, props.steerable));
   const { cursor, lines, all, place, extent, hasShort, moves } = useStepping(story, startAt);
   const look = useLook();
@@ -99,12 +102,14 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
         <ViewMenu
           look={look}
           moves={moves}
-          exported={exported && { execution: exported, look, name: exported.invariant ?? 'crash' }}
+          exported={
+            exported && { execution: exported, look: { ...look, unfolded }, name: exported.invariant ?? 'crash' }
+          }
         />
         {comments && <CommentsButton comments={comments} pane={pane} className="max-wide:hidden" />}
       </>
     );
-  }, [execution, kata, part, suite, look, moves, comments, pane]);
+  }, [execution, kata, part, suite, look, unfolded, moves, comments, pane]);
   const { copied, copyLink } = useCopyLink(useAddress(cursor, path));
   const onCopy = path === null ? undefined : copyLink;
 
@@ -159,6 +164,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
           )}
         </section>
         <section className="pane viewer-picture" aria-label="Execution diagram">
+          <DiagramBar trace={shown.trace} unfolded={unfolded} choose={choose} />
           <TraceLogs trace={shown.trace} event={cursor} className="viewer-logs" />
           <Drawn
             {...drawn}

@@ -1,6 +1,7 @@
 /**
  * Describes what the network did. It has no events of its own, so each fact is attached to the nearest event of a node.
  */
+import { inRanges } from '#content/words/id-ranges.ts';
 import { eventsAfterCutChanges, sidesOf } from '#content/words/partitions.ts';
 import { isLate, passagesOf, type Passage } from '#content/words/passages.ts';
 import { enumerated } from '#content/words/reading.ts';
@@ -34,7 +35,7 @@ export function networkRemarks(
       remark(receive, `the message is late: it took ${Math.round(arrives! - trace.events[send!]!.at)} ms`);
   }
   for (const [send, lanes] of unreached(passages)) {
-    const to = enumerated([...lanes].map(names.id));
+    const to = enumerated(inRanges([...lanes].map(names.id)));
     remark(send, lanes.size === 1 ? `its message to node ${to} is lost` : `its messages to nodes ${to} are lost`);
   }
   return remarks;
@@ -61,7 +62,7 @@ export function cutInWords({ nodes, cuts = [] }: Trace, names: Names, at: number
   if (now.length === 0) return null;
   const sides = sidesOf(now, nodes);
   if (sides.length > 1)
-    return `The network is partitioned: ${sides.map((side) => enumerated(side.map(names.id))).join(' | ')}.`;
+    return `The network is partitioned: ${sides.map((side) => enumerated(inRanges(side.map(names.id)))).join(' | ')}.`;
   const [{ from, to }, ...others] = now as [(typeof now)[0], ...typeof now];
   const more =
     others.length === 0 ? '' : `, as are those on ${others.length} other link${others.length === 1 ? '' : 's'}`;

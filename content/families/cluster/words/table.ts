@@ -1,4 +1,5 @@
 /** A cluster's table of events. What an event sent goes on a second line, so that the table fits a narrow pane. */
+import { inRanges } from '#content/words/id-ranges.ts';
 import { enumerated, member, textIn } from '#content/words/reading.ts';
 import type { Names, Scene } from '#content/words/scene.ts';
 import type { TableCell, TableColumn, TraceTable } from '#content/words/tables.ts';
@@ -84,4 +85,4 @@ export function clusterTableNote({ names }: Scene, { rows }: TraceTable, played:
 
 /** "node 1", "nodes 1 and 2". */
 export const nodesInWords = (names: Names, lanes: readonly number[]): string =>
-  `${lanes.length === 1 ? 'node' : 'nodes'} ${enumerated(lanes.map(names.id))}`;
+  `${lanes.length === 1 ? 'node' : 'nodes'} ${enumerated(inRanges(lanes.map(names.id)))}`;

@@ -1,9 +1,12 @@
 /** The viewer's tables hold what the judge knows: the message just received, the requests, the outputs and the disks. */
 import { cutInWords } from '#content/families/cluster/words/network.ts';
+import { foldedInWords } from '#content/words/columns.ts';
 import { eventsByLane, laneStatesOf, lanesOf } from '#content/words/lanes.ts';
-import { inLine, isObject } from '#content/words/reading.ts';
+import { capitalised, inLine, isObject } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
+import { clockError, clockReading, nodeList } from '#content/words/setting.ts';
 import type { PartsReader, StatePart, StateRow } from '#content/words/tables.ts';
+import { nodesMax } from '#contract/folder/limits.ts';
 import { typeText } from './messages.ts';
 import { type Notes, notesOf } from './notes.ts';
 import { type ClientRequest, isOpenAfter, requestsOf } from './requests.ts';
@@ -16,7 +19,8 @@ const fieldsMost = 12;
 const valueMost = 200;
 
 export function clientsState(scene: Scene): PartsReader {
-  const { trace, names } = scene;
+  const { trace, names, unfolded } = scene;
+  const folded = foldedInWords(trace, unfolded);
   const requests = requestsOf(trace);
   const notes = trace.events.map(notesOf);
   const byLane = eventsByLane(trace);
@@ -25,17 +29,28 @@ export function clientsState(scene: Scene): PartsReader {
     const event = trace.events[index];
     if (!event) return { parts: [], notes: [] };
     const past = byLane.map((events) => events.filter((one) => one <= index).map((one) => notes[one]!));
+    const lanes = lanesOf(trace).filter((lane) => lane === event.node || (unfolded?.has(lane) ?? true));
+    const down = statesAfter(index).flatMap(({ kind, lane }) => (kind === 'down' ? [lane] : []));
     const parts = [
-      requestsPart(scene, requests, index),
-      ...outputParts(scene, notes, past, index),
-      ...(notes.some(({ saved }) => saved !== undefined) ? [diskPart(scene, past, notes[index]!, event.node)] : []),
+      requestsPart(
+        scene,
+        requests.filter(({ lane }) => lanes.includes(lane)),
+        index,
+      ),
+      ...outputParts(scene, lanes, notes, past, index),
+      ...(notes.some(({ saved }) => saved !== undefined) ? [diskPart(scene, lanes, past, index)] : []),
+      ...(trace.clocks ? [clockPart(scene, lanes, down, index)] : []),
       ...receivedPart(scene, index),
     ];
-    const down = statesAfter(index).flatMap(({ kind, lane }) =>
-      kind === 'down' ? [`${names.head(lane)} is down${past[lane]!.at(-1)?.forGood ? ' for good' : ''}.`] : [],
-    );
+    const outages =
+      down.length > nodesMax.drawn
+        ? [`${capitalised(nodeList(trace, down))} are down.`]
+        : down.map((lane) => `${names.head(lane)} is down${past[lane]!.at(-1)?.forGood ? ' for good' : ''}.`);
     const cut = cutInWords(trace, names, event.at);
-    return { parts: parts.filter(({ rows }) => rows.length > 0), notes: [...down, ...(cut ? [cut] : [])] };
+    return {
+      parts: parts.filter(({ rows }) => rows.length > 0),
+      notes: [...outages, cut ?? '', folded].filter(Boolean),
+    };
   };
 }
 
@@ -66,13 +81,19 @@ function requestsPart({ trace, names, cited }: Scene, all: readonly ClientReques
 const rowHead = ({ names }: Scene, lane: number): string => names.head(lane).replace(' ', '\u00a0');
 
 /** A table for each kind of output that the trace has, with each node's so far. */
-function outputParts(scene: Scene, notes: readonly Notes[], past: readonly Notes[][], index: number): StatePart[] {
+function outputParts(
+  scene: Scene,
+  lanes: readonly number[],
+  notes: readonly Notes[],
+  past: readonly Notes[][],
+  index: number,
+): StatePart[] {
   const { trace } = scene;
   const kinds = new Map(notes.flatMap(({ outputs }) => outputs).map((output) => [output.name, output]));
   return [...kinds].slice(0, fieldsMost).map(([name, example]) => ({
     title: 'Output',
     columns: [`${nameText(trace, example)}(…) so far`],
-    rows: lanesOf(trace).map((lane) => {
+    rows: lanes.map((lane) => {
       const calls = past[lane]!.flatMap(({ outputs }) => outputs).filter((output) => output.name === name);
       const texts = calls.slice(-outputsMost).map((call) => {
         const text = argumentsText(trace, call, 40);
@@ -85,14 +106,28 @@ function outputParts(scene: Scene, notes: readonly Notes[], past: readonly Notes
   }));
 }
 
-const diskPart = (scene: Scene, past: readonly Notes[][], now: Notes, actor: number): StatePart => ({
+const diskPart = (scene: Scene, lanes: readonly number[], past: readonly Notes[][], index: number): StatePart => ({
   title: 'Disk',
   columns: ['Last saved'],
-  rows: past.map((notes, lane) => {
+  rows: lanes.map((lane) => {
+    const notes = past[lane]!;
     const saved = notes.findLast((one) => one.saved !== undefined)?.saved;
     const text = saved === undefined ? 'empty' : unbroken(literal(saved, valueMost));
-    return { name: rowHead(scene, lane), cells: [{ text, changed: lane === actor && now.saved !== undefined }] };
+    const changed = lane === scene.trace.events[index]!.node && notes.at(-1)?.saved !== undefined;
+    return { name: rowHead(scene, lane), cells: [{ text, changed }] };
   }),
+});
+
+const clockPart = (scene: Scene, lanes: readonly number[], down: readonly number[], index: number): StatePart => ({
+  title: 'Clock',
+  columns: ['Shows, ms', 'Runs'],
+  rows: lanes.map((lane) => ({
+    name: rowHead(scene, lane),
+    cells: [
+      { text: down.includes(lane) ? 'down' : String(clockReading(scene.trace, lane, index)) },
+      { text: clockError(scene.trace, lane).rate || 'right' },
+    ],
+  })),
 });
 
 function receivedPart({ trace, names }: Scene, index: number): StatePart[] {

@@ -1,7 +1,11 @@
 /** The table of events, with the whole contents of each message. The terminal prints the same rows. */
+import { foldedInWords } from '#content/words/columns.ts';
+import { inRanges } from '#content/words/id-ranges.ts';
 import { enumerated } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
+import { settingInWords } from '#content/words/setting.ts';
 import type { TraceTable } from '#content/words/tables.ts';
+import { nodesMax } from '#contract/folder/limits.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { deedsOf } from './deeds.ts';
 import { type Delays, delaysOf } from './delays.ts';
@@ -44,13 +48,21 @@ function eventText(trace: Trace, event: TraceEvent): string {
 }
 
 function sends(trace: Trace, { sent = [] }: TraceEvent, delays: Delays): string[] {
-  const receivers = new Map<string, string[]>();
-  for (const message of sent) {
-    const text = wholeText(message, valueMost);
-    receivers.set(text, [...(receivers.get(text) ?? []), `${idOf(trace, message.to)}${fateOf(message, delays)}`]);
-  }
-  const lines = [...receivers].map(([text, to]) => `sends ${text} to ${enumerated([...new Set(to)])}`);
+  const alike = Map.groupBy(sent, (message) => wholeText(message, valueMost));
+  const lines = [...alike].map(([text, messages]) => `sends ${text} to ${receiversText(trace, messages, delays)}`);
   return lines.length > sendsMost ? [...lines.slice(0, sendsMost), `and ${lines.length - sendsMost} more`] : lines;
+}
+
+/** "1 and 2 (lost)". A broadcast in a large cluster lists its receivers by fate: "0–11, and to 13–24 (all lost)". */
+function receiversText(trace: Trace, messages: readonly TraceMessage[], delays: Delays): string {
+  if (new Set(messages.map(({ to }) => to)).size <= nodesMax.drawn)
+    return enumerated([...new Set(messages.map((one) => `${idOf(trace, one.to)}${fateOf(one, delays)}`))]);
+  return [...Map.groupBy(messages, (one) => fateOf(one, delays))]
+    .map(([fate, alike]) => {
+      const ids = [...new Set(alike.map(({ to }) => idOf(trace, to)))];
+      return `${enumerated(inRanges(ids))}${ids.length > 1 ? fate.replace('(', '(all ') : fate}`;
+    })
+    .join(', and to ');
 }
 
 function fateOf(message: TraceMessage, { slow, missed }: Delays): string {
@@ -64,7 +76,16 @@ function fateOf(message: TraceMessage, { slow, missed }: Delays): string {
   return fates.length > 0 ? ` (${fates.join(', ')})` : '';
 }
 
-export function clientsTable({ trace, names }: Scene): TraceTable {
+export function clientsTableNote({ trace, unfolded }: Scene): string {
+  const folded = foldedInWords(trace, unfolded);
+  return [
+    'The judge sees messages, disks and what clients see, but not a node’s memory.',
+    ...settingInWords({ ...trace, scene: undefined }, unfolded && [...unfolded]),
+    ...(folded ? [`${folded} The table leaves out their events.`] : []),
+  ].join(' ');
+}
+
+export function clientsTable({ trace, names, cited, unfolded }: Scene): TraceTable {
   const rowAt = rowsOf(trace);
   return {
     layout: 'stacked',
@@ -73,7 +94,8 @@ export function clientsTable({ trace, names }: Scene): TraceTable {
       { head: 'Node', kind: 'number' },
       { head: 'Event', kind: 'fill', cites: true },
     ],
-    rows: trace.events.map(({ at, node }, index) => {
+    rows: trace.events.flatMap(({ at, node }, index) => {
+      if (unfolded?.has(node) === false && !cited.has(index)) return [];
       const { what, deeds } = rowAt(index);
       return {
         event: index,

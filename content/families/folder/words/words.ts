@@ -9,7 +9,7 @@ import { contentsText, typeText } from './messages.ts';
 import { isRepeat, leastFolded, repeatsInWords } from './repeats.ts';
 import { requestsOf } from './requests.ts';
 import { clientsState } from './state.ts';
-import { clientsTable } from './table.ts';
+import { clientsTable, clientsTableNote } from './table.ts';
 import { unbroken } from './values.ts';
 
 export const words: KataWords = {
@@ -24,7 +24,7 @@ export const words: KataWords = {
   state: clientsState,
   inFlight: (_, message) => ({ what: typeText(message) || 'message', contents: unbroken(contentsText(message, 120)) }),
   table: clientsTable,
-  tableNote: () => 'The judge sees messages, disks and what clients see, but not a node’s memory.',
+  tableNote: clientsTableNote,
   folding: {
     isIdle: (event, _, trace) => isRepeat(trace, event),
     leastFolded,

@@ -33,7 +33,7 @@ export function placeWords(plan: Plan, telling: Telling | null) {
   let laidOut = layoutMarks(plan, room);
   if (!telling) return { ...laidOut, labels: [] };
   // Folded events take no room, but each layout still reads them.
-  const drawn = trace.events.length - Math.min(plan.folded.size, untangledEvents);
+  const drawn = trace.events.length - Math.min(plan.folded.size + plan.hidden.size, untangledEvents);
   const rounds = trace.events.length > manyEvents ? 1 : mostRounds;
   for (let round = 1; ; round++) {
     const { marks } = laidOut;
@@ -90,13 +90,24 @@ function isAsClear(one: Spoken, other: Spoken): boolean {
 
 /** `crowded` lists the events whose label, or whose message's label, did not fit. */
 function speak(plan: Plan, all: Marks, telling: Telling, everyCause: boolean): { labels: Label[]; crowded: number[] } {
-  const { trace, diagram, rivals, measures, options, broken, gap } = plan;
+  const { trace, diagram, rivals, measures, options, broken, gap, foldedLanes } = plan;
   const direction = options.direction ?? 'down';
   const marks = options.labelledTo === undefined ? all : upTo(options.labelledTo, all);
   const obstacles = obstaclesOf(plan, marks);
   const brief = trace.events.length > manyEvents;
   const spaces = breakingSpaces(diagram.numberedNouns);
-  const speech = { trace, diagram, telling, measures, direction, gap, rival: rivals.labels, brief, spaces };
+  const speech = {
+    trace,
+    foldedLanes,
+    diagram,
+    telling,
+    measures,
+    direction,
+    gap,
+    rival: rivals.labels,
+    brief,
+    spaces,
+  };
   const labels: Label[] = [];
   const crowded: number[] = [];
   /** The indices of the messages that have a label. */
@@ -155,7 +166,7 @@ const strokesOf = ({ x, strokes }: Lane): Box[] =>
 
 const recordsOf = ({ records }: Lane): Box[] => records.map(({ x, y1, y2 }) => ({ x1: x - 4, x2: x + 4, y1, y2 }));
 
-const halfWidths = { plain: 1, dashed: 3, thick: 4, down: 1, judge: 1 };
+const halfWidths = { plain: 1, dashed: 3, thick: 4, down: 1, judge: 1, fold: 5 };
 
 /** Pixels between a line and the middle of an event. */
 const clearance = 6;

@@ -21,6 +21,7 @@ export interface Speech {
   /** Whether the trace is long. If so, only events and the messages of cited events get labels. */
   brief: boolean;
   trace: Trace;
+  foldedLanes: ReadonlySet<number>;
   diagram: DiagramWords;
   /** Matches the spaces at which a label may break. */
   spaces: RegExp;
@@ -44,7 +45,11 @@ const besideOuter = 100;
 const numberRoom = 22;
 
 export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
-  const { events, messages } = marks;
+  const { messages } = marks;
+  // In a fold, a label could not say whose event it is.
+  const events = marks.events.filter(
+    (mark) => isCited(mark) || !speech.foldedLanes.has(speech.trace.events[mark.index]!.node),
+  );
   const cited = new Set(events.filter(isCited).map(({ index }) => index));
   const lit = events.filter((mark) => mark.lit);
   const concerns = ({ send = -1, receive = -1 }: MessageLine) => cited.has(send) || cited.has(receive);
@@ -240,7 +245,9 @@ function ofLine(line: MessageLine, index: number, { telling, gap, diagram }: Spe
   const late = diagram.blamesUndelivered && line.fate === 'flying' ? 'slow' : 'late';
   const state = lost ? 'lost' : line.duplicate ? 'duplicate' : line.late ? late : '';
   const said = (text: string) => [[text, state].filter(Boolean).join(', ')];
-  const whole = [...namesIn(words, gap, diagram.hasShortMessages).map(said), ...(state ? [[state]] : [])];
+  const names = namesIn(words, gap, diagram.hasShortMessages);
+  const addressed = line.foldedEnd ? [...names.map((name) => `${name} ${line.foldedEnd}`), line.foldedEnd] : [];
+  const whole = [...[...addressed, ...names].map(said), ...(state ? [[state]] : [])];
   const variants = isNamed ? whole : [[state]];
   const since = line.send ?? line.receive ?? 0;
   return {

@@ -4,8 +4,10 @@
  * itself, from process order and messages.
  */
 import { wordsOf } from '#content/find-words.ts';
+import { type Column, hiddenEvents } from '#content/words/columns.ts';
 import type { LegendWords } from '#content/words/diagram-words.ts';
-import { playedByJudge } from '#content/words/lanes.ts';
+import { keyLanes } from '#content/words/key-lanes.ts';
+import { lanesOf, playedByJudge } from '#content/words/lanes.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Line, usualFolds } from '#ui/execution/story/fold.ts';
@@ -14,8 +16,9 @@ import { tellingOf } from '#ui/execution/story/telling.ts';
 import type { Label } from '../labels/labels.ts';
 import { placeWords } from '../labels/place-words.ts';
 import { pastOf } from '../shapes/cone.ts';
-import { type Head, headsOf } from '../shapes/heads.ts';
-import { placesOf } from '../shapes/lane-order.ts';
+import type { Point } from '../shapes/geometry.ts';
+import { type GroupHead, groupHeads, type Head, headsOf, withHeadRoom } from '../shapes/heads.ts';
+import { columnsFor } from '../shapes/lane-order.ts';
 import type { Marks, Plan, SpaceTimeOptions } from '../shapes/picture-marks.ts';
 import { type Direction, type Measures, measuresOf, type Size } from '../shapes/sizes.ts';
 import { textWidth } from '../shapes/text-width.ts';
@@ -28,26 +31,34 @@ export interface SpaceTimeLayout extends Marks {
   width: number;
   height: number;
   heads: Head[];
+  groups: GroupHead[];
   ticks: Tick[];
   labels: Label[];
   legendWords: LegendWords;
   /** Each event's position along the time axis in pixels, including folded events. */
   ys: readonly number[];
+  /** Where the events that a fold of lanes hides would be, by index. */
+  hiddenAt: ReadonlyMap<number, Point>;
 }
 
 export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceTimeLayout {
   const { width, size, direction = 'down', violatedAt, causes = [] } = options;
-  const measures = withAxisFor(trace, measuresOf(size, direction), direction);
+  const measures = withAxisFor(trace, withHeadRoom(trace, measuresOf(size, direction), direction), direction);
   const direct = causality(trace);
   const broken = violatedAt !== undefined && direct[violatedAt] ? violatedAt : undefined;
   const cone = broken === undefined ? null : pastOf(direct, [broken, ...causes]);
-  const { xs, gap } = lanesAcross(trace, width, measures);
+  const unfolded = options.unfolded ?? keyLanes({ trace, causes, violatedAt });
+  const columns = columnsFor(trace, unfolded);
+  const foldedLanes = new Set(columns.flatMap(({ lanes, isFold }) => (isFold ? lanes : [])));
+  const { xs, gap } = lanesAcross(trace, columns, width, measures);
   const cited = new Set(broken === undefined ? causes : [...causes, broken]);
   const folded = foldedBy(options.lines ?? usualFolds(trace, cited));
+  const hidden = hiddenEvents(trace, unfolded, cited);
   const { diagram } = wordsOf(trace);
   const spans = diagram.spans(trace, cited);
   const rivals = broken === undefined ? { lanes: [], labels: [] } : diagram.rivals(trace, broken);
-  const plan = { trace, diagram, rivals, options, direct, measures, gap, xs, broken, cone, folded, spans };
+  const across = { gap, xs, columns, foldedLanes, hidden };
+  const plan = { trace, diagram, rivals, options, direct, measures, broken, cone, folded, spans, ...across };
   const telling =
     options.telling ?? (measures.words ? tellingOf(trace, { violatedAt, causes, rule: options.rule }) : null);
   const { marks, labels, scale } = filled(plan, telling);
@@ -60,11 +71,15 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
     measures,
     width,
     height: options.height ?? marks.span.y2 + 4,
-    heads: measures.words ? headsOf(trace, xs, width, direction) : [],
+    heads: measures.words ? headsOf(trace, xs, width, direction, foldedLanes) : [],
+    groups: measures.words ? groupHeads(trace, xs, { gap, from: measures.axis, to: width }, direction) : [],
     ticks: ticks.filter((tick) => !rule || isClearOf(rule, tick, direction)),
     legendWords: diagram.legend,
     labels,
     ys: scale.ys,
+    hiddenAt: new Map(
+      [...hidden].map((index) => [index, { x: xs[trace.events[index]!.node] ?? 0, y: scale.ys[index]! }]),
+    ),
   };
 }
 
@@ -97,10 +112,15 @@ const wordyRoom = 74;
  * Spaces the lanes evenly. If the judge plays all but one of three or more nodes, that one gets extra room for its
  * labels. So does the kata's wordy lane, if it comes last.
  */
-function lanesAcross(trace: Trace, width: number, { axis, side }: Measures): { xs: number[]; gap: number } {
-  const { nodes } = trace;
-  if (nodes === 1) return { xs: [(axis + width) / 2], gap: (width - axis) / 2 };
-  const places = placesOf(trace);
+function lanesAcross(
+  trace: Trace,
+  columns: readonly Column[],
+  width: number,
+  { axis, side }: Measures,
+): { xs: number[]; gap: number } {
+  const nodes = columns.length;
+  const places = lanesOf(trace).map((lane) => columns.findIndex(({ lanes }) => lanes.includes(lane)));
+  if (nodes === 1) return { xs: places.map(() => (axis + width) / 2), gap: (width - axis) / 2 };
   const isNarrow = side > 0.24 && side < 0.5;
   const isAlone = isNarrow && nodes > 2 && places[0] === 0 && playedByJudge(trace).size === nodes - 1;
   const left = nodes === 2 ? Math.max(side, 0.5) : isAlone ? 0.8 : side;

@@ -18,6 +18,7 @@ export type Sign =
   | 'ring'
   | 'ringed-square'
   | 'judge'
+  | 'fold'
   | 'refused'
   | 'flying'
   | 'lost'
@@ -82,6 +83,7 @@ function signsIn(layout: SpaceTimeLayout): [Sign, string][] {
     ['request', 'request until its reply', requests.length > 0],
     ['other-request', 'not cited', requests.some(({ safe }) => safe.length === 0)],
     ['judge', 'played by the judge', lanes.some(({ strokes }) => strokes[0]?.look === 'judge')],
+    ['fold', 'folded nodes', lanes.some(({ strokes }) => strokes[0]?.look === 'fold')],
     ['cone', 'what led to it', cone.some(({ from, to }) => from.x !== to.x || from.y !== to.y)],
     ['square', own.square, events.some(({ sign }) => sign === 'square')],
     ['ring', own.rival, rivals.length > 0],

@@ -49,8 +49,6 @@ export function within(layout: SpaceTimeLayout, { from, to }: Window): SpaceTime
 
 /** Pixels on either side of an event, for its label. */
 const labelRoom = 44;
-/** Pixels that the lanes' pinned names cover at the top of a verdict's diagram. */
-const headRoom = 24;
 
 /**
  * How far to scroll a diagram of which `room` pixels show, so that the first of `events` is in view, with as many of
@@ -90,14 +88,17 @@ const leastLeft = 256;
 
 /**
  * Sizes and scrolls a verdict's diagram. It fills its pane's first screen, and always shows the first of the `needed`
- * events. It grows for the others, up to the pane's height. Then it shows as many of the `cited` as fit.
+ * events. It grows for the others, up to the pane's height. Then it shows as many of the `cited` as fit. The lanes'
+ * pinned names cover `heads` pixels at its top.
  */
 export function windowShowing(
   ys: readonly number[],
   needed: readonly number[],
   cited: readonly number[],
   { pane, left }: PaneRoom,
+  heads = 21,
 ): { height: number; offset: number } {
+  const headRoom = heads + 3;
   const lengthOf = ({ from, to }: Window): number => to - from + 2 * labelRoom + headRoom;
   const room =
     left < leastLeft ? Math.max(pane, leastLeft) : Math.max(left, lengthOf(spanOf(ys, needed, pane - headRoom)) + 1);

@@ -21,14 +21,15 @@ export function coneStrokes(
   xs: readonly number[],
   ys: readonly number[],
 ): Segment[] {
+  /** By position, because the lanes of a fold share one. */
   const onLanes = new Map<number, Segment>();
   trace.events.forEach(({ node }, index) => {
     const x = xs[node];
     if (x === undefined || !cone.has(index)) return;
     const y = ys[index]!;
-    const stroke = onLanes.get(node);
+    const stroke = onLanes.get(x);
     if (stroke) stroke.to.y = y;
-    else onLanes.set(node, { from: { x, y }, to: { x, y } });
+    else onLanes.set(x, { from: { x, y }, to: { x, y } });
   });
   const along = messages.filter((line) => line.receive !== undefined && cone.has(line.receive));
   return [...onLanes.values(), ...along.map(({ from, to }) => ({ from, to }))];

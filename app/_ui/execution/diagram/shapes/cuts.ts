@@ -20,15 +20,16 @@ const leastHeight = 10;
 const off = 7;
 
 export function layoutCuts(trace: Trace, xs: readonly number[], scale: TimeScale, bottom: number): CutBand[] {
-  const order = xs.map((_, node) => node).toSorted((a, b) => xs[a]! - xs[b]!);
+  const columns = [...new Set(xs)].toSorted((a, b) => a - b);
+  const places = xs.map((x) => columns.indexOf(x));
   const bands = new Map<number, CutBand[]>();
   for (const { partition, text } of labelledPartitions(trace)) {
     const { since, until } = partition;
     const y1 = Math.min(bottom - leastHeight, scale.at(since));
     const y2 = Math.min(bottom, Math.max(y1 + leastHeight, until === undefined ? bottom : scale.at(until)));
-    for (const gap of gapsOf(partition, order)) {
-      const x1 = xs[order[gap]!]! + off;
-      const x2 = xs[order[gap + 1]!]! - off;
+    for (const gap of gapsOf(partition, places)) {
+      const x1 = columns[gap]! + off;
+      const x2 = columns[gap + 1]! - off;
       const there = bands.get(gap) ?? [];
       bands.set(gap, there);
       const last = there.at(-1);
@@ -68,12 +69,12 @@ function labelledPartitions(trace: Trace): { partition: Partition; text: string 
  * The gaps between neighbouring lanes that a cut divides. If no cut is between neighbours, the gap beside each sender,
  * towards its receiver.
  */
-function gapsOf({ cuts }: Partition, order: readonly number[]): readonly number[] {
+function gapsOf({ cuts }: Partition, places: readonly number[]): readonly number[] {
   const gaps = new Set<number>();
   const beside = new Set<number>();
   for (const { from, to } of cuts) {
-    const start = order.indexOf(from);
-    const goal = order.indexOf(to);
+    const start = places[from] ?? -1;
+    const goal = places[to] ?? -1;
     if (start < 0 || goal < 0 || start === goal) continue;
     const gap = goal > start ? start : start - 1;
     beside.add(gap);

@@ -3,11 +3,20 @@
  * far as one order for the whole trace allows.
  */
 import { wordsOf } from '#content/find-words.ts';
+import { type Column, foldedColumns, type Unfolded } from '#content/words/columns.ts';
 import { type Partition, partitionsOf } from '#content/words/partitions.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 
 /** More lanes than this have too many orders to try. */
 const mostTried = 6;
+
+/** The diagram's vertical lines, from left to right. */
+export function columnsFor(trace: Trace, unfolded: Unfolded): Column[] {
+  if (unfolded) return foldedColumns(trace, unfolded);
+  const columns: Column[] = [];
+  placesOf(trace).forEach((place, lane) => (columns[place] = { lanes: [lane], isFold: false }));
+  return columns;
+}
 
 /** Each lane's position, from 0. */
 export function placesOf(trace: Trace): number[] {
@@ -20,7 +29,7 @@ export function placesOf(trace: Trace): number[] {
 function sidesTogether(trace: Trace): number[] {
   const { nodes, cuts = [] } = trace;
   const given = Array.from({ length: nodes }, (_, lane) => lane);
-  if (cuts.length === 0 || nodes > mostTried || nodes < 3) return given;
+  if (cuts.length === 0 || trace.groups || nodes > mostTried || nodes < 3) return given;
   const partitions = partitionsOf(trace).map(({ sides }) => sides);
   let best = given;
   let least = tornIn(given, partitions);

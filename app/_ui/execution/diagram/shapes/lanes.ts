@@ -1,5 +1,6 @@
 /** Lays out each lane: its look over time, its crashes, restarts and pauses, and any records that it holds. */
 import { wordsOf } from '#content/find-words.ts';
+import type { Column } from '#content/words/columns.ts';
 import type { LaneLook } from '#content/words/diagram-words.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import { conditionEndedBy, faults, isNodeFault, type NodeFaultKind } from '#contract/verdict/faults.ts';
@@ -12,8 +13,8 @@ export interface Stretch {
 }
 
 interface LaneStroke extends Stretch {
-  /** `judge` means that the judge plays this node, so only its messages are known. */
-  look: LaneLook | 'down' | 'judge';
+  /** `judge` means that the judge plays this node, so only its messages are known. A `fold` is several nodes. */
+  look: LaneLook | 'down' | 'judge' | 'fold';
 }
 
 export interface Lane {
@@ -36,22 +37,27 @@ export interface RecordStroke extends Stretch {
 /** All lanes in one pass over the events, from `top` to `bottom`. */
 export function layoutLanes(
   trace: Trace,
+  columns: readonly Column[],
   xs: readonly number[],
   ys: readonly number[],
   span: [number, number],
 ): Lane[] {
   const [top, bottom] = span;
   const ofTheJudge = playedByJudge(trace);
-  const pens = xs.map((x, node) => new Pen(node, x, top, ofTheJudge.has(node) ? 'judge' : 'plain'));
+  const pens = new Map<number, Pen>();
+  for (const { lanes, isFold } of columns.toSorted((one, other) => one.lanes[0]! - other.lanes[0]!)) {
+    const node = lanes[0]!;
+    pens.set(node, new Pen(node, xs[node]!, top, isFold ? 'fold' : ofTheJudge.has(node) ? 'judge' : 'plain'));
+  }
   const { laneLook } = wordsOf(trace).diagram;
   trace.events.forEach((event, index) => {
-    const pen = pens[event.node];
+    const pen = pens.get(event.node);
     const y = ys[index]!;
-    if (!pen || isOfNetwork(event)) return;
+    if (!pen || pen.look === 'fold' || isOfNetwork(event)) return;
     if (isNodeFault(event.kind)) pen.suffer(event.kind, laneLook(event), y);
     else if (pen.look !== 'down') pen.turn(laneLook(event), y);
   });
-  return pens.map((pen) => pen.end(bottom));
+  return [...pens.values()].map((pen) => pen.end(bottom));
 }
 
 /** Draws one lane from the top to the bottom. */

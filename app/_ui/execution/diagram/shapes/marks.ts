@@ -30,6 +30,7 @@ interface Cited {
   /** Whether other marks show the other half already. */
   hasRivals: boolean;
   folded: ReadonlyMap<number, string>;
+  hidden: ReadonlySet<number>;
 }
 
 export function layoutEvents(
@@ -39,11 +40,11 @@ export function layoutEvents(
   ys: readonly number[],
   cited: Cited,
 ): EventMark[] {
-  const { broken, causes, cone, hasRivals, folded } = cited;
+  const { broken, causes, cone, hasRivals, folded, hidden } = cited;
   const squares = wordsOf(trace).diagram.squares(trace, broken);
   return trace.events.flatMap((event, index): EventMark[] => {
     const x = xs[event.node];
-    if (!direct[index] || x === undefined || folded.has(index)) return [];
+    if (!direct[index] || x === undefined || folded.has(index) || hidden.has(index)) return [];
     const number = causeNumber(causes, index);
     const isCited = number > 0;
     const isBroken = index === broken;

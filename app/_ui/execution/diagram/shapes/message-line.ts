@@ -16,6 +16,8 @@ export interface MessageLine extends Segment {
   /** Whether it took longer than the network usually does, so that others overtook it. */
   late: boolean;
   duplicate?: boolean;
+  /** Names the end that lies in a fold: "from 17", "to 20 nodes". */
+  foldedEnd?: string;
   /** For a message to its own sender, which makes a loop beside the lane: the loop's outer side. */
   loop?: Segment;
 }

@@ -3,6 +3,7 @@ import { wordsOf } from '#content/find-words.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import { isLate, type Passage, passagesOf } from '#content/words/passages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { namesOf } from '#ui/execution/story/names.ts';
 import type { CutBand } from './cuts.ts';
 import { outwards, type Point } from './geometry.ts';
 import type { MessageLine } from './message-line.ts';
@@ -21,6 +22,9 @@ interface Place {
   room: ReadonlyMap<number, number>;
   /** Events that are not drawn. */
   folded: ReadonlyMap<number, string>;
+  foldedLanes: ReadonlySet<number>;
+  /** The events of those lanes that are not drawn. */
+  hidden: ReadonlySet<number>;
   isLit: (event: number) => boolean;
   /** Whether to draw a message without a receive event strongly. `toJudge` means that the judge plays its receiver. */
   isSentLit: (send: number, toJudge: boolean) => boolean;
@@ -32,14 +36,15 @@ interface Place {
 const mostStrays = 3;
 
 export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
-  const { xs, folded } = place;
+  const { xs, folded, foldedLanes, hidden } = place;
   const ofTheJudge = playedByJudge(trace);
   const { tone, lateAfter, requestAmong, blamesUndelivered } = wordsOf(trace).diagram;
-  const isHidden = (index: number | undefined) => index === undefined || folded.has(index);
+  const isHidden = (index: number | undefined) => index === undefined || folded.has(index) || hidden.has(index);
   const lines: MessageLine[] = [];
   for (const passage of passagesOf(trace, place.arrivesLater)) {
     const { message, send, receive, duplicate } = passage;
-    if (folded.size > 0 && isHidden(send) && isHidden(receive)) continue;
+    if (folded.size + hidden.size > 0 && isHidden(send) && isHidden(receive)) continue;
+    if (foldedLanes.has(message.from) && foldedLanes.has(message.to)) continue;
     const start = xs[send === undefined ? message.from : trace.events[send]!.node];
     const goal = xs[receive === undefined ? message.to : trace.events[receive]!.node];
     if (start === undefined || goal === undefined || (send === undefined && !ofTheJudge.has(message.from))) continue;
@@ -51,9 +56,31 @@ export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
       receive === undefined ? isMissed || place.isSentLit(send!, ofTheJudge.has(message.to)) : place.isLit(receive);
     lines.push({ id: message.id, message, tone: tone(trace, message), send, receive, lit, late, duplicate, ...ends });
   }
-  const told = ofTheJudge.size > 0 ? repliesAfterRequests(lines, requestAmong) : lines;
+  const told = ofTheJudge.size > 0 ? repliesAfterRequests(lines, requestAmong) : bundled(trace, lines, place);
   const strays = told.filter(isStray);
   return strays.length > mostStrays ? told.filter((line) => !isStray(line)) : told;
+}
+
+/** Names each message's end in a fold. An event's messages to one fold share a line, unless their receipts are drawn. */
+function bundled(trace: Trace, lines: readonly MessageLine[], { xs, foldedLanes, hidden }: Place): MessageLine[] {
+  const { id } = namesOf(trace);
+  const bundles = new Map<string, { line: MessageLine; receivers: Set<number> }>();
+  return lines.flatMap((line) => {
+    const { message, send, receive, fate } = line;
+    if (foldedLanes.has(message.from)) return [{ ...line, foldedEnd: `from ${id(message.from)}` }];
+    if (!foldedLanes.has(message.to)) return [line];
+    const key = `${send} ${xs[message.to]} ${fate} ${message.type}`;
+    const bundle = bundles.get(key);
+    if (bundle && (receive === undefined || hidden.has(receive))) {
+      const { size } = bundle.receivers.add(message.to);
+      if (size > 1) bundle.line.foldedEnd = `to ${size} nodes`;
+      bundle.line.lit ||= line.lit;
+      return [];
+    }
+    const named = { ...line, foldedEnd: `to ${id(message.to)}` };
+    if (!bundle) bundles.set(key, { line: named, receivers: new Set([message.to]) });
+    return [named];
+  });
 }
 
 /** Pixels from a lane to the outer side of a message to its own sender. */

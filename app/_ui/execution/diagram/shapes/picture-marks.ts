@@ -1,4 +1,5 @@
 /** Positions everything in a diagram except its labels: lanes, events, messages and other marks. */
+import type { Column, Unfolded } from '#content/words/columns.ts';
 import type { DiagramWords, Rivals } from '#content/words/diagram-words.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Span, Trace } from '#contract/verdict/trace.ts';
@@ -41,6 +42,8 @@ export interface SpaceTimeOptions {
   arrivesLater?: ReadonlySet<number>;
   /** The diagram skips the time of the folded lines. Default: it folds repeated polls. */
   lines?: readonly Line[];
+  /** Default: the key lanes of a large cluster, and all lanes of a small one. */
+  unfolded?: Unfolded;
   /** Saves building another, if the caller already has one. */
   telling?: Telling;
 }
@@ -73,6 +76,10 @@ export interface Plan {
   /** `gap` is the distance between two lanes, and `xs` their positions, in pixels. */
   gap: number;
   xs: readonly number[];
+  columns: readonly Column[];
+  /** The lanes that share a fold, and those of their events that are not drawn. */
+  foldedLanes: ReadonlySet<number>;
+  hidden: ReadonlySet<number>;
   broken?: number;
   cone: ReadonlySet<number> | null;
   folded: ReadonlyMap<number, string>;
@@ -82,11 +89,11 @@ export interface Plan {
 
 /** `room` gives events extra pixels, by index. */
 export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
-  const { trace, diagram, options, direct, measures, xs, broken, cone, folded } = plan;
+  const { trace, diagram, options, direct, measures, xs, broken, cone, folded, foldedLanes, hidden } = plan;
   const { causes = [] } = options;
   const { top, row } = measures;
   const proportional = options.size === 'art';
-  const free = timeScale(trace, direct, { top, row, proportional, folded, room });
+  const free = timeScale(trace, direct, { top, row, proportional, folded, hidden, room });
   const lowest = free.ys.at(-1) ?? top;
   const scale = options.height
     ? squeezed(free, top, (options.height - measures.bottom - top) / Math.max(1, lowest - top))
@@ -103,6 +110,8 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
     bottom,
     fall,
     folded,
+    foldedLanes,
+    hidden,
     room,
     isLit: (event) => !cone || cone.has(event),
     // The sentence is about what a cited event sent, such as a call, even if only the judge received it.
@@ -110,7 +119,7 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
       !cone || (causes.includes(send) && (toJudge || causes.length === 1 || diagram.labelsEveryMessage)),
     arrivesLater: options.arrivesLater ?? new Set(),
   });
-  const lanes = layoutLanes(trace, xs, ys, [measures.words ? top - 24 : 0, bottom]);
+  const lanes = layoutLanes(trace, plan.columns, xs, ys, [measures.words ? top - 24 : 0, bottom]);
   const records = diagram.records(trace);
   const holder = records && lanes[records.lane];
   if (holder) holder.records = layoutRecords(records, holder.x, scale, bottom);
@@ -120,7 +129,8 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
   const right = Math.max(...xs);
   const ruleEnds = measures.words ? { x1: measures.axis, x2: options.width } : { x1: left - 8, x2: right + 8 };
   const beside = Math.min(plan.gap * 0.4, left - measures.axis);
-  const requests = layoutRequests(diagram.requests(trace), { xs, ys, bottom, room: beside, cited: new Set(causes) });
+  const waits = diagram.requests(trace).filter(({ lane }) => !foldedLanes.has(lane));
+  const requests = layoutRequests(waits, { xs, ys, bottom, room: beside, cited: new Set(causes) });
   const marks: Marks = {
     lanes,
     breaks,
@@ -128,7 +138,7 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
     bars: measures.words ? [...layoutBars(plan.spans, xs, scale, bottom), ...requests] : [],
     messages,
     rivals,
-    events: layoutEvents(trace, direct, xs, ys, { broken, causes, cone, hasRivals, folded }),
+    events: layoutEvents(trace, direct, xs, ys, { broken, causes, cone, hasRivals, folded, hidden }),
     cone: cone ? coneStrokes(trace, cone, messages, xs, ys) : [],
     rule: broken === undefined ? null : { ...ruleEnds, y: ys[broken]!, text: eventOnTheAxis(trace, broken) },
     span: { x1: left, x2: right, y1: top, y2: bottom },

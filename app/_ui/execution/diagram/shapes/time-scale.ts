@@ -35,6 +35,8 @@ export interface TimeScaleOptions {
   proportional: boolean;
   /** Maps each folded event to the text of its fold. */
   folded: ReadonlyMap<number, string>;
+  /** Events that take no room and leave no mark. */
+  hidden: ReadonlySet<number>;
   /** Extra pixels before an event, by its index. */
   room: ReadonlyMap<number, number>;
 }
@@ -42,22 +44,26 @@ export interface TimeScaleOptions {
 const quietFrom = 6;
 
 export function timeScale(trace: Trace, causes: Causality, options: TimeScaleOptions): TimeScale {
-  const { top, row, proportional, folded, room } = options;
+  const { top, row, proportional, folded, hidden, room } = options;
   const { events } = trace;
-  const usual = usualGap(trace);
+  const usual = usualGap(events.filter((_, i) => !hidden.has(i)));
   const ys: number[] = [];
   const breaks: Break[] = [];
   const lastOn = new Map<number, number>();
   const gaps = new Map(proportional ? [] : trace.omitted?.map((gap) => [gap.before, gapInWords(gap)]));
+  let latest = -1;
   events.forEach((event, i) => {
-    const earlier = events[i - 1];
     const missing = gaps.get(i);
     const before = (ys[i - 1] ?? top) + (missing === undefined ? 0 : row * 1.6);
     if (missing !== undefined) breaks.push({ y: before - row * 0.6, what: missing, next: i });
+    if (hidden.has(i)) return void ys.push(before);
+    const earlier = events[latest];
+    const followsFold = folded.has(latest);
+    latest = i;
     const gap = earlier ? Math.max(0, event.at - earlier.at) / usual : 0;
     const fold = folded.get(i);
     if (fold !== undefined) {
-      const first = i === 0 || !folded.has(i - 1) || missing !== undefined;
+      const first = !followsFold || missing !== undefined;
       const y = before + (first && i > 0 ? row * 0.8 : 0) + (room.get(i) ?? 0);
       if (first) breaks.push({ y, what: fold, next: i });
       return void ys.push(y);
@@ -69,9 +75,9 @@ export function timeScale(trace: Trace, causes: Causality, options: TimeScaleOpt
       for (const cause of causes[i] ?? []) y = Math.max(y, ys[cause]! + row * 0.5);
       // A repeat leaves below the cross of the answer that it missed.
       if (earlier && gap === 0 && missesAnswer(event, earlier)) y = Math.max(y, before + row * 0.9);
-      if (folded.has(i - 1)) y = Math.max(y, before + row * 0.8);
+      if (followsFold) y = Math.max(y, before + row * 0.8);
       y += room.get(i) ?? 0;
-      if (gap > quietFrom && !folded.has(i - 1) && missing === undefined)
+      if (gap > quietFrom && !followsFold && missing === undefined)
         breaks.push({ y: (before + y) / 2, what: '', next: i });
     }
     if (causes[i]) lastOn.set(event.node, y);
@@ -94,7 +100,7 @@ function between({ events }: Trace, ys: readonly number[], next: number, moment:
 }
 
 /** The median of the non-zero gaps. */
-function usualGap({ events }: Trace): number {
+function usualGap(events: readonly TraceEvent[]): number {
   const gaps: number[] = [];
   for (let i = 1; i < events.length; i++) {
     const gap = events[i]!.at - events[i - 1]!.at;

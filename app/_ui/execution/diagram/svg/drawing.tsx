@@ -9,6 +9,7 @@ import type { MessageLine } from '../shapes/message-line.ts';
 import { textWidth } from '../shapes/text-width.ts';
 import { hairlineOf } from '../shapes/ticks.ts';
 import { EventMark } from './event-mark.tsx';
+import { Heads } from './heads.tsx';
 import { LaneMark } from './lane-mark.tsx';
 import { MessageMark, type Emphasis } from './message-mark.tsx';
 import { penOf, across, type Pen } from './pen.ts';
@@ -131,21 +132,6 @@ function Rule({ layout: { rule, measures }, pen }: Part) {
       )}
     </>
   );
-}
-
-/** The lane names: above the lanes, or to their left if time runs to the right. */
-export function Heads({ layout, pen }: Part) {
-  const turned = pen.direction === 'right';
-  return layout.heads.map(({ node, x, text }) => (
-    <text
-      key={node}
-      className="head"
-      {...(turned ? { x: 12, y: x + 4, textAnchor: 'start' } : { x, y: 15, textAnchor: 'middle' })}
-      aria-hidden="true"
-    >
-      {text}
-    </text>
-  ));
 }
 
 function emphasisOf(line: MessageLine, relations?: readonly (Relation | null)[]): Emphasis {

@@ -66,6 +66,8 @@ function SignMark({ sign, id }: { sign: Sign; id: string }) {
       return <rect className="pair" x="5" y="-6" width="12" height="12" />;
     case 'judge':
       return <path className="lane lane-judge" d="M0 0h22" />;
+    case 'fold':
+      return <path className="lane lane-fold" d="M0 0h22" />;
     case 'refused':
       return (
         <>

@@ -1,5 +1,6 @@
 /** Chooses which events get a line: the short story, or all of them. */
 import { wordsOf } from '#content/find-words.ts';
+import { hiddenEvents } from '#content/words/columns.ts';
 import type { CallRow } from '#content/words/kata-words.ts';
 import { pastOf } from '#ui/execution/diagram/shapes/cone.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
@@ -48,10 +49,12 @@ export function shortLines({ shown, past, calls }: Story, all: readonly Line[]):
   return short.length === all.length ? all : short;
 }
 
+/** It leaves out what the diagram hides in its folds of lanes, so that every step shows. */
 function mainCauses(shown: Shown, past: ReadonlySet<number>): ReadonlySet<number> {
   const { isMinor } = wordsOf(shown.trace);
   const scene = sceneOf(shown.trace, shown);
-  return new Set([...past].filter((index) => scene.cited.has(index) || !isMinor(scene, index)));
+  const hidden = hiddenEvents(shown.trace, shown.unfolded, scene.cited);
+  return new Set([...past].filter((index) => scene.cited.has(index) || !(hidden.has(index) || isMinor(scene, index))));
 }
 
 function holdsAny({ first, last }: Extract<Line, { kind: 'fold' }>, wanted: ReadonlySet<number>): boolean {

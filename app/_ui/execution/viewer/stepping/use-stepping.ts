@@ -103,5 +103,10 @@ export function useStepping(story: Story, startAt: number): Stepping {
       },
     };
   }, []);
+  // Folding a node may take the current event out of the short story.
+  const { unfolded } = story.shown;
+  useLayoutEffect(() => {
+    if (unfolded) moves.to(latest.current.cursor);
+  }, [moves, unfolded]);
   return { cursor, lines, all, place: placeOf(lines, cursor), extent, hasShort: short !== all, moves };
 }
