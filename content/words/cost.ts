@@ -16,7 +16,7 @@ export const figure = (amount: number): string => String(amount).replace(/^\d+/,
 export const figureRange = (least: number, most: number): string =>
   least === most ? figure(most) : `${figure(least)} to ${figure(most)}`;
 
-export const costLabels: Record<CostName, string> = {
+const costLabels: Record<CostName, string> = {
   messages: 'Messages sent',
   bytesSent: 'Bytes sent',
   bytesStored: 'Bytes stored',
@@ -26,6 +26,10 @@ const scopeWords = { cluster: 'by all nodes', node: 'by the costliest node', req
 
 /** "Messages sent per request". */
 export const measureWords = ({ cost, per }: BudgetUse): string => `${costLabels[cost]} ${scopeWords[per]}`;
+
+/** Heads a column of the nodes' own costs, which are never divided by the requests. */
+export const nodeCostLabel = ({ cost, per }: BudgetUse): string =>
+  costLabels[cost] + (per === 'request' ? ' in all' : '');
 
 export const isOverBudget = ({ used, max }: BudgetUse): boolean => used > max;
 

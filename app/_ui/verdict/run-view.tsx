@@ -102,6 +102,7 @@ function Ran({ report, stepThrough, ...links }: RanProps) {
       )}
       <Remarks remarks={report.remarks} {...links} />
       <BudgetTable budgets={report.budgets} />
+      {report.budgets && <h3 className="quiet-h">A small execution, which is not one of the scenes</h3>}
       <InlineExecution
         name="Your run"
         counterexample={shown}

@@ -16,7 +16,7 @@ test('a broken budget prints a chart and the costliest nodes in place of events'
     Title of a (a)
       It went wrong.
 
-      Messages sent by the costliest node: 3,200, with a limit of 150.
+      Messages sent by the costliest node, in the scene “A busy second”:
       0 s ▁▅█ 1 s
            ^^
       First seen over the limit at 0.5 s.

@@ -1,10 +1,10 @@
 /** Costs against their budgets, in a terminal. */
 import {
-  costLabels,
   crossingWords,
   eachWords,
   figure,
   measureWords,
+  nodeCostLabel,
   rankedNodes,
   sceneTime,
 } from '#content/words/cost.ts';
@@ -26,9 +26,9 @@ export function brokenBudgetLines(budget: BudgetReport, paint: Paint): string[] 
   const hasGroups = budget.nodes.some(({ group }) => group !== undefined);
   const row = (node: string, group: string, used: string) => (hasGroups ? [node, group, used] : [node, used]);
   const rows = costliest.map(({ id, group = '', used }) => row(String(id), shown(group), figure(used)));
-  const [head, ...lines] = aligned([row('Node', 'Group', costLabels[budget.cost]), ...rows], hasGroups ? 2 : 1);
+  const [head, ...lines] = aligned([row('Node', 'Group', nodeCostLabel(budget)), ...rows], hasGroups ? 2 : 1);
   return [
-    `  ${measureWords(budget)}: ${figure(budget.used)}, with a limit of ${figure(budget.max)}.`,
+    `  ${measureWords(budget)}, in the scene “${shown(budget.scene)}”:`,
     ...chartLines(budget, paint),
     '',
     paint('dim', head!),

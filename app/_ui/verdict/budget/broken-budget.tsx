@@ -1,6 +1,6 @@
 /** What a broken budget shows in place of an execution: when the cost arose, and on which nodes. */
 import type { ReactNode } from 'react';
-import { costLabels, eachWords, figure, measureWords, rankedNodes } from '#content/words/cost.ts';
+import { eachWords, figure, measureWords, nodeCostLabel, rankedNodes } from '#content/words/cost.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { BudgetReport } from '#contract/verdict/budget.ts';
 import { Fold } from '../../controls/fold.tsx';
@@ -28,12 +28,10 @@ export function BrokenBudget({ budget, message, children }: BrokenBudgetProps) {
       <div className="broken-budget">
         <figure>
           <figcaption className="text-13">
-            <b className="font-medium">{measureWords(budget)}</b>
-            {!message?.includes(budget.scene) && (
-              <span className="block text-12 text-ink-3">
-                <WithCode>{budget.scene}</WithCode>
-              </span>
-            )}
+            <b className="font-medium">{measureWords(budget)}</b>{' '}
+            <span className="block text-12 text-ink-3">
+              Scene: <WithCode>{budget.scene}</WithCode>
+            </span>
           </figcaption>
           <BudgetChart budget={budget} />
         </figure>
@@ -63,7 +61,7 @@ function NodeTable({
           <th scope="col">Node</th>
           {hasGroups && <th scope="col">Group</th>}
           <th scope="col" className="num">
-            {costLabels[budget.cost]}
+            {nodeCostLabel(budget)}
           </th>
         </tr>
       </thead>
