@@ -42,6 +42,7 @@ export default {
     'content/folder-files/counter/solutions/**',
     'ops/benchmarks/judge/replicated-kv/solutions/**',
     'ops/benchmarks/judge/deep/**/*.js',
+    'content/families/folder/testing/katas/*/{solutions,cheats}/**',
     'content/katas/*/{starter,memory}.*',
   ],
   rules: {
