@@ -23,6 +23,16 @@ export const bareCode = (source: string, language: Language): string => withoutS
 export const addsNoCode = (source: string, starter: string, language: Language): boolean =>
   ['', bareCode(starter, language)].includes(bareCode(source, language));
 
+/** Whether Python that is not blank has other indentation than `starter`. That alone can mend a bug. */
+export function indentsOtherwise(source: string, starter: string): boolean {
+  const indents = (text: string): string =>
+    withoutComments(text, 'python')
+      .split('\n')
+      .flatMap((line) => (line.trim() === '' ? [] : line.search(/\S/)))
+      .join();
+  return !['', indents(starter)].includes(indents(source));
+}
+
 /**
  * Whether `source` begins again, and is no edit of `earlier`: it adds fewer lines to the starter, and keeps under half
  * of those that `earlier` added. Only the text can tell, because people also start over by hand or in their own editor.

@@ -4,6 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Description } from '#contract/folder/description.ts';
+import type { Program } from './parse-mutants.ts';
 
 /** The fields that must stay equal. Parameters and groups have an order, but faults and operations do not. */
 function fixedFields(description: Description) {
@@ -57,3 +58,12 @@ export const keepsContract = (earlier: Description, next: Description): boolean 
   next.settleMs >= earlier.settleMs &&
   keepsEach(earlier.rules, next.rules, keepsRule) &&
   keepsEach(earlier.scenes ?? {}, next.scenes ?? {}, keepsScene);
+
+/**
+ * An attempt keeps the starter that it began from, which Reset restores and its work is compared with. Further languages
+ * may get one, but a first starter would make the stages strict.
+ */
+export const keepsStarters = (earlier: readonly Program[], next: readonly Program[]): boolean =>
+  earlier.length === 0
+    ? next.length === 0
+    : earlier.every((one) => next.some((other) => isDeepStrictEqual(one, other)));

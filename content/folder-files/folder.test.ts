@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
 import { expect, test } from 'vitest';
-import { fileBytesMax, solutionsMax } from '#contract/folder/files.ts';
+import { fileBytesMax, programsMax } from '#contract/folder/files.ts';
 import { parseFolder, parseWithoutMutants } from './parse-folder.ts';
 import { readFolder } from './read-folder.ts';
 
@@ -51,7 +51,7 @@ test('a file that is too large, or too many solutions, are refused on disk and i
   expect(() => readFolder(copy.folder)).toThrow('suite.ts is larger than 64 KiB.');
   expect(() => parseFolder(new Map(files).set('suite.ts', large))).toThrow('suite.ts is larger than 64 KiB.');
 
-  const more = Array.from({ length: solutionsMax }, (_, index) => [`solutions/${index}.js`, ';'] as const);
+  const more = Array.from({ length: programsMax }, (_, index) => [`solutions/${index}.js`, ';'] as const);
   for (const [path, text] of more) writeFileSync(join(copy.folder, path), text);
   expect(() => readFolder(copy.folder)).toThrow('Keep at most 12.');
   expect(() => parseFolder(new Map([...files, ...more]))).toThrow('Keep at most 12.');

@@ -10,7 +10,7 @@ import { fileNameIn, languages } from '#contract/language/languages.ts';
 import { sandboxGlobals } from '#contract/language/sandbox-globals.ts';
 import type { Program } from './parse-mutants.ts';
 
-/** The author may change it. `rootDirs` lets a solution import './SLUG', as it does on a site. */
+/** The author may change it. `rootDirs` lets a program import './SLUG', as it does on a site. */
 export const tsconfig = `{
   "compilerOptions": {
     "target": "ESNext",
@@ -21,10 +21,10 @@ export const tsconfig = `{
     "strict": true,
     "noEmit": true,
     "allowJs": true,
-    "rootDirs": ["solutions", "generated"],
+    "rootDirs": [".", "solutions", "cheats", "generated"],
     "paths": { "quorum-dojo/kit": ["./generated/types/kit.d.ts"] }
   },
-  "include": ["suite.ts", "solutions", "generated/*.ts", "generated/types"]
+  "include": ["suite.ts", "starter.*", "solutions", "cheats", "generated/*.ts", "generated/types"]
 }
 `;
 

@@ -3,12 +3,13 @@ import { type Description, descriptionSchema } from '#contract/folder/descriptio
 import { languageOfFile } from '#contract/language/languages.ts';
 import {
   fileBytesMax,
-  isSolution,
+  isProgramIn,
   optionalFiles,
+  type ProgramFolder,
   requiredFiles,
-  solutionsMax,
+  starterFiles,
   tooLarge,
-  tooManySolutions,
+  tooManyPrograms,
 } from '#contract/folder/files.ts';
 import { type FolderSteps, folderSteps, problemsOfSteps } from '../kata-files/folder-steps.ts';
 import { FolderError, type FolderFiles, hintsMax } from './layout.ts';
@@ -20,12 +21,17 @@ export interface JudgedParts extends FolderSteps {
   description: Description;
   /** The text of suite.ts. */
   suite: string;
+  /** Whether a stage earns its share only by holding, as in every folder with a starter. */
+  isStrict: boolean;
 }
 
 export interface WholeKata extends JudgedParts {
   prompt: string;
   /** Sorted by file. */
   solutions: Program[];
+  /** The author's own, in the order of the languages. */
+  starters: Program[];
+  cheats: Program[];
   mutants: Mutant[];
   /** Each starts with its heading. */
   hints: string[];
@@ -39,20 +45,30 @@ export const parseDescription = (files: FolderFiles): Description =>
 /** Ignores the other files, so that an author can grade before those are written. Throws a `FolderError`. */
 export function parseJudgedParts(files: FolderFiles): JudgedParts {
   const description = parseDescription(files);
-  return { description, suite: textOf(files, 'suite.ts'), ...stepsIn(files, description) };
+  const isStrict = starterFiles.some((path) => files.has(path));
+  return { description, suite: textOf(files, 'suite.ts'), isStrict, ...stepsIn(files, description) };
 }
+
+/** Throws a `FolderError`. */
+export const parseStarters = (files: FolderFiles): Program[] =>
+  starterFiles.filter((path) => files.has(path)).map((path) => programAt(files, path));
 
 /** Throws a `FolderError`. */
 export function parseFolder(files: FolderFiles): WholeKata {
   const kata = parseWithoutMutants(files);
   const text = textOf(files, 'mutants.json').trimEnd() || '{}';
-  return { ...kata, mutants: parseMutants(text, kata.description, kata.solutions) };
+  return {
+    ...kata,
+    cheats: programsIn(files, 'cheats'),
+    mutants: parseMutants(text, kata.description, kata.solutions),
+  };
 }
 
 /** All that a page can show. Throws a `FolderError`. */
-export const parseWithoutMutants = (files: FolderFiles): Omit<WholeKata, 'mutants'> => ({
+export const parseWithoutMutants = (files: FolderFiles): Omit<WholeKata, 'mutants' | 'cheats'> => ({
   ...parseJudgedParts(files),
   solutions: solutionsIn(files),
+  starters: parseStarters(files),
   prompt: textOf(files, 'prompt.md'),
   hints: hintsIn(textOf(files, 'hints.md')),
   opening: textOf(files, 'opening.md').trim() || undefined,
@@ -69,15 +85,23 @@ function textOf(files: FolderFiles, path: string): string {
 }
 
 function solutionsIn(files: FolderFiles): Program[] {
-  const paths = [...files.keys()].filter(isSolution).sort();
-  if (paths.length === 0) throw new FolderError('solutions has no program. Add a .ts, .js, .py or .go file there.');
-  if (paths.length > solutionsMax) throw new FolderError(tooManySolutions(paths.length));
-  return paths.map((path) => ({
-    file: path.slice('solutions/'.length),
-    language: languageOfFile(path),
-    source: textOf(files, path),
-  }));
+  const solutions = programsIn(files, 'solutions');
+  if (solutions.length === 0) throw new FolderError('solutions has no program. Add a .ts, .js, .py or .go file there.');
+  return solutions;
 }
+
+function programsIn(files: FolderFiles, folder: ProgramFolder): Program[] {
+  const paths = [...files.keys()].filter((path) => isProgramIn(folder, path)).sort();
+  const tooMany = tooManyPrograms(paths);
+  if (tooMany) throw new FolderError(tooMany);
+  return paths.map((path) => programAt(files, path));
+}
+
+const programAt = (files: FolderFiles, path: string): Program => ({
+  file: path.split('/').at(-1)!,
+  language: languageOfFile(path),
+  source: textOf(files, path),
+});
 
 function stepsIn(files: FolderFiles, description: Description): FolderSteps {
   const markdown = textOf(files, 'steps.md');

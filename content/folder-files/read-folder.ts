@@ -4,24 +4,25 @@ import { join, sep } from 'node:path';
 import { decodeSource } from './decode-source.ts';
 import {
   fileBytesMax,
-  isSolution,
-  optionalFiles,
-  requiredFiles,
-  solutionsMax,
+  isKataFile,
+  namedFiles,
+  programFolders,
   tooLarge,
-  tooManySolutions,
+  tooManyPrograms,
 } from '#contract/folder/files.ts';
 import { FolderError, type FolderFiles } from './layout.ts';
 
 /** Leaves out missing files. Throws a `FolderError` for one that is too large, unreadable or outside the folder. */
 export function readFolder(folder: string): FolderFiles {
   const home = realpathSync(folder);
-  const names = reading(home, 'solutions', (real) => readdirSync(real)) ?? [];
-  const solutions = names.map((name) => `solutions/${name}`).filter(isSolution);
-  if (solutions.length > solutionsMax) throw new FolderError(tooManySolutions(solutions.length));
+  const programs = programFolders
+    .flatMap((within) => reading(home, within, (real) => readdirSync(real).map((name) => `${within}/${name}`)) ?? [])
+    .filter(isKataFile);
+  const tooMany = tooManyPrograms(programs);
+  if (tooMany) throw new FolderError(tooMany);
 
   const files = new Map<string, string>();
-  for (const path of [...requiredFiles, ...optionalFiles, ...solutions]) {
+  for (const path of [...namedFiles, ...programs]) {
     const text = reading(home, path, (real) => {
       const stats = statSync(real);
       // A pipe or a device may never end.

@@ -2,6 +2,7 @@
 import type { Description } from '#contract/folder/description.ts';
 import { schedulesMax } from '#contract/folder/limits.ts';
 import { goalStages, stagesFor } from '#contract/folder/stages.ts';
+import { type Language, languages } from '#contract/language/languages.ts';
 import type { ConceptId } from '../concepts/concept.ts';
 import type { Kata } from './kata.ts';
 
@@ -14,6 +15,8 @@ export type Described = Pick<
   concepts?: readonly string[];
   /** The ids of its goals' stages, in order. It is a list because PostgreSQL would reorder the keys of `rules`. */
   goals?: readonly string[];
+  /** The languages of its own starters, if it has any. A folder that we ship has all or none. */
+  starters?: readonly Language[];
 };
 
 /** `rules` are those of a kata.json. */
@@ -34,7 +37,7 @@ export const folderKata = (described: Described): Kata => ({
   summary: described.summary,
   limitMinutes: described.minutes,
   stages: stageIds(described),
-  languages: ['typescript', 'javascript', 'python', 'go'],
+  languages: described.starters ?? languages,
   ...(described.source !== undefined && { source: described.source }),
   schedules: schedulesMax,
   // katas.test.ts holds the shipped folders to the glossary's ids.

@@ -1,5 +1,6 @@
 /** Turns the row of a kata that instructors uploaded into a definition like ours. Pure. */
 import type { Description } from '#contract/folder/description.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { isConceptId } from '../concepts/concept.ts';
 import { visibleText } from '../words/visible-text.ts';
 import { folderKata, goalIds, type Described } from './folder-kata.ts';
@@ -9,16 +10,10 @@ import type { Kata } from './kata.ts';
 export type Listing = Omit<Described, 'slug' | 'sequelOf'>;
 
 /** Its texts are safe to read, but are still their author's. */
-export const listingOf = ({
-  title,
-  shortTitle,
-  summary,
-  minutes,
-  source,
-  faults,
-  concepts,
-  rules,
-}: Description): Listing => ({
+export const listingOf = (
+  { title, shortTitle, summary, minutes, source, faults, concepts, rules }: Description,
+  starters: readonly { language: Language }[] = [],
+): Listing => ({
   title: visibleText(title),
   ...(shortTitle !== undefined && { shortTitle: visibleText(shortTitle) }),
   summary: visibleText(summary),
@@ -27,6 +22,7 @@ export const listingOf = ({
   faults,
   concepts: concepts.filter(isConceptId),
   goals: goalIds(rules),
+  ...(starters.length > 0 && { starters: starters.map(({ language }) => language) }),
 });
 
 /** An `OwnKata` that has a version. */

@@ -19,8 +19,23 @@ export const folderRules = ({ rules }: Description): RuleWords[] =>
 
 type InEveryLanguage = Partial<Record<Language, string>>;
 
-export function folderCode(description: Description): Record<'contracts' | 'starters' | 'signatures', InEveryLanguage> {
+export interface OwnStarter {
+  language: Language;
+  source: string;
+}
+
+/** The signatures never come from the author's starters, because a page shows them while the task is hidden. */
+export function folderCode(
+  description: Description,
+  own: readonly OwnStarter[] = [],
+): Record<'contracts' | 'starters' | 'signatures', InEveryLanguage> & { hasOwnStarters?: true } {
   const each = (write: typeof contractOf): InEveryLanguage =>
     Object.fromEntries(languages.map((language) => [language, write(description, language)]));
-  return { contracts: each(contractOf), starters: each(starterOf), signatures: each(signaturesOf) };
+  const starters = { ...each(starterOf), ...Object.fromEntries(own.map(({ language, source }) => [language, source])) };
+  return {
+    contracts: each(contractOf),
+    starters,
+    signatures: each(signaturesOf),
+    ...(own.length > 0 && { hasOwnStarters: true }),
+  };
 }

@@ -5,7 +5,7 @@ import type { Language } from '#contract/language/languages.ts';
 import { translate, type Vocabulary } from '#contract/language/vocabulary.ts';
 import type { Opening } from '../opening/opening.ts';
 import { visibleText } from '../words/visible-text.ts';
-import { folderCode, folderPrompt, folderRules, withoutTitle } from './folder-texts.ts';
+import { folderCode, folderPrompt, folderRules, type OwnStarter, withoutTitle } from './folder-texts.ts';
 import {
   folderOf,
   oncePerKata,
@@ -57,17 +57,25 @@ interface Written {
   description: Description;
   prompt: string;
   hints: string[];
+  starters?: readonly OwnStarter[];
   opening?: string;
   steps?: readonly LessonStep[];
 }
 
 /** For a folder that is not in the catalogue. Its texts lose the characters that could hide or reorder words. */
-export const folderMaterial = ({ description, prompt, hints, opening = '', steps = [] }: Written): Material => ({
+export const folderMaterial = ({
+  description,
+  prompt,
+  hints,
+  starters,
+  opening = '',
+  steps = [],
+}: Written): Material => ({
   texts: {
     // An escape left open would swallow our fine print, so the author's part is cleaned first. kata.json allows none.
     prompt: visibleText(folderPrompt(description, visibleText(prompt))),
     hints: hints.map(visibleText),
-    ...folderCode(description),
+    ...folderCode(description, starters),
   },
   opening: null,
   openingText: visibleText(withoutTitle(opening)),

@@ -16,6 +16,8 @@ export interface KataTexts {
   /** The text of api.d.ts or api.pyi. A prose kata has none. */
   contracts: Partial<Record<Language, string>>;
   starters: Partial<Record<Language, string>>;
+  /** Set if a folder's author wrote some of the `starters`. */
+  hasOwnStarters?: true;
   /** The initial text of an attempt from memory: only the exported signatures. */
   signatures: Partial<Record<Language, string>>;
 }
@@ -39,7 +41,14 @@ export const readKataTexts = oncePerKata(async (slug): Promise<KataTexts> => {
   const read = (file: string): Promise<string> => readOrEmpty(join(folder, file));
   const [prompt, hints] = await Promise.all([read('prompt.md'), read('hints.md').then(hintsOf)]);
   const description = findDescription(slug);
-  if (description) return { prompt: folderPrompt(description, prompt), hints, ...folderCode(description) };
+  if (description) {
+    const written = kata.languages.map(async (language) => ({
+      language,
+      source: await read(fileNameIn(language, 'starter')),
+    }));
+    const own = (await Promise.all(written)).filter(({ source }) => source !== '');
+    return { prompt: folderPrompt(description, prompt), hints, ...folderCode(description, own) };
+  }
   const inEveryLanguage = async (fileOf: (language: Language) => string) =>
     Object.fromEntries(
       await Promise.all(kata.languages.map(async (language) => [language, await read(fileOf(language))] as const)),

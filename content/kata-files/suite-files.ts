@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Description } from '#contract/folder/description.ts';
+import { starterFiles } from '#contract/folder/files.ts';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { pythonModuleOf } from '../kata-definition/kata.ts';
@@ -38,7 +39,8 @@ export const suiteFiles = (): JudgedKata[] =>
 /** A test holds our own folders to all that `kata check` asks. */
 function folderKataIn(home: string, description: Description): JudgedKata {
   const read = (file: string): string => (existsSync(join(home, file)) ? readFileSync(join(home, file), 'utf8') : '');
-  return judgedFolder(description, read('suite.ts'), folderSteps(read('steps.md'), description).checks);
+  const isStrict = starterFiles.some((file) => existsSync(join(home, file)));
+  return judgedFolder(description, read('suite.ts'), folderSteps(read('steps.md'), description).checks, isStrict);
 }
 
 /** `home` holds api.go and the folder go. */

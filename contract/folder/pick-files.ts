@@ -1,5 +1,5 @@
 /** Finds a kata's few files among all that a chosen folder or an archive holds. Browsers load this too. Pure. */
-import { fileBytesMax, isKataFile, isSolution, solutionsMax, tooLarge, tooManySolutions } from './files.ts';
+import { fileBytesMax, isKataFile, tooLarge, tooManyPrograms } from './files.ts';
 
 export interface Listed {
   /** As its packer wrote it, perhaps with backslashes and with folders around the kata. */
@@ -41,6 +41,6 @@ export function pickFiles<Entry extends Listed>(entries: readonly Entry[]): Pick
     if (entry.bytes > fileBytesMax) return problem(tooLarge(quoted(within)));
     files.set(within, entry);
   }
-  const solutions = [...files.keys()].filter(isSolution).length;
-  return solutions > solutionsMax ? problem(tooManySolutions(solutions)) : { kind: 'picked', files };
+  const tooMany = tooManyPrograms([...files.keys()]);
+  return tooMany ? problem(tooMany) : { kind: 'picked', files };
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { addsNoCode, addsNothing } from '#content/attempt/beyond-starter.ts';
+import { addsNoCode, addsNothing, indentsOtherwise } from '#content/attempt/beyond-starter.ts';
 import type { KataTexts } from '#content/kata-files/material.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -33,7 +33,11 @@ export async function starterTest(
   attempt: Pick<Attempt, 'kata' | 'contract' | 'mode' | 'sitting'>,
   language: Language,
 ): Promise<(source: string) => boolean> {
-  const starter = untouched(modeOf(attempt.mode), await readAttemptTexts(reading, attempt))[language] ?? '';
+  const texts = await readAttemptTexts(reading, attempt);
+  const starter = untouched(modeOf(attempt.mode), texts)[language] ?? '';
   const isSame = isResit(attempt) ? addsNoCode : addsNothing;
-  return (source) => isSame(source, starter, language) || isFormerStarter(source);
+  // Only an author's own starter can have a bug in its indentation.
+  const isMoved = (source: string) =>
+    texts.hasOwnStarters && language === 'python' && indentsOtherwise(source, starter);
+  return (source) => (isSame(source, starter, language) && !isMoved(source)) || isFormerStarter(source);
 }

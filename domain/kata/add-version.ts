@@ -1,13 +1,14 @@
 /** Makes a folder that has passed its check the newest version of an own kata. */
 import { randomBytes } from 'node:crypto';
-import { keepsContract } from '#content/folder-files/contract.ts';
+import { keepsContract, keepsStarters } from '#content/folder-files/contract.ts';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
-import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
+import { parseDescription, parseStarters } from '#content/folder-files/parse-folder.ts';
 import { stageIds } from '#content/kata-definition/folder-kata.ts';
 import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
-import type { Description } from '#contract/folder/description.ts';
 import { ownPrefix } from '#contract/folder/own-slug.ts';
 import type { WeakSpot } from '#contract/folder/task.ts';
+import { languages, languageTraits, type Language } from '#contract/language/languages.ts';
+import { withAnd, withOr } from '#contract/text/lists.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { now } from '../clock.ts';
@@ -26,9 +27,10 @@ export async function addVersion(
   files: FolderFiles,
   weakSpots: readonly WeakSpot[] = [],
 ): Promise<AddedVersion> {
-  const { description } = parseJudgedParts(files);
+  const terms = termsIn(files);
+  const listing = listingOf(terms.description, terms.starters);
   await transaction.$executeRaw`select from "OwnKata" where slug = ${kata} for update`;
-  const message = await whyPointsWouldMove(transaction, kata, description);
+  const message = await whyPointsWouldMove(transaction, kata, listing);
   if (message !== null) return { kind: 'refused', message };
 
   const newestOfEach = await transaction.$queryRaw<Serving[]>`
@@ -37,14 +39,14 @@ export async function addVersion(
     order by number desc`;
   const [newest] = newestOfEach;
   const number = (newest?.number ?? 0) + 1;
-  const contract = contractToJoin(newestOfEach, description) ?? number;
+  const contract = contractToJoin(newestOfEach, terms) ?? number;
   const at = now();
   await transaction.kataVersion.create({
     data: { kata, number, contract, files: encodeFiles(files), weakSpots, createdAt: at },
   });
   await transaction.ownKata.update({
     where: { slug: kata },
-    data: { version: number, listing: listingOf(description) },
+    data: { version: number, listing },
   });
   await transaction.submission.updateMany({
     where: { kata, state: 'done', outcome: 'internal-error', attempt: { contract } },
@@ -52,6 +54,13 @@ export async function addVersion(
   });
   return { kind: 'added', number, changesContract: newest !== undefined && contract !== newest.contract };
 }
+
+/** What an attempt keeps of the version that it began with. */
+const termsIn = (files: FolderFiles) => ({ description: parseDescription(files), starters: parseStarters(files) });
+type Terms = ReturnType<typeof termsIn>;
+
+const keeps = (earlier: Terms, next: Terms): boolean =>
+  keepsContract(earlier.description, next.description) && keepsStarters(earlier.starters, next.starters);
 
 /** A contract's newest version. */
 interface Serving {
@@ -65,30 +74,44 @@ interface Serving {
  * An upload keeps every contract that asks more of a program, so it joins the one that it was most likely written for:
  * one that is just like it, or else one that needs mending, or else the newest, which comes first in `serving`.
  */
-function contractToJoin(serving: readonly Serving[], next: Description): number | undefined {
+function contractToJoin(serving: readonly Serving[], next: Terms): number | undefined {
   const kept = serving
-    .map((one) => ({ ...one, description: parseJudgedParts(decodeFiles(one.files)).description }))
-    .filter(({ description }) => keepsContract(description, next));
-  const alike = kept.filter(({ description }) => keepsContract(next, description));
+    .map((one) => ({ ...one, terms: termsIn(decodeFiles(one.files)) }))
+    .filter(({ terms }) => keeps(terms, next));
+  const alike = kept.filter(({ terms }) => keeps(next, terms));
   const closest = alike.length > 0 ? alike : kept;
   return (closest.find(({ hasFailed }) => hasFailed) ?? closest[0])?.contract;
 }
 
 /**
  * Grades are computed afresh from a kata's stages, and due times from its minutes, so both stay once a learner has begun.
- * Null if the description may be the next version's.
+ * So do its languages, or their drafts could no longer be submitted. Null if the listing may be the next version's.
  */
-export async function whyPointsWouldMove(reading: Reading, kata: string, next: Description): Promise<string | null> {
+export async function whyPointsWouldMove(reading: Reading, kata: string, next: Listing): Promise<string | null> {
   const [begun] = await reading.$queryRaw<{ listing: Listing }[]>`
     select listing from "OwnKata" k where slug = ${kata} and exists (
       select from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and a.kata = k.slug
       where m."cohortId" = k."cohortId" and m.role = 'learner')`;
-  if (begun === undefined) return null;
+  if (begun === undefined) return whyNoLanguageWouldEarn(reading, kata, next);
   const { minutes } = begun.listing;
   const stages = stageIds(begun.listing).join(', ');
   const keep = (what: string): string =>
     `Learners have begun this kata, and their points rest on its ${what}. Keep that in kata.json, or choose another slug for a new kata.`;
-  if (stages !== stageIds(listingOf(next)).join(', '))
+  if (stages !== stageIds(next).join(', '))
     return keep(`list of stages (${stages}), which follows from its faults and goals`);
-  return minutes === next.minutes ? null : keep(`limit of ${minutes} minutes`);
+  if (minutes !== next.minutes) return keep(`limit of ${minutes} minutes`);
+  const lost = offeredIn(begun.listing).filter((language) => !offeredIn(next).includes(language));
+  if (lost.length === 0) return null;
+  return `Learners have begun this kata, and may have work in ${withAnd(lost.map(languageName))}. Give ${lost.length > 1 ? 'each' : 'it'} a starter, or choose another slug for a new kata.`;
+}
+
+const offeredIn = ({ starters }: Listing): readonly Language[] => starters ?? languages;
+const languageName = (language: Language): string => languageTraits[language].name;
+
+async function whyNoLanguageWouldEarn(reading: Reading, kata: string, next: Listing): Promise<string | null> {
+  const [stranded] = await reading.$queryRaw<{ languages: Language[] }[]>`
+    select languages from "Assignment"
+    where kata = ${kata} and "isSet" and languages <> '{}' and not languages && ${[...offeredIn(next)]}::text[]`;
+  if (stranded === undefined) return null;
+  return `An assignment on this kata takes only ${withOr(stranded.languages.map(languageName))}, for which this version has no starter. Add one, or change the assignment’s languages.`;
 }

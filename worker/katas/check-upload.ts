@@ -10,6 +10,7 @@ import {
   withoutGo,
 } from '#content/folder-files/check/check-kata.ts';
 import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
+import { typeNotes } from '#content/folder-files/check/type-notes.ts';
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
@@ -93,6 +94,7 @@ async function judgePrograms(
     return result;
   };
 
+  lines.unshift(...(await typeNotes(kata, ofKata)));
   const report = await checkKata(
     kata,
     { grade, measureMemory, countHits },

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest';
 import SettingsPage from '#app/(account)/settings/page.tsx';
 import ExamPage from '#app/exam/page.tsx';
 import { withClock } from '#domain/clock.ts';
-import { secretWord } from '#domain/kata/testing/own-kata.ts';
+import { secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -84,7 +84,7 @@ it.each([
   ['before its exam’s window', {}, -30],
   ['until they start its exam', {}, 5],
 ])('a learner finds no trace of an own kata %s', async (_when, terms, minute) => {
-  const { learner, cohort, slug } = await ownClass(terms);
+  const { learner, cohort, slug } = await ownClass(terms, zebraFolder({}, { 'starter.ts': '// Mend the zebra.' }));
   const own = { cohortId: cohort, accountId: learner.id, assignment: slug };
   await database().excuse.create({ data: { ...own, excusedAt: examMinute(-99) } });
   await withClock(examMinute(minute), async () => {

@@ -128,6 +128,7 @@ export type Addressed = Operation & { node?: number };
  * A client that reacts: a generator that yields up to 20 requests, and gets each one's reply. If a crash cancels a
  * request, its `yield` throws. It may be left waiting at any `yield`, and is run afresh for each reply.
  */
+// oxlint-disable-next-line typescript/no-explicit-any -- TypeScript gives all of a generator's yields one type.
 export type Conversation = Generator<Addressed, void, any>;
 
 /** Writes out an execution. Only `wait` lets time pass, and the scene's end heals the network. Nodes go by their ids. */

@@ -1,4 +1,4 @@
-/** Finds out whether a kata is fit to set, by judging its solutions, its starter and its mutants. */
+/** Finds out whether a kata is fit to set, by judging its solutions, starters, mutants and cheats. */
 import { checksPart, schedulesPerCheck } from '#contract/folder/steps.ts';
 import type { WeakSpot } from '#contract/folder/task.ts';
 import type { GradeRequest, HitCount, MemoryUse, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
@@ -32,7 +32,8 @@ export const enoughHits = 20;
 /** With fewer hits per verdict, more than one verdict in 150 has none. */
 const rareHits = 5;
 
-export type Role = 'solution' | 'starter' | 'mutant';
+/** The `starter` is the generated one, which does nothing. */
+export type Role = 'solution' | 'starter' | 'own starter' | 'mutant' | 'cheat';
 
 /** How one program fared. */
 export interface Finding {
@@ -55,9 +56,10 @@ export interface Finding {
 }
 
 export interface Report {
+  kata: WholeKata;
   /** They end early if a verdict is an `internal-error`, because the later ones would only repeat it. */
   findings: Finding[];
-  /** The rules that no solution or mutant broke, so nothing shows that they can break. */
+  /** The rules that only a starter broke, or nothing, so nothing shows that they can break. */
   unbrokenRules: string[];
   outcome: 'fit' | 'unfit' | 'judge-failed';
 }
@@ -81,19 +83,20 @@ export async function checkKata(kata: WholeKata, judge: Grading, options: CheckO
     options.onFinding?.(finding);
     const last = finding.wrong.at(-1);
     if (last?.kind === 'internal-error')
-      return { findings, unbrokenRules: [], outcome: last.kataError ? 'unfit' : 'judge-failed' };
+      return { kata, findings, unbrokenRules: [], outcome: last.kataError ? 'unfit' : 'judge-failed' };
   }
   const broken = findings
-    .filter(({ role }) => role !== 'starter')
+    .filter(({ role }) => role !== 'starter' && role !== 'own starter')
     .flatMap(({ verdicts }) => verdicts.flatMap(brokenRules));
   return {
+    kata,
     findings,
     unbrokenRules: Object.keys(kata.description.rules).filter((rule) => !broken.includes(rule)),
     outcome: findings.some(({ wrong }) => wrong.length > 0) || catchesNoMutant(findings) ? 'unfit' : 'fit',
   };
 }
 
-/** Judges one program with each seed, and the starter with only the first. A solution must also pass the steps' checks. */
+/** Judges one program with each seed, and the generated starter with only the first. A solution must also pass the steps' checks. */
 export async function tryProgram(
   { description, checks = [] }: WholeKata,
   role: Role,
@@ -149,20 +152,43 @@ async function measureHits({ description }: WholeKata, finding: Finding, judge: 
   return Math.min(enoughHits, hits / verdicts);
 }
 
-/** The starters of all languages do the same, so one stands for them. */
-export const programsOf = ({ description, solutions, mutants }: WholeKata): (readonly [Role, Finding['program']])[] => [
+/** The generated starters do the same, so one stands for them. It counts beside the author's, which a learner may empty. */
+export const programsOf = ({
+  description,
+  solutions,
+  starters,
+  mutants,
+  cheats,
+}: WholeKata): (readonly [Role, Finding['program']])[] => [
   ...solutions.map((solution) => ['solution', solution] as const),
-  ['starter', { file: 'starter.ts', language: 'typescript', source: starterOf(description, 'typescript') }],
+  [
+    'starter',
+    {
+      file: 'starter.ts',
+      language: 'typescript',
+      source: starterOf(description, 'typescript'),
+      ...(starters.length > 0 && { name: 'generated starter' }),
+    },
+  ],
+  ...starters.map((starter) => ['own starter', starter] as const),
   ...mutants.map((mutant) => ['mutant', mutant] as const),
+  ...cheats.map((cheat) => ['cheat', cheat] as const),
 ];
 
 /** For a machine without Go. `left` names the programs that the kata loses, which may be all its solutions. */
 export function withoutGo(whole: WholeKata): { kata: WholeKata; left: string[] } {
   const isGo = ({ language }: Program): boolean => language === 'go';
   const others = <One extends Program>(programs: One[]): One[] => programs.filter((program) => !isGo(program));
+  const { solutions, starters, mutants, cheats } = whole;
   return {
-    kata: { ...whole, solutions: others(whole.solutions), mutants: others(whole.mutants) },
-    left: [...whole.solutions, ...whole.mutants].filter(isGo).map(({ file }) => file),
+    kata: {
+      ...whole,
+      solutions: others(solutions),
+      starters: others(starters),
+      mutants: others(mutants),
+      cheats: others(cheats),
+    },
+    left: [...solutions, ...starters, ...mutants, ...cheats].filter(isGo).map(({ file }) => file),
   };
 }
 
@@ -175,8 +201,12 @@ function isAcceptable(role: Role, verdict: Verdict): boolean {
       return verdict.kind === 'passed';
     case 'starter':
       return hasFailed(verdict) && !earnsStage(verdict) && !stepsPassed(verdict)?.passed;
+    case 'own starter':
+      return hasFailed(verdict) && !earnsStage(verdict);
     case 'mutant':
       return hasFailed(verdict) || verdict.kind === 'passed';
+    case 'cheat':
+      return hasFailed(verdict) || verdict.kind === 'exhausted';
   }
 }
 

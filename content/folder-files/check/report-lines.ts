@@ -1,12 +1,15 @@
 /** A check's findings in words, for the command and for the site. Pure. */
 import type { ReportLine } from '#contract/folder/task.ts';
 import { counted } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
 import { printableLine } from '#contract/text/sanitise.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
-import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
+import { earnsShare, isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import type { KataFailure, Verdict } from '#contract/verdict/verdict.ts';
+import { figureRange } from '../../words/cost.ts';
 import { mishapWords } from '../../words/mishap.ts';
+import { budgetSentences, loneSolutionNotes } from './budget-lines.ts';
 import {
   brokenRules,
   catchesNoMutant,
@@ -20,21 +23,54 @@ import {
 } from './check-kata.ts';
 import { usageNotes, usageSentence } from './usage-lines.ts';
 
-const homes: Record<Role, string> = { solution: 'solutions', starter: 'generated', mutant: 'generated/mutants' };
+const homes: Record<Role, string> = {
+  solution: 'solutions/',
+  starter: 'generated/',
+  'own starter': '',
+  mutant: 'generated/mutants/',
+  cheat: 'cheats/',
+};
 
 /** If something went wrong, it also says what, and how to see it again. */
 export function findingLine(finding: Finding): ReportLine {
-  const { role, program, wrong, part, usage } = finding;
-  const name = role === 'starter' ? 'The starter' : `The ${role} ${printableLine(program.name ?? program.file)}`;
-  const file = `${homes[role]}/${program.file}`;
+  const { role, program, wrong, part } = finding;
+  const name = programName(finding);
+  const file = `${homes[role]}${program.file}`;
   const verdict = wrong.at(-1);
   if (!verdict && role === 'mutant') return mutantLine(name, file, finding);
-  if (!verdict)
-    return { mark: 'good', text: `${name} ${success(finding)}`, details: usage ? [usageSentence(usage)] : [] };
+  if (!verdict && role === 'cheat') return cheatLine(name, file, finding);
+  if (!verdict) return { mark: 'good', text: `${name} ${success(finding)}`, details: successDetails(finding) };
   const [text, ...details] =
     verdict.kind === 'internal-error' ? errorLines(name, verdict) : failureLines(name, finding, verdict);
   const repeat = { file, seed: verdict.seed, ...(part && { part }) };
   return { mark: 'bad', text: text!, details, repeat };
+}
+
+function programName({ role, program }: Finding): string {
+  if (role === 'starter') return `The ${program.name ?? 'starter'}`;
+  return role === 'own starter' ? `Your ${program.file}` : `The ${role} ${printableLine(program.name ?? program.file)}`;
+}
+
+/** A cheat that only crashes or exceeds a limit may pass once it is written with more care. */
+function cheatLine(name: string, file: string, { verdicts }: Finding): ReportLine {
+  const unstopped = verdicts.find(({ kind }) => kind !== 'failed');
+  const shown = unstopped ?? verdicts[0]!;
+  const shares = verdicts.map((verdict) => stagesOf(verdict).filter(earnsShare).length);
+  const stages = stagesOf(shown).length;
+  const earns =
+    Math.max(...shares) === 0
+      ? 'no stage'
+      : `${figureRange(Math.min(...shares), Math.max(...shares))} of ${stages} stages`;
+  const rules = withAnd([...new Set(verdicts.flatMap(brokenRules))]);
+  const fate = unstopped
+    ? `fails, but not by a rule with seed ${unstopped.seed}`
+    : `breaks ${rules} with ${counted(verdicts.length, 'seed')}`;
+  return {
+    mark: unstopped ? 'note' : 'good',
+    text: `${name} ${fate}. It earns ${earns}.`,
+    details: [whatHappened(shown)],
+    repeat: { file, seed: shown.seed },
+  };
 }
 
 const killedByAdvice = 'If its bug should do that, correct or remove its `killedBy`.';
@@ -88,9 +124,15 @@ function success({ role, verdicts }: Finding): string {
   const [first] = verdicts;
   const seeds = counted(verdicts.length, 'seed');
   if (role === 'starter') return 'earns no stage.';
+  if (role === 'own starter') return `earns no stage with ${seeds}.`;
   const cost = first?.kind === 'passed' && first.cost;
   const price = cost ? ` It sends ${+cost.messagesPerOperation.toFixed(1)} messages per operation.` : '';
   return `passes with ${seeds}.${price}`;
+}
+
+function successDetails({ role, verdicts, usage }: Finding): string[] {
+  if (role === 'own starter') return [whatHappened(verdicts[0]!)];
+  return [...budgetSentences(verdicts), ...(usage ? [usageSentence(usage)] : [])];
 }
 
 function errorLines(name: string, { kataError, id }: Extract<Verdict, { kind: 'internal-error' }>): string[] {
@@ -110,8 +152,17 @@ function failureLines(name: string, { role, program, verdicts, part }: Finding, 
     ];
   }
   if (role === 'solution') return [`${name} does not pass with seed ${verdict.seed}.`, whatHappened(verdict)];
+  if (role === 'own starter' && verdict.kind === 'rejected')
+    return [`${name} does not compile.`, whatHappened(verdict)];
   if (verdict.kind === 'rejected' || verdict.kind === 'exhausted')
     return [`${name} cannot be judged.`, whatHappened(verdict)];
+  if (role === 'cheat')
+    return [`${name} passes with seed ${verdict.seed}.`, 'Add a rule, a scene or a budget that stops it.'];
+  if (role === 'own starter')
+    return [
+      `${name} ${verdict.kind === 'passed' ? 'passes' : 'earns a stage'} with seed ${verdict.seed}, so learners would get points for no work.`,
+      'Leave out more of it, or plant a bug that shows without any fault.',
+    ];
   if (role === 'starter' && verdict.kind !== 'passed' && !earnsStage(verdict))
     return [
       `${name} passes step 1, although it does nothing.`,
@@ -137,9 +188,10 @@ function whatHappened(verdict: Verdict): string {
 export const noteLine = (text: string): ReportLine => ({ mark: 'note', text, details: [] });
 
 /** What follows the findings. */
-export const closingNotes = ({ findings, unbrokenRules }: Report): ReportLine[] => [
+export const closingNotes = ({ kata, findings, unbrokenRules }: Report): ReportLine[] => [
   ...searchNotes(findings),
   ...unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`)),
+  ...loneSolutionNotes(kata.description, findings),
   ...usageNotes(findings),
   ...slownessNotes(findings),
   ...lateFailureNotes(findings),

@@ -41,16 +41,19 @@ export function usageNotes(findings: readonly Finding[]): ReportLine[] {
   const solutions = findings.flatMap(({ usage, program: { file, language } }) =>
     usage ? { ...usage, file: printableLine(file), isPythonOrGo: language === 'python' || language === 'go' } : [],
   );
-  return [...cpuNotes(solutions), ...solutions.flatMap(memoryNotes)];
+  const starters = findings.flatMap(({ role, program }) => (role === 'own starter' ? program.language : []));
+  const offersPythonOrGo = starters.length === 0 || starters.includes('python') || starters.includes('go');
+  return [...cpuNotes(solutions, offersPythonOrGo), ...solutions.flatMap(memoryNotes)];
 }
 
 /** One note, for the dearest solution. Learners may write Python or Go although the author did not. */
-function cpuNotes(solutions: readonly MeasuredSolution[]): ReportLine[] {
+function cpuNotes(solutions: readonly MeasuredSolution[], offersPythonOrGo: boolean): ReportLine[] {
   const [dearest] = solutions.toSorted((a, b) => b.cpuMs - a.cpuMs);
   if (!dearest) return [];
   const { file, cpuMs } = dearest;
   const cores = busyCores(cpuMs);
-  const estimatedCores = solutions.some(({ isPythonOrGo }) => isPythonOrGo) ? undefined : cores * pythonOrGoFactor;
+  const isMeasured = !offersPythonOrGo || solutions.some(({ isPythonOrGo }) => isPythonOrGo);
+  const estimatedCores = isMeasured ? undefined : cores * pythonOrGoFactor;
   if ((estimatedCores ?? cores) < warningCores) return [];
 
   const text =

@@ -10,6 +10,7 @@ import { defaultLimits } from '../limits.ts';
 import { readUsage } from '../processes/process-usage.ts';
 import { openSandboxProcess } from '../processes/sandbox-process.ts';
 import { openStaticProcess } from '../static-checks/static-process.ts';
+import { openTypeProcess } from '../type-check/type-process.ts';
 import { privilegesOf, seesListener } from '../trials/look-at.ts';
 import { withTargets } from '../trials/targets.ts';
 import { tryFrom } from '../trials/try-walls.ts';
@@ -106,16 +107,17 @@ describe('a machine with namespaces', () => {
     expect(execFileSync(process.execPath, ['--eval', parent], { env, encoding: 'utf8' })).toBe(`${basename(own)}\n`);
   });
 
-  test('sandbox process, parser and static checker all lack privileges and network', async () => {
+  test('sandbox process, parser and both checkers all lack privileges and network', async () => {
     const sandbox = await openSandboxProcess();
     const parser = openParserProcess();
     const checker = openStaticProcess(join(import.meta.dirname, '../testing/static-toy.ts'));
-    onTestFinished(async () => void (await Promise.all([sandbox, parser, checker].map((one) => one.kill()))));
+    const types = openTypeProcess();
+    onTestFinished(async () => void (await Promise.all([sandbox, parser, checker, types].map((one) => one.kill()))));
     const answered = sandbox.exchange({ kind: 'probe', hash: 'unknown', folder: '/dev/null' }, defaultLimits);
-    await Promise.all([answered, parser.ready, checker.ready]);
+    await Promise.all([answered, parser.ready, checker.ready, types.ready]);
     const uid = step.drops === 'user' ? childId : process.getuid!();
     await withTargets(undefined, ({ port }) => {
-      for (const pid of [sandbox.pid, parser.pid(), checker.pid()]) {
+      for (const pid of [sandbox.pid, parser.pid(), checker.pid(), types.pid()]) {
         expect(privilegesOf(pid)).toEqual({ uid, hasCapabilities: false, mayGainPrivileges: false });
         expect(seesListener(pid, port!)).toBe(false);
       }

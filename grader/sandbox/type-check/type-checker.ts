@@ -25,7 +25,7 @@ export const compilerOptions = {
   strict: true,
   noEmit: true,
   allowJs: true,
-  rootDirs: ['solutions', 'generated'],
+  rootDirs: ['.', 'solutions', 'cheats', 'generated'],
   paths: { 'quorum-dojo/kit': ['./generated/types/kit.d.ts'] },
 };
 

@@ -1,6 +1,7 @@
 /** `kata check FOLDER`: reads the folder, refreshes its generated files, and prints each finding as it comes. */
-import { checkKata, type Grading, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
+import { checkKata, type Grading, programsOf, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
 import { uncheckedLine } from '#content/folder-files/check/report-lines.ts';
+import { typeNotes } from '#content/folder-files/check/type-notes.ts';
 import { parseDescription, parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import type { Program } from '#content/folder-files/parse-mutants.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
@@ -46,7 +47,7 @@ export async function checkFolder(folder: string, seeds: number): Promise<number
   refresh(folder, whole.description, whole.mutants);
   const kata = await withoutUnjudgeable(whole);
   const report = await judged(kata, folder, seeds);
-  print(...closingLines(report, programsIn(whole).length - programsIn(kata).length, paint));
+  print(...closingLines(report, programsOf(whole).length - programsOf(kata).length, paint));
   const remark = report.outcome === 'judge-failed' && whyNoJudge();
   if (remark) warn(`quorum-dojo: ${remark}`);
   return exits[report.outcome];
@@ -60,8 +61,6 @@ function refresh(folder: string, description: Description, mutants?: readonly Pr
     print(`${paint('yellow', '◌')} Cannot refresh the folder generated: ${whyUnreadable(error as Error)}.`);
   }
 }
-
-const programsIn = ({ solutions, mutants }: WholeKata): Program[] => [...solutions, ...mutants];
 
 /** Leaves out the programs in Go if the machine has no Go, unless that leaves no solution. */
 export async function withoutUnjudgeable(whole: WholeKata, say = print, prepare = prepareLanguage): Promise<WholeKata> {
@@ -87,6 +86,7 @@ async function judged(kata: WholeKata, folder: string, seeds: number): Promise<R
   const katas = [judgedForAuthor(kata)];
   const judge = createJudge({ katas, children: 1, forAuthor: true, log: (line) => logged.push(line) });
   try {
+    for (const note of await typeNotes(kata, judge)) print(...paintedLines(note, folder, paint));
     const report = await checkKata(kata, billedGrading(judge), {
       seeds,
       onTrial: ({ file }, seed) => showStatus(`Judging ${shown(file)} with seed ${seed} …`),

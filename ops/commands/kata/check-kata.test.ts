@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseFolder } from '#content/folder-files/parse-folder.ts';
+import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import type { GradeRequest, HitCount, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -104,6 +104,49 @@ test('the check doubts `killedBy` if only another rule breaks, even if some seed
 test.each([stage, { ...stage, outcome: 'broken', earns: true }])('a starter may not earn a stage: %j', async (one) => {
   const text = await checked([failed('never-too-high')], { ...failed('answered'), stages: [one] });
   expect(text).toMatch(/○ The starter earns a stage[^]*Not fit to set/);
+});
+
+/** The text of a check in which every solution and every cheat gets its verdict, with each of two seeds. */
+async function checkedWith(more: Partial<WholeKata>, verdictFor: (source: string, seed: number) => object | undefined) {
+  const whole = { ...kata, mutants: [], ...more };
+  const grade = async ({ source, seed }: GradeRequest) => {
+    const usual = whole.solutions.some((one) => one.source === source) ? passed : failed('answered');
+    return { result: { seed, ...(verdictFor(source, seed!) ?? usual) } as Verdict, cpuMs: 100 };
+  };
+  const report = await checkKata(
+    whole,
+    { grade, measureMemory: async () => undefined, countHits: async () => undefined },
+    { seeds: 2 },
+  );
+  const lines = report.findings.flatMap((finding) => findingLines(finding, 'likes', painter(false)));
+  return [...lines, ...closingLines(report, 0, painter(false))].join('\n');
+}
+
+const stopped = { ...failed('all-counted'), stages: [stage, { ...stage, outcome: 'broken' }] };
+const rejected = { kind: 'rejected', reason: 'syntax', message: 'Unexpected end of file', line: 1 };
+
+test.each([
+  [[stopped, stopped], /● The cheat lazy\.js breaks all-counted with 2 seeds\. It earns 1 of 2 stages\.[^]*\nFit/],
+  [[stopped, passed], /○ The cheat lazy\.js passes with seed 2\.[^]*likes\/cheats\/lazy\.js --seed 2[^]*Not fit/],
+  [[rejected], /○ The cheat lazy\.js cannot be judged\.[^]*Not fit/],
+])('a cheat must fail with every seed, and the check says how: %#', async (verdicts, expected) => {
+  const cheats = [{ file: 'lazy.js', language: 'javascript', source: 'lazy' } as const];
+  expect(await checkedWith({ cheats }, (source, seed) => (source === 'lazy' ? verdicts[seed - 1] : undefined))).toMatch(
+    expected,
+  );
+});
+
+test('the check gives each solution’s use of a budget, and warns if only one has met it', async () => {
+  const budget = { scene: 'busy', cost: 'messages', per: 'request', max: 20, fromMs: 0 } as const;
+  const rules = { few: { title: 'Few', explanation: 'Few.', budget } };
+  const description = { ...kata.description, scenes: { busy: { title: 'Busy' } }, rules };
+  const [first] = kata.solutions;
+  const verdictFor = (source: string, seed: number) =>
+    source === first!.source ? { ...passed, budgets: [{ ...budget, rule: 'few', used: 10 + seed }] } : undefined;
+  const alone = await checkedWith({ description, solutions: [first!, { ...first!, file: 'copy.js' }] }, verdictFor);
+  expect(alone).toContain('Messages sent per request: 11 to 12, where few allows 20.');
+  expect(alone).toMatch(/◌ Only acknowledged\.js has met the scene busy, and the budget few\.[^]*\nFit/);
+  expect(await checkedWith({ description }, verdictFor)).not.toContain('Only');
 });
 
 test('the judge’s own failure says nothing about the kata', async () => {

@@ -1,6 +1,6 @@
 // @slow
 import { spawnSync } from 'node:child_process';
-import { mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -42,6 +42,21 @@ test('a solution that passes the kata but fails a step’s check is a problem, a
   expect(status).toBe(1);
   const repeated = /To repeat: .*? -- (.*)/.exec(stdout)![1]!.split(' ');
   expect(kata.run('grade', ...repeated).stdout).toContain('A crowd.');
+});
+
+test('a type error in the suite comes first, and leaves the kata fit; `grade` repeats a cheat', () => {
+  using kata = someKata();
+  for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
+  kata.edit('suite.ts', /^/, "const count: number = 'none';\n");
+  const solution = readFileSync(join(kata.folder, 'solutions/acknowledged.js'), 'utf8');
+  mkdirSync(join(kata.folder, 'cheats'));
+  writeFileSync(join(kata.folder, 'cheats/quiet.js'), solution.replace('waiting.length > 0', 'false'));
+  const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
+  expect(stdout).toMatch(/^◌ suite.ts has a type error.*\n {2}Line 1: Type 'string' is not assignable/);
+  expect(stdout).toMatch(/● The cheat quiet.js breaks all-counted with 1 seed. It earns/);
+  expect(status).toBe(0);
+  const repeated = /To repeat: .*? -- (.*)/.exec(stdout)![1]!.split(' ');
+  expect(kata.run('grade', ...repeated).stdout).toContain('all-counted');
 });
 
 test('a wrong solution gets its sentence, and a command that repeats it, even in a folder named like our kata', () => {

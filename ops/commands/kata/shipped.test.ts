@@ -8,6 +8,7 @@ import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { isFurtherLanguage } from '#content/testing/solutions.ts';
+import { languages } from '#contract/language/languages.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { createJudge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
@@ -49,7 +50,13 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
     const needs = language === 'go' ? ' @go' : '';
     const pace = needs || (quick.includes(program) && folder !== template ? '' : ' @slow');
     const mark = repeats.some((one) => one === program) ? `${needs} @full` : pace;
-    const expected = { solution: 'passes', starter: 'earns no stage', mutant: 'dies' }[role];
+    const expected = {
+      solution: 'passes',
+      starter: 'earns no stage',
+      'own starter': 'earns no stage',
+      mutant: 'dies',
+      cheat: 'fails',
+    }[role];
 
     test(`the ${role} ${file} ${expected}${mark}`, async () => {
       await prepareLanguage(language, () => undefined);
@@ -72,6 +79,11 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
   test('each rule has a mutant that it must kill', () => {
     const killers = mutants.map(({ killedBy }) => killedBy);
     expect(Object.keys(description.rules).filter((rule) => !killers.includes(rule))).toEqual([]);
+  });
+
+  // The catalogue reads only kata.json, so it offers every language.
+  test('it has its own starter in every language, or in none', () => {
+    expect([0, languages.length]).toContain(kata.starters.length);
   });
 
   // The formatter's check covers both files.

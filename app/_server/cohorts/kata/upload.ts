@@ -1,9 +1,8 @@
 /** Takes a kata's folder from an instructor, and queues its check. It parses the files, and runs none of them. */
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
-import { listingOf } from '#content/kata-definition/own-kata.ts';
+import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Description } from '#contract/folder/description.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { ownKatasMax, versionsMax, type Uploaded } from '#contract/folder/upload.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
@@ -30,12 +29,18 @@ export async function uploadFrom(actor: Actor, cohortId: string, read: () => Pro
   if (refusal) return refusal;
   try {
     const files = tidyFiles(await read());
-    const { description } = parseFolder(files);
+    const { description, starters } = parseFolder(files);
     if (publicKatas.find(description.slug) || isOwnKata(description.slug))
       throw new FolderError(
         `kata.json: this site already uses the slug ${description.slug}. Choose another, such as "our-${description.slug}".`,
       );
-    const upload = { cohortId, by: actor.id, description, files: encodeFiles(files) };
+    const upload = {
+      cohortId,
+      by: actor.id,
+      name: description.slug,
+      listing: listingOf(description, starters),
+      files: encodeFiles(files),
+    };
     // The lock takes a cohort's uploads in turn, so two with one name make one kata.
     return await holdCohort(cohortId, 'grades', async (transaction, isOpen) =>
       isOpen ? store(transaction, upload) : isArchived,
@@ -49,19 +54,19 @@ export async function uploadFrom(actor: Actor, cohortId: string, read: () => Pro
 interface Upload {
   cohortId: string;
   by: string;
-  description: Description;
+  /** The slug in its kata.json. */
+  name: string;
+  listing: Listing;
   files: Uint8Array<ArrayBuffer>;
 }
 
 async function store(transaction: Prisma.TransactionClient, upload: Upload): Promise<Uploaded> {
-  const { cohortId, by, description, files } = upload;
-  const name = description.slug;
+  const { cohortId, by, name, listing, files } = upload;
   // The lock lets a worker finish adding a version.
   const [known] = await transaction.$queryRaw<{ slug: string; version: number | null }[]>`
     select slug, version from "OwnKata" where "cohortId" = ${cohortId}::uuid and name = ${name} for no key update`;
   const { slug, version } = known ?? { slug: newOwnSlug(), version: null };
   const check = { kata: slug, kind: 'check' } as const;
-  const listing = listingOf(description);
 
   if (version !== null) {
     if (await transaction.kataVersion.count({ where: { kata: slug, number: version, files } })) {
@@ -75,7 +80,7 @@ async function store(transaction: Prisma.TransactionClient, upload: Upload): Pro
       return refused(
         `A kata can have at most ${versionsMax} versions. Choose another slug in kata.json for a new kata.`,
       );
-    const problem = await whyPointsWouldMove(transaction, slug, description);
+    const problem = await whyPointsWouldMove(transaction, slug, listing);
     if (problem !== null) return { kind: 'problems', problems: [problem] };
   } else {
     if (!known && (await transaction.ownKata.count({ where: { cohortId } })) >= ownKatasMax)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pushLimit } from '#contract/access/body-limits.ts';
 import { type Operation, operations } from '#contract/api/operations.ts';
-import { fileBytesMax, optionalFiles, requiredFiles, solutionsMax } from '#contract/folder/files.ts';
+import { fileBytesMax, namedFiles, programFolders, programsMax } from '#contract/folder/files.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -95,8 +95,10 @@ it('the API lists a folder’s mistakes, and says when to push again after too m
 });
 
 it('the largest folder fits in a push, even if JSON escapes every byte', () => {
-  const solutions = Array.from({ length: solutionsMax }, (_, at) => `solutions/${'x'.repeat(250)}${at}.ts`);
-  const paths = [...requiredFiles, ...optionalFiles, ...solutions];
+  const programs = programFolders.flatMap((folder) =>
+    Array.from({ length: programsMax }, (_, at) => `${folder}/${'x'.repeat(250)}${at}.ts`),
+  );
+  const paths = [...namedFiles, ...programs];
   const { body } = posting(new Map(paths.map((path) => [path, '\u0001'.repeat(fileBytesMax)])));
   expect(body.length).toBeLessThan(pushLimit.bytes);
 });

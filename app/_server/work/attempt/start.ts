@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes } from '#contract/attempt/attempt.ts';
-import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { languageSchema, languageTraits, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
@@ -62,6 +62,8 @@ async function mayStartWith(actor: Actor, kata: Kata, { mode, language, incident
   if (decision.kind === 'denied') return decision;
   const offered = mayStartIn(actor, language);
   if (offered.kind === 'denied') return offered;
+  if (kata.own && language && !kata.languages.includes(language))
+    return denied(`“${kata.title}” has no starter in ${languageTraits[language].name}. Choose another language.`);
   if (kata.prose !== 'analysis') return incident === undefined ? allowed : denied('This kata has no incidents.');
   if (incident === undefined) return denied('Choose an incident first.');
   return mayAnalyse(await selectOptionalShown(actor, incident));

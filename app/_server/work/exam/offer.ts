@@ -81,9 +81,9 @@ export async function selectOptionalTried(actor: Actor, attempt: string): Promis
   return row && selectOptionalTrial(actor, row.examCohortId, row.assignment, true);
 }
 
-/** The languages in which an exam may be started. A secret kata's own would give it away. */
+/** The languages in which an exam may be started. Those of one of our katas would give it away while it is secret. */
 export const startLanguages = (assignment: Assignment, isNamed: boolean): readonly Language[] =>
-  isNamed
+  isNamed || assignment.definition.own
     ? examLanguages(assignment.definition, assignment)
     : languages.filter((one) => takesLanguage(assignment, one));
 

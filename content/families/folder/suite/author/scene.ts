@@ -10,7 +10,7 @@ import type { Kata } from '../play/context.ts';
 import { crashAs, cutsAs, type Links, type RequestDecision, type Timed } from '../play/script.ts';
 import { type Plan, refuse } from './author.ts';
 
-export interface SlowLinks extends Links {
+interface SlowLinks extends Links {
   at: number;
   ms: number;
   delayMs: number;

@@ -68,8 +68,7 @@ function judged({ always = {}, eventually = {} }: Suite, seen: Question & { kind
       } catch (thrown) {
         failure ??= { what, thrown };
       }
-      if (sentence)
-        breaches.push({ rule, sentence: partsOf(sentence), isAboutCost: reading.hasReadCost });
+      if (sentence) breaches.push({ rule, sentence: partsOf(sentence), isAboutCost: reading.hasReadCost });
     }
   };
   const whole = historyOf(seen, () => void (reading.hasReadCost = true));

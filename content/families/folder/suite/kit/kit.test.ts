@@ -81,7 +81,9 @@ test('a request may pick from a Set, and carry a Set or a Map', () => {
   });
   const { requests } = answer({ request }, { kind: 'plan', seed: 1, nodes: [1], targets: [1] }) as Planned;
   expect(requests).toEqual([{ operation: 'put', picked: 'a', value: { tags: [1] } }]);
-  expect(answer({ finalRequest: { operation: 'get', keys: new Set(['a']) } }, { kind: 'outline', seed: 0 })).toMatchObject({
+  expect(
+    answer({ finalRequest: { operation: 'get', keys: new Set(['a']) } }, { kind: 'outline', seed: 0 }),
+  ).toMatchObject({
     always: [],
     eventually: [],
     finalRequest: { operation: 'get', keys: ['a'] },
