@@ -53,10 +53,23 @@ for (const [name, [files, message]] of Object.entries(hostile))
     const { kata, learner } = await ownCourse();
     const { outcome, lines } = await checked(kata, files);
     expect(outcome).toBe('unfit');
-    expect(lines).toMatchObject([{ mark: 'bad', text: expect.stringMatching(message) }]);
-    expect(lines[0]!.repeat).toEqual({ file: 'solutions/acknowledged.js', seed: 1 });
+    // Most of these suites have type errors too.
+    expect(lines.filter(({ mark }) => mark !== 'note')).toMatchObject([
+      { mark: 'bad', text: expect.stringMatching(message), repeat: { file: 'solutions/acknowledged.js', seed: 1 } },
+    ]);
     expect(await judged(await sent((await learner()).attempt))).toMatchObject({ kind: 'passed', version: 1 });
   });
+
+test('the report opens with the suite’s type errors, which leave an upload fit', async () => {
+  const { kata } = await ownCourse();
+  const { outcome, lines } = await checked(kata, withOneSolution(withRule('requests[0]?.amuont;')));
+  expect(outcome).toBe('fit');
+  expect(lines[0]).toMatchObject({
+    mark: 'note',
+    text: expect.stringContaining('suite.ts has a type error'),
+    details: [expect.stringMatching(/^Line 12: Property 'amuont' does not exist/)],
+  });
+});
 
 test('a check ends when it has used its CPU time', async () => {
   const { kata } = await ownCourse();
