@@ -22,13 +22,10 @@ export const sceneTerms = (description: Description, reports: string): string =>
   );
 
 export function budgetTerms({ scenes }: Description, { scene, cost, per, max, fromMs }: Budget): string {
-  // `grouped` takes only integers.
-  const [whole, fraction] = String(max).split('.');
-  const amount = `${grouped(Number(whole))}${fraction ? `.${fraction}` : ''}`;
-  const unit = `${cost === 'messages' ? 'message' : 'byte'}${max === 1 ? '' : 's'}`;
+  const amount = counted(max, cost === 'messages' ? 'message' : 'byte');
   const spends = cost === 'bytesStored' ? 'have' : 'send';
   const limit = [
-    `${per === 'node' ? 'each node' : 'all nodes together'} may ${spends} at most ${amount} ${unit}`,
+    `${per === 'node' ? 'each node' : 'all nodes together'} may ${spends} at most ${amount}`,
     cost === 'bytesStored' && 'on disk at any time',
     per === 'request' && 'per request',
   ];

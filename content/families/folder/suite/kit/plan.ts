@@ -1,6 +1,7 @@
 /** Runs a suite's `request` or one of its scenes, and the clients that those return. */
 import { sceneLimits } from '#contract/folder/limits.ts';
 import type { Following, GroupIds, Planned, Question } from '#contract/judge/suite-link.ts';
+import { grouped } from '#contract/text/counted.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import type { Client, Conversation, Groups, Random, Scene, Suite } from '../../kit.d.ts';
 import { copiedGroups, sendable } from './values.ts';
@@ -87,8 +88,10 @@ function sceneFor(drawing: Drawing, { nodes, groups }: PlanQuestion): Scene {
   const listing =
     (name: string) =>
     (...given: unknown[]): void => {
-      if (calls.push([name, ...(sendable(given) as unknown[])]) > callsMax)
-        throw new RangeError(`It does not end within ${callsMax} calls`);
+      // JSON would turn an endless wait into null.
+      const told = given.map((one) => (typeof one === 'number' && !Number.isFinite(one) ? String(one) : one));
+      if (calls.push([name, ...(sendable(told) as unknown[])]) > callsMax)
+        throw new RangeError(`It does not end within ${grouped(callsMax)} calls`);
     };
   drawing.plan.namesNodes = true;
   return {

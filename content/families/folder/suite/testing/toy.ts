@@ -1,4 +1,5 @@
 /** Small folder katas for the judge's own tests, and a way to play them in this process. */
+import { expect } from 'vitest';
 import { type Description, descriptionSchema } from '#contract/folder/description.ts';
 import type { FolderCheck } from '#contract/folder/steps.ts';
 import type { Question } from '#contract/judge/suite-link.ts';
@@ -10,7 +11,7 @@ import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { tallyLog } from '#grader/kit/world/log.ts';
 import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
-import type { Suite } from '../../kit.d.ts';
+import type { History, Suite } from '../../kit.d.ts';
 import suiteOf from '../index.ts';
 import kit from '../kit/index.ts';
 import type { Played } from '../play/findings.ts';
@@ -80,6 +81,12 @@ export function toy(description: Description, source: string, authors: Suite = l
       const entries = data.map((entry, index) => new Entry(entry, index));
       return suite.scenarios[0]!.fromData(entries, { ruleId: undefined, origin: undefined })!;
     },
+    scene(id: string): Played {
+      const outcome = play(this.fromData([{ kind: 'scene', id }]));
+      if (outcome.kind === 'crashed') throw outcome.crash;
+      return outcome.observed as Played;
+    },
+    run: () => finished(suite.running(program, { seed: 1 })),
     verdict(schedules: number) {
       const session = suite.open(program, { seed: 1, schedules });
       finished(session.exploring(Infinity));
@@ -87,6 +94,29 @@ export function toy(description: Description, source: string, authors: Suite = l
     },
   };
 }
+
+/** What the `eventually` rule `fine` sees, in each execution that `play` plays. */
+export function historiesIn(
+  description: Description,
+  source: string,
+  authors: Suite,
+  play: (kata: ReturnType<typeof toy>) => unknown,
+): History[] {
+  const seen: History[] = [];
+  play(toy(description, source, { ...authors, eventually: { fine: (history) => void seen.push(history) } }));
+  return seen;
+}
+
+/** Throws if the program crashes. */
+export function explored(kata: ReturnType<typeof toy>, schedules = 40) {
+  const result = kata.verdict(schedules);
+  if (result.kind !== 'explored') throw new Error(result.error);
+  return result;
+}
+
+/** Matches the `KataError` that refuses a suite. */
+export const refusal = (words: string): unknown =>
+  expect.objectContaining({ site: { error: expect.stringContaining(words) } });
 
 function finished<Result>(steps: Generator<void, Result>): Result {
   for (;;) {

@@ -1,0 +1,119 @@
+/** What rules and budgets see of a scene's costs, and what a goal earns. */
+import { expect, test } from 'vitest';
+import { earnsShare } from '#contract/verdict/stages.ts';
+import type { History, Scene, Suite } from '../kit.d.ts';
+import { described, explored, historiesIn, lenient, refusal, toy } from './testing/toy.ts';
+
+/** A put sends 4 bytes to each peer, and saves as many bytes as its value says. */
+const spending = (more = '') => `export class Node {
+  constructor(env) { this.env = env; }
+  get(request) { this.env.reply(request, 0); }
+  put(request, value) {
+    const { env } = this;
+    for (const to of env.peers) env.send(to, 'é');
+    env.disk.save('x'.repeat(Math.max(0, value - 2)));
+    env.reply(request, null);
+    ${more}
+  }
+  receive() {}
+}`;
+
+function load({ ask, wait }: Scene): void {
+  ask(0, { operation: 'put', value: 50 });
+  wait(1_000);
+  ask(0, { operation: 'put', value: 10 });
+  wait(1_000);
+  ask(1, { operation: 'put', value: 30 });
+}
+
+const suite: Suite = { ...lenient, scenes: { load } };
+const rule = (more: object) => ({ title: 'A rule', explanation: 'It should hold.', ...more });
+const withRules = (rules: object) =>
+  described({
+    faults: ['loss', 'restarts'],
+    scenes: { load: { title: 'Load' } },
+    rules: { fine: rule({}), ...rules },
+  });
+const budget = (fields: object) => ({ budget: { scene: 'load', ...fields } });
+
+test('a rule sees each node’s costs over time, but only in a scene', () => {
+  const [drawn, scene] = historiesIn(withRules({}), spending(), suite, (kata) => [kata.played(0), kata.scene('load')]);
+  expect(scene!.costs()).toEqual([
+    { node: 0, messages: 4, bytesSent: 16, bytesStored: 50 },
+    { node: 1, messages: 2, bytesSent: 8, bytesStored: 30 },
+    { node: 2, messages: 0, bytesSent: 0, bytesStored: 0 },
+  ]);
+  expect(scene!.costs(1_100, 2_000)[0]).toEqual({ node: 0, messages: 0, bytesSent: 0, bytesStored: 10 });
+  expect(() => drawn!.costs()).toThrow('Only a scene has costs');
+});
+
+test.each([
+  [{ cost: 'messages' }, 6, 'The nodes sent 6 messages, but the budget is 5.9.'],
+  [{ cost: 'messages', per: 'node' }, 4, 'Node 0 sent 4 messages, but the budget is 3.9.'],
+  [{ cost: 'bytesSent', per: 'request' }, 8, 'The nodes sent 8 bytes per request, but the budget is 7.9.'],
+  [{ cost: 'bytesSent', fromMs: 1_000 }, 16, 'The nodes sent 16 bytes from 1000 ms on, but the budget is 15.9.'],
+  [{ cost: 'bytesStored' }, 50, 'The nodes stored 50 bytes, but the budget is 49.9.'],
+  [{ cost: 'bytesStored', fromMs: 1_100 }, 40, 'The nodes stored 40 bytes from 1100 ms on, but the budget is 39.9.'],
+])('the budget %j holds at %i, and breaks just below', (fields, used, message) => {
+  const within = (max: number) => explored(toy(withRules({ a: rule(budget({ ...fields, max })) }), spending(), suite));
+  expect(within(used)).toMatchObject({ violations: [], budgets: [{ rule: 'a', used, max: used }] });
+  const [violation] = within(used - 0.1).violations;
+  expect(violation).toMatchObject({ invariant: 'a', message, budget: { scene: 'Load', used } });
+  expect(Math.max(...violation!.budget!.overTime.map((point) => point.used))).toBe(used);
+});
+
+const goals = withRules({
+  few: rule({ goal: 'Few messages', ...budget({ cost: 'messages', max: 6 }) }),
+  small: rule({ goal: 'Small disks', ...budget({ cost: 'bytesStored', max: 50 }) }),
+});
+const earned = (source: string, authors = suite) =>
+  explored(toy(goals, source, authors))
+    .stages!.filter(earnsShare)
+    .map(({ id }) => id);
+
+test.each([
+  ['a thrifty program earns every goal', '', ['goal-few', 'goal-small']],
+  ['a chatty one loses only that goal', 'env.send(env.id, 0);', ['goal-small']],
+  ['a hoarding one loses only that goal', `env.disk.save('x'.repeat(99));`, ['goal-few']],
+])('%s', (_, more, kept) => {
+  expect(earned(spending(more))).toEqual(['calm', 'loss', 'restarts', ...kept]);
+});
+
+test('a deep failure costs the last fault’s stage and every goal', () => {
+  const fine = ({ crashes }: History) => crashes.length > 0 && 'A node crashed.';
+  expect(earned(spending(), { ...suite, eventually: { fine } })).toEqual(['calm', 'loss']);
+});
+
+test('a flood in a scene breaks its budget, and costs no other stage', () => {
+  const flood = `if (value === 50) { const again = () => { for (let n = 0; n < 500; n++) env.send(env.id, 0); env.setTimer(10, again); }; again(); }`;
+  const quiet = { ...suite, request: () => ({ operation: 'get' }) };
+  const { violations, stages } = explored(toy(goals, spending(flood), quiet));
+  expect(violations).toMatchObject([{ invariant: 'few', message: expect.stringContaining('stopped the scene') }]);
+  expect(stages!.filter((stage) => !earnsShare(stage))).toMatchObject([{ id: 'goal-few' }]);
+});
+
+test.each([
+  ['messages', ({ messages }: History) => messages > 0 && 'Too many.'],
+  ['costs', ({ scene, costs }: History) => scene && costs().length > 0 && 'Too many.'],
+])('a rule that reads `%s` never says that time ran out', (_, fine) => {
+  const { violations } = explored(toy(withRules({}), spending(), { ...suite, eventually: { fine } }));
+  expect(violations[0]!.message).toBe('Too many.');
+});
+
+test('Run lists every budget', () => {
+  expect(toy(goals, spending('env.send(env.id, 0);'), suite).run()).toMatchObject({
+    summary: { outcome: 'short' },
+    budgets: [
+      { title: 'Few messages', used: 9, max: 6 },
+      { title: 'Small disks', used: 50, max: 50 },
+    ],
+  });
+});
+
+test.each([
+  [{ per: 'request', fromMs: 2_100 }, 'has none from 2100 ms on'],
+  [{ fromMs: 9_000 }, 'when the scene `load` is over'],
+])('a budget with %j could never break, and is refused', (fields, words) => {
+  const description = withRules({ a: rule(budget({ cost: 'messages', max: 1, ...fields })) });
+  expect(() => toy(description, spending(), suite).scene('load')).toThrow(refusal(words));
+});

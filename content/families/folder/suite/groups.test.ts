@@ -1,0 +1,71 @@
+/** The judge respects a kata's groups in every schedule, and while it shrinks. */
+import { expect, test } from 'vitest';
+import { range } from '#content/families/cluster/world/quiet-world.ts';
+import { faultNames } from '#contract/folder/stages.ts';
+import { byDepth } from '#contract/testing/depth.ts';
+import type { History, Scene, Suite } from '../kit.d.ts';
+import type { Played } from './play/findings.ts';
+import { described, echoing, explored, historiesIn, lenient, refusal, toy } from './testing/toy.ts';
+
+const groups = {
+  view: { size: 1, survivors: 'all', requests: false },
+  east: { size: 3 },
+  west: { size: 3, survivors: 'any', requests: false },
+};
+const grouped = (changes: object = {}) => described({ nodes: undefined, groups, faults: faultNames, ...changes });
+const telling = echoing.replace('this.env = env;', 'this.env = env; env.tell(env.groups);');
+
+test('crashes respect each group’s survivors, and only the chosen groups get requests', () => {
+  const suite = { ...lenient, finalRequest: { operation: 'get' } };
+  const all: Played[] = range(byDepth(300, 3_000)).map(toy(grouped(), echoing, suite).played);
+  const gone = (nodes: number[]) =>
+    new Set(all.map(({ execution }) => nodes.filter((node) => execution.outages.isGone(node)).length));
+  expect([gone([0]), gone([1, 2, 3]), gone([4, 5, 6])]).toEqual([new Set([0]), new Set([0, 1]), new Set([0, 1, 2])]);
+  const nodesWith = (kind: string) =>
+    new Set(all.flatMap(({ turns }) => turns.filter((turn) => turn.kind === kind).map(({ node }) => node)));
+  expect(nodesWith('crash')).toEqual(new Set([1, 2, 3, 4, 5, 6]));
+  expect(nodesWith('local')).toEqual(new Set([1, 2, 3]));
+});
+
+test('programs, clients and rules see the same groups, by ids that have gaps', () => {
+  const suite: Suite = { request: ({ groups }) => ({ operation: 'put', value: groups['view']![0] }) };
+  const all = historiesIn(grouped({ faults: [] }), telling, suite, (kata) => range(40).map(kata.played));
+  for (const { nodes, groups, outputs, requests } of all) {
+    expect(groups).toEqual({ view: nodes.slice(0, 1), east: nodes.slice(1, 4), west: nodes.slice(4) });
+    expect(outputs.map(({ value }) => value)).toEqual(nodes.map(() => groups));
+    expect(new Set(requests.map(({ value }) => value))).toEqual(new Set(groups['view']));
+  }
+  expect(all.some(({ nodes }) => Math.max(...nodes) > 6)).toBe(true);
+});
+
+test('a shrunk execution keeps every group, and its trace names them', () => {
+  const fine = ({ crashes, groups }: History) => crashes.some(({ node }) => node === groups['west']![2]) && 'Down.';
+  const { violations } = explored(toy(grouped(), echoing, { request: lenient.request, always: { fine } }), 300);
+  const { trace, schedule } = violations[0]!.counterexample;
+  expect(trace.groups).toEqual([
+    { name: 'view', nodes: [0] },
+    { name: 'east', nodes: [1, 2, 3] },
+    { name: 'west', nodes: [4, 5, 6] },
+  ]);
+  expect(schedule.filter(({ kind }) => kind !== 'slow')).toMatchObject([{ kind: 'cluster' }, { kind: 'crash' }]);
+  expect(trace.events.at(-1)).toMatchObject({ kind: 'crash', node: 6 });
+});
+
+test.each<[string, (scene: Scene) => void]>([
+  ['whose group never crashes', ({ crash, restart }) => [crash(0), restart(0)]],
+  ['of the group east down', ({ crash }) => [crash(1), crash(2)]],
+  ['whose group gets no requests', ({ ask }) => ask(4, { operation: 'get' })],
+])('a scene must respect the groups: %s', (words, one) => {
+  const kata = toy(grouped({ scenes: { one: { title: 'One' } } }), echoing, { ...lenient, scenes: { one } });
+  expect(() => kata.scene('one')).toThrow(refusal(words));
+});
+
+test.each([
+  [{ a: { size: 1e9 } }, 'expected number to be <=7'],
+  [{ a: { size: 7 }, b: { size: 7 }, c: { size: 3 } }, 'have 17 nodes. Keep at most 16'],
+  [Object.fromEntries(range(1_000).map((n) => [`g${n}`, { size: 1 }])), 'must have 1 to 8 entries'],
+  [{ a: { size: 3, requests: false } }, 'must include one that gets requests'],
+  [{ constructor: { size: 3 } }, 'is taken'],
+])('kata.json refuses groups that are too large or useless: %#', (many, words) => {
+  expect(() => grouped({ groups: many })).toThrow(words);
+});
