@@ -23,7 +23,7 @@ export function stopAt(layout: SpaceTimeLayout, index: number, violatedAt?: numb
   const next = ys[index + 1];
   // Events at the same height look simultaneous.
   const edge = next === undefined ? height : next > y ? Math.min(y + ahead, (y + next) / 2) : y + ahead / 2;
-  return { y, edge, at: markOf(events, index) ?? layout.hiddenAt.get(index), broken: index === violatedAt };
+  return { y, edge, at: markOf(events, index) ?? layout.hiddenAt[index], broken: index === violatedAt };
 }
 
 /** The points at which the visible `messages` cross the edge of the veil. */

@@ -37,7 +37,7 @@ test('one arrow stands for a broadcast to a fold, and a partition lies between i
 test('a step to a hidden event rings its fold', () => {
   const layout = laidOut(missedOnGrid);
   const fold = layout.lanes.find(({ strokes }) => strokes[0]!.look === 'fold')!;
-  expect(stopAt(layout, [...layout.hiddenAt.keys()][100]!)?.at?.x).toBe(fold.x);
+  expect(stopAt(layout, Number(Object.keys(layout.hiddenAt)[100]))?.at?.x).toBe(fold.x);
 });
 
 test('groups stay together across a partition, with their clocks below the names', () => {

@@ -38,7 +38,7 @@ export interface SpaceTimeLayout extends Marks {
   /** Each event's position along the time axis in pixels, including folded events. */
   ys: readonly number[];
   /** Where the events that a fold of lanes hides would be, by index. */
-  hiddenAt: ReadonlyMap<number, Point>;
+  hiddenAt: Readonly<Record<number, Point>>;
 }
 
 export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceTimeLayout {
@@ -77,7 +77,7 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
     legendWords: diagram.legend,
     labels,
     ys: scale.ys,
-    hiddenAt: new Map(
+    hiddenAt: Object.fromEntries(
       [...hidden].map((index) => [index, { x: xs[trace.events[index]!.node] ?? 0, y: scale.ys[index]! }]),
     ),
   };
