@@ -69,13 +69,15 @@ export function mixOf(description: Description, { stage, style, size, seed }: Se
   };
 }
 
-/** A margin that is too small shows only if one clock is as slow as it may be, and others as fast. */
+/** A margin that is too small shows only if a minority's clocks are as slow as they may be, and the rest as fast. */
 function wrongClocks(random: Random, size: number): Clock[] {
   const { offsetMsMax, driftMax } = clockLimits;
   const spreadMs = random.pick([0, 2_000, offsetMsMax, offsetMsMax]);
-  return range(size).map(() => ({
+  const drifts = random.chance(0.25) ? [-1, -0.5, 0, 0.5, 1] : undefined;
+  const slow = someFrom(random, Math.max(1, (size - 1) >> 1), only(size) - 1);
+  return range(size).map((node) => ({
     offsetMs: random.between(0, spreadMs),
-    rate: 1 + driftMax * random.pick([-1, -1, -1, 1, 1, 1, 1, 0, -0.5, 0.5]),
+    rate: 1 + driftMax * (drifts ? random.pick(drifts) : has(slow, node) ? -1 : 1),
   }));
 }
 
@@ -106,7 +108,7 @@ const chanceOf: Record<FaultName, number> = {
   duplicates: 0.6,
   loss: 0.6,
   partitions: 0.3,
-  clocks: 0.5,
+  clocks: 0.85,
   pauses: 0.4,
   crashes: 0.2,
   restarts: 0.5,
