@@ -25,7 +25,8 @@ const costLabels: Record<CostName, string> = {
 const scopeWords = { cluster: 'by all nodes', node: 'by the costliest node', request: 'per request' };
 
 /** "Messages sent per request". */
-export const measureWords = ({ cost, per }: BudgetUse): string => `${costLabels[cost]} ${scopeWords[per]}`;
+export const measureWords = ({ cost, per, group }: BudgetUse): string =>
+  `${costLabels[cost]} ${scopeWords[per]}${group ? ` in ${group}` : ''}`;
 
 /** Heads a column of the nodes' own costs, which are never divided by the requests. */
 export const nodeCostLabel = ({ cost, per }: BudgetUse): string =>

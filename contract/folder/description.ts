@@ -73,8 +73,10 @@ const group = z.strictObject({
   size,
   /** Default: the kata's. With `all`, its nodes never crash, not even to restart. */
   survivors: z.enum(['majority', 'any', 'all']).optional(),
-  /** Whether clients send requests to its nodes. */
-  requests: z.boolean().default(true),
+  /** The operations that clients ask of its nodes: all, none, or those listed. */
+  requests: z
+    .union([z.boolean(), z.array(z.string().max(30)).max(8)], 'must be true, false or a list of operations')
+    .default(true),
 });
 
 const scene = z.strictObject({
@@ -88,18 +90,23 @@ const scene = z.strictObject({
   workload: z.boolean().optional(),
 });
 
+const timeInScene = z
+  .int()
+  .min(0)
+  .max(sceneLimits.durationMs)
+  .multipleOf(costStepMs, `must be a multiple of ${costStepMs}`);
+
 const budget = z.strictObject({
   scene: id,
   cost: z.enum(costNames),
   per: z.enum(budgetScopes).default('cluster'),
   max: z.number().min(0).max(1e12).multipleOf(0.1, 'may have one decimal place at most'),
+  /** Only the costs of this group's nodes count. */
+  group: z.string().max(30).optional(),
   /** Earlier costs and requests do not count. */
-  fromMs: z
-    .int()
-    .min(0)
-    .max(sceneLimits.durationMs)
-    .multipleOf(costStepMs, `must be a multiple of ${costStepMs}`)
-    .default(0),
+  fromMs: timeInScene.default(0),
+  /** Nor do later ones. Default: the end of the time to settle. */
+  toMs: timeInScene.optional(),
 });
 
 const rule = z.strictObject({
@@ -171,22 +178,28 @@ export const descriptionSchema = fieldsSchema.transform((fields, context): Descr
   return { ...fields, nodes: fields.nodes ?? { min: total, max: total } };
 });
 
+export const getsOperation = ({ requests }: { requests: boolean | readonly string[] }, operation: string): boolean =>
+  typeof requests === 'boolean' ? requests : requests.includes(operation);
+
 const nodesInGroups = ({ groups = {} }: Fields): number =>
   Object.values(groups).reduce((sum, one) => sum + one.size, 0);
 
 /** Fields that are fine by themselves, but not together. */
 function* conflictsIn(fields: Fields): Generator<[path: string, message: string]> {
   const { nodes, groups, operations, outputs, faults, scenes = {}, rules } = fields;
-  const hasOperations = Object.keys(operations).length > 0;
-  if (!hasOperations && Object.keys(outputs).length === 0)
+  if (Object.keys(operations).length === 0 && Object.keys(outputs).length === 0)
     yield ['operations', 'is missing or empty. Add an operation or an output, so that the judge can see something'];
   if (!nodes && !groups) yield ['nodes', 'is missing. Add it, as an object in { }'];
   if (groups) {
     const total = nodesInGroups(fields);
     if (nodes) yield ['nodes', 'must be left out, because the groups give the cluster’s size'];
     if (total > nodesMax.inGroups) yield ['groups', `have ${total} nodes. Keep at most ${nodesMax.inGroups}`];
-    if (hasOperations && !Object.values(groups).some(({ requests }) => requests))
-      yield ['groups', 'must include one that gets requests'];
+    for (const operation of Object.keys(operations))
+      if (!Object.values(groups).some((one) => getsOperation(one, operation)))
+        yield ['groups', `must include one that gets requests to ${operation}`];
+    for (const [name, { requests }] of Object.entries(groups))
+      if (Array.isArray(requests) && !requests.every((operation) => Object.hasOwn(operations, operation)))
+        yield [`groups.${name}.requests`, 'may list only the names of `operations`'];
     if ('groups' in outputs) yield ['outputs.groups', 'is taken in a kata with groups: choose another name'];
     for (const [name, one] of Object.entries(scenes))
       if (one.nodes !== undefined) yield [`scenes.${name}.nodes`, 'must be left out, because the groups give the size'];
@@ -194,6 +207,10 @@ function* conflictsIn(fields: Fields): Generator<[path: string, message: string]
   for (const [name, { budget }] of Object.entries(rules)) {
     if (budget && !Object.hasOwn(scenes, budget.scene))
       yield [`rules.${name}.budget.scene`, 'must be the id of one of the `scenes`'];
+    if (budget?.group !== undefined && !Object.hasOwn(groups ?? {}, budget.group))
+      yield [`rules.${name}.budget.group`, 'must be the name of one of the `groups`'];
+    if (budget?.toMs !== undefined && budget.toMs <= budget.fromMs)
+      yield [`rules.${name}.budget.toMs`, 'must be later than `fromMs`'];
     if (budget?.cost === 'bytesStored' && !faults.includes('restarts'))
       yield [`rules.${name}.budget.cost`, 'measures the disk, which nodes have only if `faults` has "restarts"'];
   }

@@ -16,6 +16,8 @@ export const budgetUseSchema = z.object({
   cost: z.enum(costNames),
   per: z.enum(budgetScopes),
   max: z.number().nonnegative(),
+  /** Set if only this group's nodes count. */
+  group: z.string().optional(),
   /** The budget is broken if this exceeds `max`. It has at most one decimal place. */
   used: z.number().nonnegative(),
 });

@@ -65,7 +65,7 @@ function cpuNotes(solutions: readonly MeasuredSolution[], offersPythonOrGo: bool
     estimatedCores &&
     `Python and Go cost up to ${pythonOrGoFactor} times as much, so ${estimatedCores.toFixed(1)} cores. Add a solution in either to measure that.`;
   const advice =
-    'Ask your operator whether the site has those cores to spare. If not, lower `nodes.max` in kata.json, or allow only TypeScript and JavaScript in the assignment.';
+    'Ask your operator whether the site has those cores to spare. If not, give the kata fewer nodes, or allow only TypeScript and JavaScript in the assignment.';
   return [{ mark: 'note', text, details: [load, ...(estimate ? [estimate] : []), advice] }];
 }
 
@@ -75,6 +75,6 @@ function memoryNotes({ file, memory }: MeasuredSolution): ReportLine[] {
     ? `Memory is tight: ${file} needs extra room for the judge’s records, which take ${shareOfLimit(memory.records)}.`
     : `Memory is tight: ${file} peaks at ${shareOfLimit(memory)}.`;
   const advice =
-    'A learner’s right program may run out. Lower `nodes.max` in kata.json, or let the requests carry smaller values.';
+    'A learner’s right program may run out. Give the kata fewer nodes, or let the requests carry smaller values.';
   return [{ mark: 'note', text, details: [advice] }];
 }

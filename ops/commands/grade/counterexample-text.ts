@@ -17,7 +17,7 @@ import { type Paint, shown } from './paint.ts';
 import { replicaEventText, replicaKey, replicaMessageText, replicaStateText } from './replica-text.ts';
 import { storeEventText, storeMessageText, storeStateText } from './store-text.ts';
 
-/** A table of up to this many rows is printed whole. So is any table of a cluster, whose middle may hold an election. */
+/** A table of up to this many rows is printed whole. So is a cluster's, whose middle may hold an election, unless it is a scene's. */
 const wholeRowsMax = 80;
 /** Other tables show only this many rows around the violation, and the cited ones. */
 const rowsMax = 30;
@@ -53,8 +53,8 @@ export function tableOf(counterexample: Counterexample, paint: Paint): string[] 
   const clientsRow = trace.clients && rowsOf(trace);
   const lastOf = (index: number): number => folds.get(index)?.last ?? index;
   const firsts: number[] = [];
-  for (let index = 0; index < trace.events.length; index = lastOf(index) + 1) firsts.push(index);
-  const isWhole = firsts.length <= wholeRowsMax || trace.clients || isRaft(trace);
+  for (let index = 0; index < trace.events.length; index = lastOf(index) + 1) if (isListed(index)) firsts.push(index);
+  const isWhole = firsts.length <= wholeRowsMax || (trace.clients && !trace.scene) || isRaft(trace);
   const from = Math.max(0, Math.min(firsts.indexOf(violatedAt) - rowsMax + 5, firsts.length - rowsMax));
   const clockCell = (text: string): string[] => (trace.clocks ? [text] : []);
   const rows = firsts.flatMap((index, place) => {
@@ -63,7 +63,6 @@ export function tableOf(counterexample: Counterexample, paint: Paint): string[] 
     if (!isWhole && number === 0 && (place < from || place >= from + rowsMax)) return [];
     const fold = folds.get(index);
     if (fold) return [{ index, cells: ['', String(event.at), ...clockCell(''), '…', shown(fold.what), ''], sent: [] }];
-    if (!isListed(index)) return [];
     const node = `${laneOf(trace, event.node)} ${shown(groupName(trace, event.node))}`.trimEnd();
     const clock = trace.clocks ? [clockReading(trace, event.node, index).toFixed(1)] : [];
     const head = [String(number || ''), String(event.at), ...clock, node];
@@ -86,8 +85,13 @@ export function tableOf(counterexample: Counterexample, paint: Paint): string[] 
       )
       .join('  ')
       .trimEnd()}`;
-  const gap = (events: number): string[] =>
-    events > 0 && !unfolded ? [paint('dim', `  … ${counted(events, 'event')} not shown`)] : [];
+  /** For the events between two rows. A folded node's are not missed. */
+  const gap = (after: number, before: number): string[] => {
+    const omitted = (trace.omitted ?? []).filter((one) => trace.clients && after < one.before && one.before <= before);
+    if (omitted.length === 0 && !firsts.some((index) => after < index && index < before)) return [];
+    const events = omitted.reduce((sum, one) => sum + one.events, before - after - 1);
+    return [paint('dim', `  … ${counted(events, 'event')} not shown`)];
+  };
   const isFolded = ({ since, end }: Span): boolean =>
     [...folds.values()].some(
       ({ first, last }) => trace.events[first]!.at <= since && end !== undefined && end.at <= trace.events[last]!.at,
@@ -107,13 +111,13 @@ export function tableOf(counterexample: Counterexample, paint: Paint): string[] 
     ...(setting.length > 0 ? [''] : []),
     paint('dim', line(header)),
     ...rows.flatMap(({ index, cells, sent }, row) => [
-      ...gap(index - lastOf(rows[row - 1]?.index ?? -1) - 1),
+      ...gap(lastOf(rows[row - 1]?.index ?? -1), index),
       ...omittedBefore(index),
       ...[cells, ...sent.map((text) => ['', '', ...clockCell(''), '', `  ${text}`])]
         .map(line)
         .map((text) => (index === violatedAt ? paint('red', text) : text)),
     ]),
-    ...gap(trace.events.length - lastOf(rows.at(-1)?.index ?? -1) - 1),
+    ...gap(lastOf(rows.at(-1)?.index ?? -1), trace.events.length),
     ...(trace.clients ? [...unheardLines(trace), ...partitionLines(trace)] : replicaKey(trace)).map((text) =>
       paint('dim', `  ${text}`),
     ),

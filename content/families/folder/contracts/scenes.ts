@@ -21,15 +21,17 @@ export const sceneTerms = (description: Description, reports: string): string =>
     reports !== '' && `It may have ${grouped(sceneLimits.reports)} ${reports}.`,
   );
 
-export function budgetTerms({ scenes }: Description, { scene, cost, per, max, fromMs }: Budget): string {
+export function budgetTerms({ scenes }: Description, { scene, cost, per, max, group, fromMs, toMs }: Budget): string {
   const amount = counted(max, cost === 'messages' ? 'message' : 'byte');
   const spends = cost === 'bytesStored' ? 'have' : 'send';
+  const of = group === undefined ? '' : ` of “${group}”`;
   const limit = [
-    `${per === 'node' ? 'each node' : 'all nodes together'} may ${spends} at most ${amount}`,
+    `${per === 'node' ? `each node${of}` : `all nodes${of} together`} may ${spends} at most ${amount}`,
     cost === 'bytesStored' && 'on disk at any time',
     per === 'request' && 'per request',
   ];
-  const since = fromMs > 0 ? `, from ${duration(fromMs)} on` : '';
+  const until = toMs === undefined ? 'on' : `to ${duration(toMs)}`;
+  const since = fromMs > 0 || toMs !== undefined ? `, from ${duration(fromMs)} ${until}` : '';
   return `In the scene “${scenes![scene]!.title.replace(/\.$/, '')}”${since}, ${limit.filter(Boolean).join(' ')}.`;
 }
 

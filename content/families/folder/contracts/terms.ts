@@ -1,5 +1,5 @@
 /** The sentences that all of a kata's contracts and its fine print share. */
-import type { Description } from '#contract/folder/description.ts';
+import { type Description, getsOperation } from '#contract/folder/description.ts';
 import { calmDelayMsMax, clockLimits, openRequestsMax } from '#contract/folder/limits.ts';
 import type { FaultName } from '#contract/folder/stages.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
@@ -131,13 +131,18 @@ function groupSizes(description: Description): string {
   const groups = Object.entries(description.groups ?? {});
   if (groups.length === 0) return '';
   const members = groups.map(([name, { size }]) => `${groupNames([name])} has ${size}`);
-  const asked = groups.filter(([, { requests }]) => requests).map(([name]) => name);
+  const limits = groups.flatMap(([name, group]) => {
+    const all = Object.keys(description.operations);
+    const own = all.filter((operation) => getsOperation(group, operation));
+    if (own.length === all.length) return [];
+    return `The nodes of ${groupNames([name])} get ${own.length === 0 ? 'no requests' : `only requests to ${listed(own, 'and')}`}.`;
+  });
   return sentences(
     `They form groups: ${listed(members, 'and')}.`,
+    ...limits,
     hasOperations(description) &&
-      (asked.length === groups.length
-        ? 'Any node may get requests.'
-        : `Only the nodes of ${groupNames(asked)} get requests.`),
+      limits.length < groups.length &&
+      `Any ${limits.length > 0 ? 'other ' : ''}node may get any request.`,
   );
 }
 

@@ -52,6 +52,11 @@ test.each([
   [{ cost: 'messages', per: 'node' }, 4, 'Node 0 sent 4 messages, but the budget is 3.9.'],
   [{ cost: 'bytesSent', per: 'request' }, 8, 'The nodes sent 8 bytes per request, but the budget is 7.9.'],
   [{ cost: 'bytesSent', fromMs: 1_000 }, 16, 'The nodes sent 16 bytes from 1000 ms on, but the budget is 15.9.'],
+  [
+    { cost: 'messages', per: 'request', toMs: 1_000 },
+    2,
+    'The nodes sent 2 messages per request from 0 ms to 1000 ms, but the budget is 1.9.',
+  ],
   [{ cost: 'bytesStored' }, 50, 'The nodes stored 50 bytes, but the budget is 49.9.'],
   [{ cost: 'bytesStored', fromMs: 1_100 }, 40, 'The nodes stored 40 bytes from 1100 ms on, but the budget is 39.9.'],
 ])('the budget %j holds at %i, and breaks just below', (fields, used, message) => {
@@ -111,7 +116,7 @@ test('Run lists every budget', () => {
 });
 
 test.each([
-  [{ per: 'request', fromMs: 2_100 }, 'has none from 2100 ms on'],
+  [{ per: 'request', fromMs: 2_100 }, 'has none in the time that counts'],
   [{ fromMs: 9_000 }, 'when the scene `load` is over'],
 ])('a budget with %j could never break, and is refused', (fields, words) => {
   const description = withRules({ a: rule(budget({ cost: 'messages', max: 1, ...fields })) });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { faultNames } from '#contract/folder/stages.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import type { History, Scene, Suite } from '../kit.d.ts';
+import type { Addressed, Client, Conversation, History, Scene, Suite } from '../kit.d.ts';
 import type { Played } from './play/findings.ts';
 import { described, echoing, explored, historiesIn, lenient, refusal, toy } from './testing/toy.ts';
 
@@ -25,6 +25,42 @@ test('crashes respect each group’s survivors, and only the chosen groups get r
     new Set(all.flatMap(({ turns }) => turns.filter((turn) => turn.kind === kind).map(({ node }) => node)));
   expect(nodesWith('crash')).toEqual(new Set([1, 2, 3, 4, 5, 6]));
   expect(nodesWith('local')).toEqual(new Set([1, 2, 3]));
+});
+
+const byOperation = grouped({
+  groups: { writer: { size: 1, requests: ['put'] }, readers: { size: 3, requests: ['get'] } },
+});
+
+test('each group gets only its operations, from clients that react and in the final requests too', () => {
+  function* request(client: Client): Conversation {
+    yield lenient.request!(client) as Addressed;
+    yield { operation: 'put', value: 0 };
+    yield { operation: 'get' };
+  }
+  const suite = { request, finalRequest: { operation: 'get' } };
+  const all = historiesIn(byOperation, echoing, suite, (kata) => range(100).map(kata.played));
+  const places = all.flatMap(({ nodes, requests }) =>
+    requests.map(({ operation, node }) => `${operation} ${nodes.indexOf(node)}`),
+  );
+  expect(new Set(places)).toEqual(new Set(['put 0', 'get 1', 'get 2', 'get 3']));
+});
+
+test('a request that was made for its node never moves to another group', () => {
+  const suite: Suite = { ...lenient, request: ({ node }) => ({ operation: 'put', value: node }) };
+  expect(() => toy(byOperation, echoing, suite).played(0)).toThrow(refusal('`groups.readers.requests`'));
+});
+
+test('a budget may count only one group', () => {
+  const budget = { scene: 'one', cost: 'messages', max: 1, group: 'readers' };
+  const rules = { ...byOperation.rules, few: { title: 'Few', explanation: 'Few.', budget } };
+  const description = grouped({ groups: byOperation.groups, faults: [], scenes: { one: { title: 'One' } }, rules });
+  const scenes = { one: ({ ask }: Scene) => ask(0, { operation: 'put', value: 1 }) };
+  expect(explored(toy(description, echoing, { ...lenient, scenes })).violations).toMatchObject([
+    {
+      message: 'The nodes of readers sent 6 messages, but the budget is 1.',
+      budget: { group: 'readers', nodes: [1, 2, 3].map((id) => ({ id, used: 2 })) },
+    },
+  ]);
 });
 
 test('programs, clients and rules see the same groups, by ids that have gaps', () => {
@@ -54,7 +90,7 @@ test('a shrunk execution keeps every group, and its trace names them', () => {
 test.each<[string, (scene: Scene) => void]>([
   ['whose group never crashes', ({ crash, restart }) => [crash(0), restart(0)]],
   ['of the group east down', ({ crash }) => [crash(1), crash(2)]],
-  ['whose group gets no requests', ({ ask }) => ask(4, { operation: 'get' })],
+  ['`groups.west.requests` in kata.json does not list that', ({ ask }) => ask(4, { operation: 'get' })],
 ])('a scene must respect the groups: %s', (words, one) => {
   const kata = toy(grouped({ scenes: { one: { title: 'One' } } }), echoing, { ...lenient, scenes: { one } });
   expect(() => kata.scene('one')).toThrow(refusal(words));
@@ -64,7 +100,8 @@ test.each([
   [{ a: { size: 1e9 } }, 'expected number to be <=7'],
   [{ a: { size: 7 }, b: { size: 7 }, c: { size: 3 } }, 'have 17 nodes. Keep at most 16'],
   [Object.fromEntries(range(1_000).map((n) => [`g${n}`, { size: 1 }])), 'must have 1 to 8 entries'],
-  [{ a: { size: 3, requests: false } }, 'must include one that gets requests'],
+  [{ a: { size: 3, requests: false } }, 'must include one that gets requests to get'],
+  [{ a: { size: 3, requests: ['get', 'put', 'pop'] } }, 'may list only the names of `operations`'],
   [{ constructor: { size: 3 } }, 'is taken'],
 ])('kata.json refuses groups that are too large or useless: %#', (many, words) => {
   expect(() => grouped({ groups: many })).toThrow(words);

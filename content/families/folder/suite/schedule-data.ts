@@ -143,8 +143,8 @@ function readSource(kata: Kata, entry: Entry): PlanSource {
 }
 
 function checkRequest({ description }: Kata, { ids, source }: Cluster, request: RequestDecision): void {
-  if (!askedNodes(description, ids.length).includes(request.node))
-    cannotReplay('a request goes to a group that gets none');
+  if (!askedNodes(description, ids.length, request.operation.name).includes(request.node))
+    cannotReplay('a request goes to a group that does not get it');
   const planned = !source ? 0 : source.scene === undefined ? source.targets.length : requestsMax;
   if (request.reacts && request.name >= planned) cannotReplay('a request belongs to no client');
 }

@@ -5,7 +5,7 @@ import { type AskSuite, type Breach, KataError, type Question, type Witnessed } 
 import type { Following, PlanSource, SuiteReply } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
 import type { Json } from '../../kit.d.ts';
-import { askedNodes, idsByGroup } from '../groups.ts';
+import { askedNodes, groupsIn, idsByGroup } from '../groups.ts';
 import { type Asked, misfitOf, type Signatures } from './signatures.ts';
 
 export interface Outline {
@@ -105,6 +105,15 @@ export class Author {
     });
   }
 
+  /** Refuses a request that the suite meant for a node whose group does not get it. `node` is an index. */
+  checkAddress({ operation: { name } }: Asked, ids: readonly number[], node: number, whose: string): void {
+    if (!this.#description.groups || askedNodes(this.#description, ids.length, name).includes(node)) return;
+    const group = groupsIn(this.#description, ids.length).find(({ nodes }) => nodes.includes(node))!.name;
+    refuse(
+      `${whose} \`${name}\` on node ${ids[node]}, but \`groups.${group}.requests\` in kata.json does not list that.`,
+    );
+  }
+
   #planning(source: PlanSource): Question & { kind: 'plan' } {
     return { kind: 'plan', ...source, groups: idsByGroup(this.#description, source.nodes) };
   }
@@ -147,9 +156,10 @@ export class Author {
     if (fieldsOf(request)['node'] === undefined) return this.#readRequest(request, whose);
     const { node: id, ...rest } = fieldsOf(request);
     const node = ids.indexOf(id as number);
-    if (!askedNodes(this.#description, ids.length).includes(node))
-      refuse(`${whose} a request whose \`node\` is ${described(id)}, but no node with that id gets requests.`);
-    return { ...this.#readRequest(rest, whose), node };
+    if (node < 0) refuse(`${whose} a request whose \`node\` is ${described(id)}, but there is no node with that id.`);
+    const asked = this.#readRequest(rest, whose);
+    this.checkAddress(asked, ids, node, whose);
+    return { ...asked, node };
   }
 
   #readRequest(request: unknown, whose: string): Asked {

@@ -110,8 +110,7 @@ class SceneReader {
     const { requests } = this.#scene;
     const name = requests.length;
     const { node = target, ...asked } = this.#plan.requests[name] ?? refuse('The suite’s answer is malformed.');
-    if (!this.#groupWith(node).takesRequests)
-      this.#refuse(`asks node ${this.#ids[node]}, whose group gets no requests`);
+    this.#kata.author.checkAddress(asked, this.#ids, node, `The scene \`${this.#id}\` asks for`);
     const id = ((name * idStep) % sceneLimits.requests) + 1;
     const reacts = this.#plan.reacting.includes(name) && { reacts: true as const };
     requests.push({

@@ -23,12 +23,18 @@ export const budgetReports = (scene: Scene, log: CostLog): BudgetReport[] =>
       : [],
   );
 
+export const requestsWithin = ({ fromMs, toMs = Infinity }: Budget, times: readonly number[]): number =>
+  times.filter((at) => fromMs <= at && at < toMs).length;
+
 function measured({ kata, cluster }: Scene, log: CostLog, budget: Budget): Omit<BudgetReport, 'rule' | 'title'> {
-  const { cost, per, max, fromMs } = budget;
-  const byNode = log[cost].map((steps) => steps.slice(stepNear(fromMs)));
+  const { cost, per, max, group, fromMs, toMs = Infinity } = budget;
+  const members = groupsIn(kata.description, cluster.ids.length)
+    .filter(({ name }) => group === undefined || name === group)
+    .flatMap(({ name, nodes }) => nodes.map((node) => ({ node, name })));
+  const byNode = members.map(({ node }) => log[cost][node]!.slice(stepNear(fromMs), stepNear(toMs)));
   const { length } = byNode[0]!;
   const total = range(length).map((step) => byNode.reduce((sum, steps) => sum + steps[step]!, 0));
-  const requests = per === 'request' ? cluster.scene!.requestTimes.filter((at) => at >= fromMs).length : 1;
+  const requests = per === 'request' ? requestsWithin(budget, cluster.scene!.requestTimes) : 1;
   /** It rounds up, so that a cost beyond the limit never looks as if it were within it. */
   const usedIn = (from: number, to: number): number => {
     const most = Math.max(
@@ -42,30 +48,38 @@ function measured({ kata, cluster }: Scene, log: CostLog, budget: Budget): Omit<
     const used = cost === 'bytesStored' ? usedIn(Math.max(0, (point - 1) * stride), Math.max(1, to)) : usedIn(0, to);
     return { at: fromMs + to * costStepMs, used };
   });
-  const nodes = groupsIn(kata.description, cluster.ids.length).flatMap(({ name, nodes }) =>
-    nodes.map((node) => ({
-      id: cluster.ids[node]!,
-      ...(name && { group: name }),
-      used: overSteps(cost, byNode[node]!),
-    })),
-  );
+  const nodes = members.map(({ node, name }, nth) => ({
+    id: cluster.ids[node]!,
+    ...(name && { group: name }),
+    used: overSteps(cost, byNode[nth]!),
+  }));
   const scene = kata.description.scenes![budget.scene]!.title;
-  return { cost, per, max, used: usedIn(0, length), scene, nodes, overTime };
+  return { cost, per, max, ...(group && { group }), used: usedIn(0, length), scene, nodes, overTime };
 }
 
 /** In the order of the rules, and without a report's details. Undefined if there are none. */
 export function budgetUses({ rules }: Description, reports: readonly BudgetUse[]): BudgetUse[] | undefined {
   const uses = Object.keys(rules)
     .flatMap((id) => reports.find(({ rule }) => rule === id) ?? [])
-    .map(({ rule, title, cost, per, max, used }) => ({ rule, title, cost, per, max, used }));
+    .map(({ rule, title, cost, per, max, group, used }) => ({
+      rule,
+      title,
+      cost,
+      per,
+      max,
+      ...(group && { group }),
+      used,
+    }));
   return uses.length > 0 ? uses : undefined;
 }
 
 /** "Node 3 stored 4,210 bytes, but the budget is 1,000." */
-export function overrunInWords({ cost, per, max, used, nodes, overTime }: BudgetReport): string {
-  const who = per === 'node' ? `Node ${nodes.find((node) => node.used === used)!.id}` : 'The nodes';
+export function overrunInWords({ cost, per, max, group, used, nodes }: BudgetReport, { fromMs, toMs }: Budget): string {
+  const who =
+    per === 'node' ? `Node ${nodes.find((node) => node.used === used)!.id}` : `The nodes${group ? ` of ${group}` : ''}`;
   const amount = counted(used, cost === 'messages' ? 'message' : 'byte');
-  const since = overTime[0]!.at > 0 ? ` from ${inMilliseconds(overTime[0]!.at)} on` : '';
+  const until = toMs === undefined ? 'on' : `to ${inMilliseconds(toMs)}`;
+  const since = fromMs > 0 || toMs !== undefined ? ` from ${inMilliseconds(fromMs)} ${until}` : '';
   const did = `${cost === 'bytesStored' ? 'stored' : 'sent'} ${amount}${per === 'request' ? ' per request' : ''}${since}`;
   return `${who} ${did}, but the budget is ${grouped(max)}.`;
 }

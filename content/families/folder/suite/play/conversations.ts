@@ -4,6 +4,7 @@
  */
 import { sceneLimits } from '#contract/folder/limits.ts';
 import type { Following } from '#contract/judge/suite-link.ts';
+import { nodeThatGets } from '../groups.ts';
 import type { Entry } from './clients.ts';
 import type { Execution } from './execution.ts';
 import { type RequestDecision, usualDelayMs } from './script.ts';
@@ -45,7 +46,8 @@ export class Conversations {
     const next = kata.author.follow(source!, { client: first.name, node: ids[first.node]!, nodes: ids, replies });
     if (!next) return;
     const offset = replies.length * stride;
-    const request = { ...first, node: last.node, ...next, name: first.name + offset, id: first.id + offset };
+    const node = nodeThatGets(kata.description, ids.length, next.operation.name, last.node);
+    const request = { ...first, node, ...next, name: first.name + offset, id: first.id + offset };
     this.#byFollowUp.set(request, { first, replies });
     // The client keeps its place among the open requests, and nothing takes the cluster for idle.
     clients.open++;

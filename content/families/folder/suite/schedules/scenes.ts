@@ -4,6 +4,7 @@ import type { Description } from '#contract/folder/description.ts';
 import { type Outline, refuse } from '../author/author.ts';
 import { readScene, type WrittenScene } from '../author/scene.ts';
 import type { Adversary, Controls } from '../play/adversary.ts';
+import { requestsWithin } from '../play/budgets.ts';
 import type { Kata, Letter } from '../play/context.ts';
 import { type Cluster, type Fate, usualDelayMs } from '../play/script.ts';
 import { usualSizeOf } from './seeded.ts';
@@ -43,8 +44,8 @@ function stage(kata: Kata, id: string): StagedScene {
   const requestTimes = written.requests.map(({ at }) => at);
   for (const [rule, { budget }] of Object.entries(description.rules)) {
     if (budget?.scene !== id) continue;
-    if (budget.per === 'request' && !requestTimes.some((at) => at >= budget.fromMs))
-      refuse(`The budget \`${rule}\` is per request, but the scene \`${id}\` has none from ${budget.fromMs} ms on.`);
+    if (budget.per === 'request' && requestsWithin(budget, requestTimes) === 0)
+      refuse(`The budget \`${rule}\` is per request, but the scene \`${id}\` has none in the time that counts.`);
     if (budget.fromMs >= written.endAt + description.settleMs)
       refuse(`The budget \`${rule}\` counts from ${budget.fromMs} ms on, when the scene \`${id}\` is over.`);
   }

@@ -1,5 +1,7 @@
 /** The requests of a seeded schedule. The suite makes them up in advance, and an adversary chooses when they come. */
+import type { Description } from '#contract/folder/description.ts';
 import type { Asked } from '../author/signatures.ts';
+import { askedNodes, nodeThatGets } from '../groups.ts';
 import type { Kata } from '../play/context.ts';
 import type { Cluster, RequestDecision } from '../play/script.ts';
 import type { Mix } from './mix.ts';
@@ -18,11 +20,16 @@ export class Workload {
   readonly left: RequestDecision[];
   /** The names of those whose node the suite has looked at. */
   readonly #pinned: readonly unknown[];
-  readonly #asked: readonly number[];
+  readonly #description: Description;
   #lastKey: unknown;
 
   /** `target` is the node of every request. Without it, each gets its own. */
-  constructor({ random, cluster, style, asked }: Mix, { author, signatures }: Kata, count: number, target?: number) {
+  constructor(
+    { random, cluster, style, asked }: Mix,
+    { description, author, signatures }: Kata,
+    count: number,
+    target?: number,
+  ) {
     const { ids } = cluster;
     const isTour = style === 'tour';
     const nodes = Array.from(
@@ -36,18 +43,22 @@ export class Workload {
     const step = random.between(100, 900);
     this.left = requests.map(({ operation, given, node }, name) => {
       const id = isTour ? name + 1 : ((first + name * step) % 997) + 1;
-      const request: RequestDecision = { kind: 'request', node: node ?? nodes[name]!, name, id, operation, given };
+      if (node === undefined && pinned.includes(name))
+        author.checkAddress({ operation, given }, ids, nodes[name]!, 'The suite’s `request` returned');
+      const at = node ?? nodeThatGets(description, ids.length, operation.name, nodes[name]!);
+      const request: RequestDecision = { kind: 'request', node: at, name, id, operation, given };
       return reacting.includes(name) ? { ...request, reacts: true } : request;
     });
     this.#pinned = pinned.concat(requests.flatMap(({ node }, name) => (node === undefined ? [] : name)));
-    this.#asked = asked;
+    this.#description = description;
     this.cluster = { ...cluster, namesNodes, source: reacting.length > 0 ? source : undefined };
   }
 
-  /** Takes the request at this place of those left. It goes to `node`, unless the suite has chosen one, or that gets none. */
+  /** Takes the request at this place of those left. It goes to `node`, unless the suite has chosen one, or its group does not get it. */
   take(node: number | undefined, place = 0): RequestDecision {
     const request = this.left.splice(place, 1)[0]!;
-    if (node !== undefined && this.#asked.includes(node) && !this.#pinned.includes(request.name)) request.node = node;
+    const asked = askedNodes(this.#description, this.cluster.ids.length, request.operation.name);
+    if (node !== undefined && asked.includes(node) && !this.#pinned.includes(request.name)) request.node = node;
     this.#lastKey = request.given[0];
     return request;
   }
