@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readFolder } from '#content/folder-files/read-folder.ts';
+import { afterRepairs, fiveBugs } from '#content/folder-files/testing/five-bugs.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { judge, judgeWith } from '#grader/sandbox/testing/shared-judge.ts';
@@ -43,6 +44,15 @@ test('two workers use a new version at once, and an attempt keeps its contract',
   await addOwnVersion(database(), kata, zebraFolder({ nodes: { min: 2, max: 3 } }));
   expect(await onBoth()).toMatchObject(twice({ kind: 'failed', version: 2 }));
   expect(await onBoth((await learner()).attempt)).toMatchObject(twice({ kind: 'passed', version: 3 }));
+});
+
+test('a starter with five bugs earns no points untouched, and some after a repair', async () => {
+  const { attempt, points } = await (await ownCourse(fiveBugs)).learner();
+  await database().assignment.updateMany({ where: { kata: attempt.kata }, data: { partial: true } });
+  await judged(await sent(attempt, afterRepairs(0)), judge);
+  expect(await points()).toBe(0);
+  await judged(await sent(attempt, afterRepairs(3)), judge);
+  expect(await points()).toBe(5);
 });
 
 test('a version that adds steps reaches a running attempt, and moves no points', async () => {
