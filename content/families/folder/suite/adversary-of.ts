@@ -1,6 +1,7 @@
 import type { Adversary } from './play/adversary.ts';
 import type { Kata } from './play/context.ts';
 import type { Script } from './play/script.ts';
+import { Failovers } from './schedules/failovers.ts';
 import { Follower } from './schedules/follower.ts';
 import { LeaderChanges } from './schedules/leaders/leader-changes.ts';
 import { LongCut } from './schedules/long-cuts.ts';
@@ -22,6 +23,7 @@ export function adversaryOf(kata: Kata, schedule: Seeded | Script | SceneSchedul
   const { style, faults } = mix;
   const mayLose = faults.has('loss') || faults.has('partitions');
   if (style === 'isolation' || (style === 'partition' && mayLose)) return new LongCut(kata, mix);
+  if (style === 'failovers' && mayLose && mix.cluster.ids.length > 1) return new Failovers(kata, mix);
   if (style === 'leaders' && (mayLose || faults.has('reordering'))) return new LeaderChanges(kata, mix);
   const isAllAnswered = kata.signatures.operations.values().every(({ reply }) => reply);
   if (style === 'sequence' && !(faults.has('restarts') && isAllAnswered))

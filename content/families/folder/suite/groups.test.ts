@@ -4,6 +4,7 @@ import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { faultNames } from '#contract/folder/stages.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import type { Addressed, Client, Conversation, History, Scene, Suite } from '../kit.d.ts';
+import { answered } from './kit/checks.ts';
 import type { Played } from './play/findings.ts';
 import { described, echoing, explored, historiesIn, lenient, refusal, toy } from './testing/toy.ts';
 
@@ -25,6 +26,39 @@ test('crashes respect each group’s survivors, and only the chosen groups get r
     new Set(all.flatMap(({ turns }) => turns.filter((turn) => turn.kind === kind).map(({ node }) => node)));
   expect(nodesWith('crash')).toEqual(new Set([1, 2, 3, 4, 5, 6]));
   expect(nodesWith('local')).toEqual(new Set([1, 2, 3]));
+});
+
+test.each([['partitions'], ['loss', 'reordering'], ['partitions', 'pauses', 'restarts']])(
+  'failovers bring only the kata’s faults, and leave a right program its time: %j',
+  (...faults) => {
+    const kata = toy(grouped({ faults }), echoing, { ...lenient, eventually: { fine: answered } });
+    const all = range(byDepth(100, 3_000)).map(kata.played);
+    expect(all.flatMap(({ findings }) => [...findings.values()])).toEqual([]);
+    expect(new Set(all.flatMap(({ execution }) => [...execution.faults.kinds]))).toEqual(new Set(faults));
+  },
+);
+
+test('the search often keeps a node serving after a watcher has missed five of its heartbeats', () => {
+  const watching = `export class Node {
+    silent = {};
+    constructor(env) { this.env = env; this.tick(); }
+    tick() {
+      const { env } = this;
+      for (const to of env.peers) env.send(to, 0);
+      if (env.id === env.groups.view[0])
+        for (const id of env.groups.east) if ((this.silent[id] = (this.silent[id] ?? 0) + 1) === 6) env.tell(id);
+      env.setTimer(100, () => this.tick());
+    }
+    receive(from) { this.silent[from] = 0; }
+    get(request) { this.env.reply(request, 0); }
+    put(request) { this.env.reply(request, null); }
+  }`;
+  const description = grouped({ groups: { view: groups.view, east: groups.east }, faults: ['partitions'] });
+  const all = historiesIn(description, watching, lenient, (kata) => range(100).map(kata.played));
+  const stale = all.filter(({ outputs, replies }) =>
+    outputs.some(({ value, at }) => replies.some((reply) => reply.node === value && reply.at > at)),
+  );
+  expect(stale.length).toBeGreaterThan(15);
 });
 
 const byOperation = grouped({

@@ -99,6 +99,12 @@ test('nodes start at different times, and have ids with gaps', () => {
 test.each([
   ['replies', described({ faults: faultNames }), echoing, lenient],
   [
+    'groups',
+    described({ faults: faultNames, nodes: undefined, groups: { a: { size: 1 }, b: { size: 3 } } }),
+    echoing,
+    lenient,
+  ],
+  [
     'no replies',
     described({ faults: faultNames, survivors: 'any', operations: { note: {} } }),
     `export class Node {

@@ -97,6 +97,7 @@ const someIds = (random: Random, free: number[], count: number): number[] =>
 /** The faults that a style needs, if its stage has them. */
 const needed: Partial<Record<Style, readonly FaultName[]>> = {
   leaders: ['reordering', 'duplicates', 'loss', 'partitions'],
+  failovers: ['loss', 'partitions'],
   cascade: ['loss', 'crashes'],
   partition: ['loss', 'partitions'],
   long: ['duplicates'],

@@ -5,7 +5,7 @@ import { type FolderStage, stagesFor } from '#contract/folder/stages.ts';
 import type { Random } from '#grader/sim/random.ts';
 
 /**
- * `leaders`, `isolation` and `partition` have adversaries of their own. The others meet random faults:
+ * `leaders`, `failovers`, `isolation` and `partition` have adversaries of their own. The others meet random faults:
  *
  * - `tour`: a few requests, one after the other, which Run shows.
  * - `short`: a few clients, each with a request as soon as it has a result.
@@ -34,10 +34,10 @@ export interface Seeded {
  * groups, and without requests, less depends on leaders.
  */
 const styleWeights = {
-  withReplies: { leaders: 80, partition: 3.5, short: 12, burst: 1.5, long: 1.5, sequence: 2, cascade: 0 },
-  without: { leaders: 25, partition: 5, short: 35, burst: 8, long: 5, sequence: 0, cascade: 22 },
-  inGroups: { leaders: 35, partition: 14, short: 45, burst: 2.5, long: 2, sequence: 1.5, cascade: 0 },
-  noRequests: { leaders: 20, partition: 10, short: 70, burst: 0, long: 0, sequence: 0, cascade: 0 },
+  withReplies: { leaders: 80, partition: 3.5, short: 12, burst: 1.5, long: 1.5, sequence: 2, cascade: 0, failovers: 0 },
+  without: { leaders: 25, partition: 5, short: 35, burst: 8, long: 5, sequence: 0, cascade: 22, failovers: 0 },
+  inGroups: { leaders: 25, partition: 6, short: 25, burst: 2, long: 1, sequence: 1, cascade: 0, failovers: 40 },
+  noRequests: { leaders: 20, partition: 10, short: 70, burst: 0, long: 0, sequence: 0, cascade: 0, failovers: 0 },
 };
 const drawnStyles = Object.keys(styleWeights.without) as (keyof typeof styleWeights.without)[];
 export const styles: readonly Style[] = ['tour', 'isolation', ...drawnStyles];
@@ -54,6 +54,7 @@ const favouriteStages: Partial<Record<Style, readonly [id: string, chance: numbe
   burst: ['crashes', 0.25],
   leaders: ['last', 0.75],
   partition: ['loss', 1],
+  failovers: ['last', 0.5],
   cascade: ['last', 0.8],
   sequence: ['last', 0.8],
 };
