@@ -86,7 +86,8 @@ export interface Witnessed {
   faults: readonly string[];
   faultsEndedAt: number;
   messages: number;
-  /** These three are absent unless the execution has any. */
+  /** These four are absent unless the execution has any. A client that reacts is the `order` of each of its requests. */
+  clients?: readonly (readonly number[])[] | undefined;
   groups?: GroupIds | undefined;
   cuts?: readonly { from: number; to: number; since: number; until: number }[] | undefined;
   scene?: { id: string; costs: CostLog } | undefined;

@@ -76,6 +76,8 @@ export interface History {
   crashes: Crash[];
   /** The requests that `finalRequest` made. Empty in an `always` rule. */
   finalRequests: Request[];
+  /** The requests of each client that reacts. */
+  clients: Request[][];
   /** The kinds of fault that took place, as kata.json names them. */
   faults: string[];
   /** The links that were cut. A single lost message is no cut. */
@@ -156,8 +158,8 @@ export interface Suite {
   request?(client: Client): Addressed | Conversation;
   /** One for each scene in kata.json. */
   scenes?: { [Id in SceneId]: (scene: Scene) => void };
-  /** Each survivor that takes requests gets this one once the time to settle has run out. It must take a reply. */
-  finalRequest?: Operation;
+  /** Each survivor gets this one, or all of these, once the time to settle has run out. Each must take a reply. */
+  finalRequest?: Operation | Operation[];
   /** Rules that hold at every moment. Their history may end anywhere, with requests still open. */
   always?: { [Id in RuleId]?: Rule };
   /** Rules that hold `settleMs` after the last fault and request. Their history ends then, or with the final replies. */

@@ -17,6 +17,7 @@ import {
   enoughHits,
   type Finding,
   kills,
+  programsOf,
   type Report,
   type Role,
   weakSpotIn,
@@ -93,7 +94,7 @@ function mutantLine(name: string, file: string, finding: Finding): ReportLine {
   };
   return {
     mark: weakSpot ? 'note' : 'good',
-    text: `${name} ${deaths(program, killed.length, verdicts.length)}.${hits}`,
+    text: `${name} ${deaths(program, killed.length, verdicts.length)}.${verdicts.every(failsInScene) ? ' A scene catches it.' : hits}`,
     details: [
       ...others.slice(-1).map(otherDeath),
       ...(killed.length === 0 ? [killedByAdvice] : []),
@@ -116,6 +117,9 @@ function deaths({ killedBy }: Finding['program'], count: number, seeds: number):
   if (count > 0) return `${verb} with only ${count} of ${seeds} seeds`;
   return `${verb} with ${seeds === 1 ? 'no seed' : `none of ${seeds} seeds`}`;
 }
+
+const failsInScene = (verdict: Verdict): boolean =>
+  verdict.kind === 'failed' && verdict.violations.some(({ counterexample }) => counterexample.trace.scene);
 
 const otherDeath = (verdict: Verdict): string =>
   `With seed ${verdict.seed}, it ${verdict.kind === 'crashed' ? 'crashes' : `breaks ${brokenRules(verdict).join(' and ')}`} instead. ${whatHappened(verdict)}`;
@@ -189,6 +193,7 @@ export const noteLine = (text: string): ReportLine => ({ mark: 'note', text, det
 
 /** What follows the findings. */
 export const closingNotes = ({ kata, findings, unbrokenRules }: Report): ReportLine[] => [
+  ...unjudgedNotes(programsOf(kata).length - findings.length),
   ...searchNotes(findings),
   ...unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`)),
   ...loneSolutionNotes(kata.description, findings),
@@ -196,6 +201,9 @@ export const closingNotes = ({ kata, findings, unbrokenRules }: Report): ReportL
   ...slownessNotes(findings),
   ...lateFailureNotes(findings),
 ];
+
+const unjudgedNotes = (count: number): ReportLine[] =>
+  count > 0 ? [noteLine(`The check ended there, and left out ${counted(count, 'more program')}.`)] : [];
 
 function searchNotes(findings: readonly Finding[]): ReportLine[] {
   if (catchesNoMutant(findings)) {
@@ -207,7 +215,7 @@ function searchNotes(findings: readonly Finding[]): ReportLine[] {
   const text = `The search may miss the ${count === 1 ? 'bug' : 'bugs'} of ${counted(count, 'mutant')}, so a learner with such a bug may pass.`;
   const advice = [
     'Keep such a mutant, as a record of what the search can miss. To see whether its edit does any harm, run `grade` on it with `--schedules 100000`.',
-    'The search sees more if nodes report their decisions through an output, such as `commit`, and a rule checks those.',
+    'If you know how the bug shows, write that as a scene. The search also sees more if nodes report their decisions through an output, such as `commit`, and a rule checks those.',
   ];
   return [{ ...noteLine(text), details: advice }];
 }

@@ -64,8 +64,9 @@ function cpuNotes(solutions: readonly MeasuredSolution[], offersPythonOrGo: bool
   const estimate =
     estimatedCores &&
     `Python and Go cost up to ${pythonOrGoFactor} times as much, so ${estimatedCores.toFixed(1)} cores. Add a solution in either to measure that.`;
-  const advice =
-    'Ask your operator whether the site has those cores to spare. If not, give the kata fewer nodes, or allow only TypeScript and JavaScript in the assignment.';
+  const isDearAnyway = !dearest.isPythonOrGo && cores >= warningCores;
+  const remedy = isDearAnyway ? 'shorter scenes' : 'allow only TypeScript and JavaScript in the assignment';
+  const advice = `Ask your operator whether the site has those cores to spare. If not, give the kata fewer nodes, or ${remedy}.`;
   return [{ mark: 'note', text, details: [load, ...(estimate ? [estimate] : []), advice] }];
 }
 

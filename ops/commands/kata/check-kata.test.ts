@@ -14,7 +14,10 @@ const counter = parseFolder(readFolder(template));
 const kata = { ...counter, mutants: counter.mutants.slice(0, 1) };
 
 const passed = { kind: 'passed', bonusViolations: [] };
-const failed = (invariant: string) => ({ kind: 'failed', violations: [{ invariant, message: 'It broke.' }] });
+const failed = (invariant: string) => ({
+  kind: 'failed',
+  violations: [{ invariant, message: 'It broke.', counterexample: { trace: {} } }],
+});
 const stage = { id: 'calm', title: 'No faults', outcome: 'held' };
 
 /** The check's text, if the solutions pass, and the mutant gets these verdicts, one per seed. Each count takes the next of `counts`. */

@@ -4,7 +4,7 @@ import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { faultNames } from '#contract/folder/stages.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import type { Outcome } from '#grader/kit/scenario/scenario.ts';
-import type { Conversation, History, Scene, Suite } from '../kit.d.ts';
+import type { Conversation, History, Rule, Scene, Suite } from '../kit.d.ts';
 import { answered } from './kit/checks.ts';
 import type { Played } from './play/findings.ts';
 import { described, echoing, explored, historiesIn, lenient, toy } from './testing/toy.ts';
@@ -71,6 +71,24 @@ test('a seeded execution with such clients plays the same from its script', () =
     const again = play(fromData(JSON.parse(JSON.stringify((script ?? seeded).asData()))));
     expect(seen(again).slice(0, expected.length), JSON.stringify(seeded.schedule)).toEqual(expected);
   }
+});
+
+test('a rule sees each client’s requests', () => {
+  for (const { clients, requests } of historiesIn(description, timely, suite, (kata) => range(40).map(kata.played)))
+    expect(clients).toEqual([...Map.groupBy(requests, ({ client }) => client).values()]);
+});
+
+test.each([
+  ['throws', (value: number) => (value as unknown as number[][])[0]![0]!],
+  ['asks nonsense', () => 0.5],
+])('a client that %s on a reply which breaks a rule is the program’s failure, and otherwise the suite’s', (_, read) => {
+  function* request(): Conversation {
+    yield { operation: 'put', client: 1, value: read(yield { operation: 'get', client: 1 }) };
+  }
+  const judging = (fine: Rule) => toy(description, timely, { ...suite, request, always: { fine } });
+  const { violations } = explored(judging(({ replies }) => replies.length > 0 && 'It is no list.'));
+  expect(violations).toMatchObject([{ message: 'It is no list.' }]);
+  expect(() => judging(() => undefined).played(0)).toThrow();
 });
 
 const requestsIn = (one: (scene: Scene) => void): string[] =>

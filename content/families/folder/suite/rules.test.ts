@@ -6,7 +6,7 @@ import { answered, findRepeat } from './kit/checks.ts';
 import { linearizable } from './kit/linearizable.ts';
 import { say } from './kit/say.ts';
 import type { Seeded } from './schedules/seeded.ts';
-import { described, lenient, toy } from './testing/toy.ts';
+import { described, historiesIn, lenient, refusal, toy } from './testing/toy.ts';
 
 const node = (get: string, more = ''): string => `export class Node {
   constructor(env) { this.env = env; this.value = 0; ${more} }
@@ -72,6 +72,15 @@ test('a rare heartbeat is a late message, even behind a fast ticker, and the tic
   const { counterexample } = violationOf(beating, { eventually: { fine } }, described(), 200)!;
   expect(counterexample.trace.events.at(-1)).toMatchObject({ kind: 'timer', sent: [{ body: 300 }] });
   expect(violationOf(ticking(''), { eventually: { fine } })).toBeUndefined();
+});
+
+test('each survivor gets every final request of a list, unless too many would be open', () => {
+  const finals = (count: number) => {
+    const suite = { ...lenient, finalRequest: range(count).map((value) => ({ operation: 'put', value })) };
+    return historiesIn(described(), local, suite, (kata) => kata.played(0))[0]!.finalRequests;
+  };
+  expect(finals(2).map(({ node, value }) => `${node}:${value}`)).toEqual(['0:0', '1:0', '2:0', '0:1', '1:1', '2:1']);
+  expect(() => finals(5)).toThrow(refusal('makes 25 requests on 5 nodes, but only 20 may be open'));
 });
 
 test('each survivor gets the final request, after the time to settle', () => {

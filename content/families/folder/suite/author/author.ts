@@ -1,6 +1,6 @@
 /** The judge's end of the line to an author's suite. It trusts no answer, and throws a `KataError` for nonsense. */
 import type { Description } from '#contract/folder/description.ts';
-import { clientRequestsMax, valueUnitsMax } from '#contract/folder/limits.ts';
+import { clientRequestsMax, openRequestsMax, valueUnitsMax } from '#contract/folder/limits.ts';
 import { type AskSuite, type Breach, KataError, type Question, type Witnessed } from '#contract/judge/suite-link.ts';
 import type { Following, PlanSource, SuiteReply } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
@@ -10,7 +10,7 @@ import { type Asked, misfitOf, type Signatures } from './signatures.ts';
 
 export interface Outline {
   eventually: ReadonlySet<string>;
-  finalRequest: Asked | undefined;
+  finalRequests: Asked[];
 }
 
 /** `node` is an index, if the suite has chosen one. */
@@ -145,10 +145,22 @@ export class Author {
     for (const rule of listed)
       if (checked.filter((one) => one === rule).length !== 1)
         refuse(`kata.json has the rule ${JSON.stringify(rule)}. Put it in either \`always\` or \`eventually\`.`);
-    const final =
-      finalRequest === undefined ? undefined : this.#readRequest(finalRequest, 'The suite’s `finalRequest` is');
-    if (final && !final.operation.reply) refuse('The suite’s `finalRequest` must be an operation with a reply.');
-    return { eventually: new Set(eventually as string[]), finalRequest: final };
+    return { eventually: new Set(eventually as string[]), finalRequests: this.#readFinalRequests(finalRequest) };
+  }
+
+  #readFinalRequests(given: unknown): Asked[] {
+    const finals = (given === undefined ? [] : [given].flat()).map((one) =>
+      this.#readRequest(one, 'The suite’s `finalRequest` is'),
+    );
+    if (finals.some(({ operation }) => !operation.reply))
+      refuse('The suite’s `finalRequest` must be an operation with a reply.');
+    const { nodes } = this.#description;
+    const open = finals.flatMap(({ operation }) => askedNodes(this.#description, nodes.max, operation.name)).length;
+    if (open > openRequestsMax)
+      refuse(
+        `The suite’s \`finalRequest\` makes ${open} requests on ${nodes.max} nodes, but only ${openRequestsMax} may be open.`,
+      );
+    return finals;
   }
 
   #readAddressed(request: unknown, source: PlanSource, ids: readonly number[]): Addressed {

@@ -3,7 +3,7 @@
  * this execution's replies, so they stay true to the client however the execution is shrunk, and go if the first one does.
  */
 import { sceneLimits } from '#contract/folder/limits.ts';
-import type { Following } from '#contract/judge/suite-link.ts';
+import { type Following, KataError } from '#contract/judge/suite-link.ts';
 import { nodeThatGets } from '../groups.ts';
 import type { Entry } from './clients.ts';
 import type { Execution } from './execution.ts';
@@ -18,6 +18,8 @@ interface Conversation {
 }
 
 export class Conversations {
+  /** Set once a client has failed, perhaps on a reply that also breaks a rule. The execution then ends. */
+  failure: KataError | undefined;
   readonly #execution: Execution;
   readonly #byFollowUp = new Map<RequestDecision, Conversation>();
 
@@ -31,10 +33,24 @@ export class Conversations {
 
   /** Sees what clients saw of an event. */
   after(seen: readonly Entry[]): void {
-    for (const { witnessed, request, cancelled = [] } of seen) {
-      if (witnessed.kind === 'reply') this.#react(request!.decision, { value: witnessed['value'] });
-      for (const { decision } of cancelled) this.#react(decision, {});
+    try {
+      for (const { witnessed, request, cancelled = [] } of seen) {
+        if (witnessed.kind === 'reply') this.#react(request!.decision, { value: witnessed['value'] });
+        for (const { decision } of cancelled) this.#react(decision, {});
+      }
+    } catch (thrown) {
+      if (!KataError.is(thrown)) throw thrown;
+      this.failure = thrown;
     }
+  }
+
+  /** For each client that reacts: the `order` of its requests among these entries. */
+  ordersIn(entries: readonly Entry[]): number[][] {
+    const requests = entries.flatMap(({ witnessed, request }) =>
+      witnessed.kind === 'request' && request!.decision.reacts ? request! : [],
+    );
+    const byClient = Map.groupBy(requests, ({ decision }) => decision.name % stride);
+    return [...byClient.values()].map((own) => own.map(({ order }) => order));
   }
 
   #react(last: RequestDecision, reply: Following['replies'][number]): void {

@@ -61,7 +61,16 @@ export const echoing = `export class Node {
 /** The suite runs without its isolate here, but only JSON reaches it. */
 export function toy(description: Description, source: string, authors: Suite = lenient, checks?: FolderCheck[]) {
   const suite = suiteOf(description, checks);
-  suite.link!((text) => JSON.stringify({ answer: kit.answer(authors, JSON.parse(text) as Question, () => undefined) }));
+  suite.link!((text) => {
+    const question = JSON.parse(text) as Question;
+    try {
+      return JSON.stringify({ answer: kit.answer(authors, question, () => undefined) });
+    } catch (thrown) {
+      // The judge outlives a client's error. Any other should show its stack.
+      if (question.kind !== 'plan' || !question.follow) throw thrown;
+      return JSON.stringify({ failure: { error: String(thrown) } });
+    }
+  });
   const program = inProcessProgram(source);
   const subject = subjectOf(program);
   const scheduleAt = schedulesOf(suite.scenarios, 1);
