@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { missedAcrossSplit, missedInShard, missedOnGrid } from '#content/families/folder/words/testing/large-traces.ts';
 import { foldedColumns, foldedInWords, hiddenEvents } from './columns.ts';
 import { inRanges } from './id-ranges.ts';
-import { keyLanes } from './key-lanes.ts';
+import { keyLanes, withMentions } from './key-lanes.ts';
 
 const key = (cited: Parameters<typeof keyLanes>[0]) => [...keyLanes(cited)!].toSorted((one, other) => one - other);
 
@@ -22,6 +22,12 @@ test('the node at fault and a crashed node stay, although no sentence cites them
   const { trace } = missedAcrossSplit;
   const events = [...trace.events, { at: 4000, node: 9, kind: 'crash' as const, state: {} }];
   expect(key({ ...missedAcrossSplit, trace: { ...trace, events }, atFault: 14 })).toEqual([2, 9, 14, 20]);
+});
+
+test('a node that the sentence names stays, although it has no cited event', () => {
+  const trace = { ...missedOnGrid.trace, ids: [...Array(25).keys()].map((lane) => lane + 100) };
+  const named = withMentions({ ...missedOnGrid, trace }, 'Node 103 sent it to node 7, but node 121 never got it.');
+  expect(key(named)).toEqual(expect.arrayContaining([3, 17, 21]));
 });
 
 test('a sentence that cites every node still leaves a diagram that fits', () => {

@@ -10,6 +10,7 @@ interface Citing {
   causes?: readonly number[];
   violatedAt?: number;
   atFault?: number;
+  mentioned?: readonly number[];
 }
 
 /** A cluster of up to this many nodes is not folded. */
@@ -20,13 +21,20 @@ const namedLanesMost = 7;
 /** A fault may be far from the mistake, so faults leave room for the nodes that led to it. */
 const faultyLanesMost = 2;
 
+/** An author's sentence may blame a node without citing any of its events: "Node 21 never delivered 1". */
+export function withMentions<Cited extends Citing>(citing: Cited, sentence: string): Cited {
+  const ids = citing.trace.ids ?? lanesOf(citing.trace);
+  return { ...citing, mentioned: [...sentence.matchAll(/\bnode\s(\d+)/gi)].map(([, id]) => ids.indexOf(Number(id))) };
+}
+
 /** The nodes that the verdict names, then those that suffered a fault, then those that led to the cited events. */
-export function keyLanes({ trace, causes = [], violatedAt, atFault }: Citing): Unfolded {
+export function keyLanes({ trace, causes = [], violatedAt, atFault, mentioned = [] }: Citing): Unfolded {
   if (!trace.clients || trace.nodes <= wholeLanesMost) return undefined;
   const { events, nodes } = trace;
   const distinct = (lanes: readonly number[]) => [...new Set(lanes)].filter((lane) => lane >= 0 && lane < nodes);
   const cited = [violatedAt ?? -1, ...causes].filter((index) => events[index]);
-  const named = distinct([atFault ?? -1, ...cited.map((index) => events[index]!.node)]).slice(0, namedLanesMost);
+  const citedLanes = cited.map((index) => events[index]!.node);
+  const named = distinct([atFault ?? -1, ...citedLanes, ...mentioned]).slice(0, namedLanesMost);
   // If nothing is cited, the story is what clients asked for and saw.
   const leading =
     cited.length > 0

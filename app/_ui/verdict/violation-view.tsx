@@ -1,6 +1,7 @@
 'use client';
 /** One violation: its sentence, its cause, where to look, the execution that both cite, and why the rule matters. */
 import { useMemo, useState, type ReactNode } from 'react';
+import { withMentions } from '#content/words/key-lanes.ts';
 import type { Cause, Violation } from '#contract/verdict/verdict.ts';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { CitedSentence, withCode } from '../execution/story/cited-sentence.tsx';
@@ -30,7 +31,10 @@ export function ViolationView(props: ViolationViewProps) {
   const { violation, headline, why, kata, first, stepThrough, notes, fold, legend, ...links } = props;
   const { invariant: rule, message, cause } = violation;
   const [active, setActive] = useState<number | null>(null);
-  const counterexample = useMemo(() => withCause(violation.counterexample, violation.cause), [violation]);
+  const counterexample = useMemo(
+    () => withCause(withMentions(violation.counterexample, violation.message), violation.cause),
+    [violation],
+  );
   const trimming = useTrimming(kata, counterexample);
   const reason = why && (
     <p className="mt-3 text-13 text-ink-2">

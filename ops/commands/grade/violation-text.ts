@@ -1,4 +1,5 @@
 /** One mistake in a terminal: what happened, its cause, and the events that both cite. */
+import { withMentions } from '#content/words/key-lanes.ts';
 import { type Cause, rulesOf, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 import { brokenBudgetLines } from './budget-text.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
@@ -14,7 +15,8 @@ export function violationLines(verdict: Verdict, violation: Violation, paint: Pa
   if (cause)
     lines.push('', `Cause: ${heading(verdict, cause, paint)}`, `  ${markedSentence(cause.message, cause, numbered)}`);
   // A static rule has no schedule, and so no events to show.
-  if (counterexample.schedule.length > 0) lines.push('', ...tableOf({ ...counterexample, causes: numbered }, paint));
+  if (counterexample.schedule.length > 0)
+    lines.push('', ...tableOf({ ...withMentions(counterexample, message), causes: numbered }, paint));
   return lines;
 }
 

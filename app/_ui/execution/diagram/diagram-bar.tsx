@@ -19,8 +19,11 @@ interface LaneChoice {
 }
 
 /** The key lanes, until the reader chooses others for this trace. */
-export function useLaneChoice({ trace, causes, violatedAt, atFault }: Shown): LaneChoice {
-  const key = useMemo(() => keyLanes({ trace, causes, violatedAt, atFault }), [trace, causes, violatedAt, atFault]);
+export function useLaneChoice({ trace, causes, violatedAt, atFault, mentioned }: Shown): LaneChoice {
+  const key = useMemo(
+    () => keyLanes({ trace, causes, violatedAt, atFault, mentioned }),
+    [trace, causes, violatedAt, atFault, mentioned],
+  );
   const [chosen, setChosen] = useState<{ trace: Trace; lanes: Unfolded }>();
   const unfolded = (chosen?.trace === trace && chosen.lanes) || key;
   return useMemo(() => ({ unfolded, choose: (lanes) => setChosen({ trace, lanes }) }), [trace, unfolded]);

@@ -1,6 +1,7 @@
 /** What the viewer opens and shows of a verdict's executions. */
 import { wordsOf } from '#content/find-words.ts';
 import type { Unfolded } from '#content/words/columns.ts';
+import { withMentions } from '#content/words/key-lanes.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { crashName, type Execution, executionOf, stepName } from '#contract/verdict/execution.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
@@ -24,6 +25,8 @@ export interface Shown {
   causes: readonly number[];
   /** The lane of the node that is at fault or waiting, if the verdict names it. */
   atFault?: number;
+  /** The lanes of the nodes that the sentence mentions. */
+  mentioned?: readonly number[];
   /** Where the sentence cites each cause. */
   cited?: readonly number[];
   /** The broken rule's id. With it, the violation's label says what is wrong. */
@@ -35,8 +38,8 @@ export interface Shown {
 export function shownOf(execution: Execution): Shown {
   switch (execution.kind) {
     case 'violation': {
-      const { counterexample, cause, invariant } = execution.violation;
-      return { ...withCause(counterexample, cause), rule: invariant };
+      const { counterexample, cause, invariant, message } = execution.violation;
+      return { ...withCause(withMentions(counterexample, message), cause), rule: invariant };
     }
     case 'crash':
       return execution.counterexample;
