@@ -16,7 +16,7 @@ export interface DiagramWords {
   hub: (trace: Trace) => number;
   tone: (trace: Trace, message: TraceMessage) => MessageTone;
   /** A message that takes longer than this, in the trace's unit, is drawn as late. */
-  lateAfter: number;
+  lateAfter: (trace: Trace) => number;
   /** Whether a lost or late message that never arrives is drawn as a cause, if the event that sent it is one. */
   blamesUndelivered: boolean;
   /**

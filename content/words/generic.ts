@@ -40,7 +40,7 @@ export const genericWords: Words = {
     wordyLane: () => -1,
     hub: () => -1,
     tone: () => 'plain',
-    lateAfter: Infinity,
+    lateAfter: () => Infinity,
     blamesUndelivered: false,
     requestAmong: () => -1,
     rivals: () => ({ lanes: [], labels: [] }),

@@ -50,7 +50,7 @@ const diagram: Partial<DiagramWords> = {
   wordyLane: ({ nodes }) => nodes - 1,
   hub: serviceLane,
   tone: (_, message) => (refuses(message) ? 'refuse' : 'plain'),
-  lateAfter: 50,
+  lateAfter: () => 50,
   rivals: (trace, broken) => ({ lanes: otherLeaders(trace, broken), labels: ['also leads'] }),
   // Of two leaders, the one whose claim has expired should have stepped down.
   atFault: (trace, broken) => otherLeaders(trace, broken).find((lane) => hasExpired(trace, lane)),

@@ -7,6 +7,7 @@ import { causality, causalPast } from '#ui/execution/story/happened-before.ts';
 import { sceneOf } from '#ui/execution/story/scene.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
+import { delaysOf } from './delays.ts';
 import { missedDeadline, staleRead } from './testing/traces.ts';
 import { literal } from './values.ts';
 
@@ -91,4 +92,11 @@ test('a value of any size or depth takes one short line', () => {
   const deep: unknown = JSON.parse(`${'['.repeat(2000)}${']'.repeat(2000)}`);
   expect(literal(deep, 8)).toBe('[[[[[[[…');
   expect(literal({ 'a b': '\u202e', c: [1, null] }, 40)).toBe('{"a b": "⟨U+202E⟩", c: [1, null]}');
+});
+
+test('in a scene, a message is slow only if it takes longer than the scene’s others', () => {
+  const sent = [100, 400].map((at, id) => ({ id, from: 0, to: id + 1, type: 'ping', body: {}, arrives: [at] }));
+  const trace: Trace = { nodes: 3, clients: true, events: [{ at: 0, node: 0, kind: 'timer', state: {}, sent }] };
+  expect([...delaysOf(trace).slow.keys()]).toEqual([0, 1]);
+  expect([...delaysOf({ ...trace, scene: 'Far apart' }).slow.keys()]).toEqual([1]);
 });

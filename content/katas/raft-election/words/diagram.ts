@@ -13,7 +13,7 @@ export const electionDiagram: Partial<DiagramWords> = {
     const answer = member(body, 'voteGranted') ?? member(body, 'success');
     return typeof answer !== 'boolean' ? 'plain' : answer ? 'grant' : 'refuse';
   },
-  lateAfter: usualDelayMs,
+  lateAfter: () => usualDelayMs,
   requestAmong,
   rivals: otherLeaders,
   numberedNouns: ['node', 'term', 'leader'],

@@ -47,7 +47,7 @@ export const words: KataWords = {
   diagram: {
     laneLook: ({ state }) => (state.state === 'Leader' ? 'thick' : 'plain'),
     tone: (_, { type, body }) => (type === 'AppendEntries' ? 'plain' : member(body, 'success') ? 'grant' : 'refuse'),
-    lateAfter: usualDelayMs,
+    lateAfter: () => usualDelayMs,
     numberedNouns: ['node', 'term'],
     hasLongOutcomes: true,
     legend: { thick: 'leader' },

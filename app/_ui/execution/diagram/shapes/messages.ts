@@ -39,6 +39,7 @@ export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
   const { xs, folded, foldedLanes, hidden } = place;
   const ofTheJudge = playedByJudge(trace);
   const { tone, lateAfter, requestAmong, blamesUndelivered } = wordsOf(trace).diagram;
+  const usualMost = lateAfter(trace);
   const isHidden = (index: number | undefined) => index === undefined || folded.has(index) || hidden.has(index);
   const lines: MessageLine[] = [];
   for (const passage of passagesOf(trace, place.arrivesLater)) {
@@ -50,7 +51,7 @@ export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
     if (start === undefined || goal === undefined || (send === undefined && !ofTheJudge.has(message.from))) continue;
     const straight = endsOf(passage, start, goal, place);
     const ends = start === goal ? looped(straight, -outwards(xs, start)) : straight;
-    const late = isLate(trace, passage, lateAfter);
+    const late = isLate(trace, passage, usualMost);
     const isMissed = blamesUndelivered && (late || ends.fate === 'lost') && send !== undefined && place.isLit(send);
     const lit =
       receive === undefined ? isMissed || place.isSentLit(send!, ofTheJudge.has(message.to)) : place.isLit(receive);
