@@ -190,7 +190,7 @@ function Passed({ verdict, ruleNotes, solutionCosts, submission }: BodyProps<'pa
   return (
     <>
       <p className="explain mt-3">{summarisePassed(verdict, countRules(verdict, ruleNotes, 'held'))}</p>
-      {verdict.cost && <p className="mt-1 text-13 text-ink-2">{costInWords(verdict.cost)}</p>}
+      {verdict.cost && !verdict.budgets && <p className="mt-1 text-13 text-ink-2">{costInWords(verdict.cost)}</p>}
       <BudgetTable budgets={verdict.budgets} solutionCosts={solutionCosts} />
       <Bonuses verdict={verdict} />
       {verdict.sample.events.length > 0 && <Sample verdict={verdict} submission={submission} />}

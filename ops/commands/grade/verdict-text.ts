@@ -123,7 +123,7 @@ function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
       const covers = verdict.part === undefined ? '' : ` This pass covers ${partOnly(verdict.part)}.`;
       return [
         `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.${covers}`,
-        ...(verdict.cost ? [costInWords(verdict.cost)] : []),
+        ...(verdict.cost && !verdict.budgets ? [costInWords(verdict.cost)] : []),
         ...paragraph(budgetLines(verdict.budgets, paint)),
         ...paragraph(bonuses),
       ];

@@ -45,7 +45,7 @@ export function Choices(props: ChoicesProps) {
     <details className="start-ways" open={Boolean(language && warnings?.[language])}>
       <summary>
         <ChevronRight {...smallIcon} />
-        Other modes and languages
+        {kata.languages.length > 1 ? 'Other modes and languages' : 'Other modes'}
       </summary>
       {fields}
     </details>
