@@ -13,10 +13,13 @@ import { type PointEffect, pointEffects, readGraded } from './point-effects.ts';
 import { isStrictFailure } from './strict-failure.ts';
 import { readWaiting } from './waiting.ts';
 
-/** The kata's submissions that did not pass, each with the version that would judge it today. */
+/**
+ * The kata's submissions that did not pass, each with the version that would judge it today. A kata with its own starter
+ * is still scored strictly, so its failures have nothing to gain from that alone.
+ */
 const failuresOf = (slug: string): Prisma.Sql => Prisma.sql`
   select s.id, s.language, s.outcome, s."createdAt", s.verdict, s."rejudgeAt", ${versionFor(Prisma.sql`a.contract`)} as today,
-    ${isStrictFailure} as "isStrict"
+    ${isStrictFailure} and k.listing->'starters' is null as "isStrict"
   from "OwnKata" k join "Submission" s on s.kata = k.slug join "Attempt" a on a.id = s."attemptId"
   where k.slug = ${slug} and s.state = 'done' and s.outcome <> 'passed'`;
 
