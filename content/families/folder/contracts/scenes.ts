@@ -10,7 +10,8 @@ const usualSize = ({ nodes: { min, max } }: Description): number => Math.min(max
 
 export function sceneSize(description: Description, { nodes = usualSize(description), delayMs }: Scene): string {
   const delay = delayMs === undefined ? `at most ${calmDelayMsMax} ms` : duration(delayMs);
-  return `It has ${counted(nodes, 'node')}, and without a fault a message takes ${delay}.`;
+  const size = description.groups ? 'Without' : `It has ${counted(nodes, 'node')}, and without`;
+  return `${size} a fault a message takes ${delay}.`;
 }
 
 /** `reports` names what the kata has of replies and outputs. */
