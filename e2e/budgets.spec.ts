@@ -40,6 +40,7 @@ test('a learner sees where a budget broke, and after a pass what the solutions c
     await desk.getByRole('button', { name: 'Upload a ZIP file' }).press('Enter');
     await (await chooser).setFiles({ name: 'kata.zip', mimeType: 'application/zip', buffer });
     await expect(desk.getByText('Fit to set')).toBeVisible({ timeout: 180_000 });
+    await expect(desk.locator('main')).not.toContainText(/types of suite.ts|type error/);
   });
 
   const { slug: kata } = await database.ownKata.findFirstOrThrow({ where: { cohortId } });
@@ -70,21 +71,13 @@ test('a learner sees where a budget broke, and after a pass what the solutions c
     const run = await workbench.expectRun('ran');
     await expect(run.getByRole('row', { name: /^Few messages/ })).toContainText('too high');
     await expect(workbench.verdict.locator('[data-replay]')).toContainText('It still breaks');
-    await run.scrollIntoViewIfNeeded();
-    await takeScreenshots(page, 'budget-run');
   });
 
-  await test.step('the home page and the instructor get the same picture', async () => {
-    const home = await laptop.newPage();
-    await home.goto('/');
-    await takeScreenshots(home, 'budget-home');
-    await home.close();
+  await test.step('the instructor gets the same picture, also to show in class', async () => {
     const rule = `/cohorts/${cohortId}/rules/${kata}/a`;
-    const views = { rule, class: `${rule}/class` };
-    for (const [name, path] of Object.entries(views)) {
+    for (const path of [rule, `${rule}/class`]) {
       await desk.goto(path);
       await expect(desk.getByRole('table', { name: 'The costliest nodes' })).toBeVisible();
-      await takeScreenshots(desk, `budget-${name}`);
     }
   });
 
@@ -99,9 +92,7 @@ test('a learner sees where a budget broke, and after a pass what the solutions c
     ]);
     await takeScreenshots(page, 'budget-passed', expectAccessible);
     await workbench.endPassed();
-    await takeScreenshots(page, 'budget-beaten');
     await page.getByRole('link', { name: 'A ranger sent too many messages' }).click();
     await expect(page.getByRole('table', { name: 'The costliest nodes' })).toBeVisible();
-    await takeScreenshots(page, 'budget-submission');
   });
 });

@@ -16,7 +16,7 @@ test('a learner reads a scene of 25 nodes, and unfolds one by keyboard', async (
   const { id } = await storeJudged(database, await someAttempt(database, account.id, { kata: verdict.kata }), verdict);
   await page.goto(`/submissions/${id}/executions/${brokenRule}`);
   const heads = page.locator('.picture-heads');
-  await expect(page.getByText('Scene: One of 25 nodes is cut off')).toBeVisible();
+  await expect(page.getByText(/^Scene: One of 25 nodes is cut off/)).toBeVisible();
   await expect(heads).toContainText('21 nodes');
   await takeScreenshots(page, 'large-cluster', expectAccessible);
 
