@@ -17,8 +17,8 @@ await runCommand(async () => {
   const { vet, write } = parseFlags(process.argv.slice(2), { flags: { vet: 'switch', write: 'switch' } }).flags;
   const go = await tryFindGo(console.log);
   if (go instanceof NoGo) return console.log(`Skipped our Go code: ${go.message}`);
-  // Hostile programs are wrong on purpose.
-  const exclude = ['**/hostile/**', '**/generated/**'];
+  // Hostile programs are wrong on purpose, and only the judge has the contracts of the katas that serve as test material.
+  const exclude = ['**/hostile/**', '**/generated/**', '**/testing/katas/**'];
   const files = [
     ...globSync('{app,content,e2e,grader,ops}/**/*.go', { cwd: root, exclude }),
     ...writeFolderCode('go'),
