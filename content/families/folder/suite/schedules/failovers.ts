@@ -67,8 +67,17 @@ export class Failovers implements Adversary {
     this.#after(0.4 * random.fraction(), () => this.#ask());
   }
 
+  /** An outage begins while an update is half done, and leaves it to be retried with the successor. */
   #nextOutage(): void {
     if (this.#outagesLeft-- === 0) return this.#end();
+    const { random, asked } = this.#mix;
+    const controls = this.#controls;
+    if (this.#workload.left.length > 0) controls.decide(this.#workload.takeA('update', random.pick(asked)));
+    const at = controls.world.now + random.pick([0.5, 1.5, 1.5, 2.5, 3.5]) * usualDelayMs;
+    controls.at(at, () => void (this.#isOver || this.#beginOutage()));
+  }
+
+  #beginOutage(): void {
     const { random, faults } = this.#mix;
     const controls = this.#controls;
     const node =
