@@ -23,6 +23,10 @@ export class Failovers implements Adversary {
   readonly #failover: number;
   /** The chance that a message arrives only after a failover or two. */
   readonly #straggling: number;
+  /** The chance that an old message comes again after a request. */
+  readonly #repeating: number;
+  /** The ids of the messages that follow from requests. */
+  readonly #work = new Set<number>();
   #controls!: Controls;
   #outagesLeft: number;
   #isOver = false;
@@ -35,6 +39,7 @@ export class Failovers implements Adversary {
     this.isPatient = mix.isPatient;
     this.#failover = random.pick([2, 4, 7, 7, 12]);
     this.#straggling = faults.has('reordering') ? random.pick([0, 0.1, 0.3]) : 0;
+    this.#repeating = faults.has('duplicates') ? random.pick([0, 0.05, 0.3]) : 0;
     this.#outagesLeft = random.between(3, 9);
   }
 
@@ -55,13 +60,29 @@ export class Failovers implements Adversary {
     return 'slow';
   }
 
-  after({ event }: Turn): void {
+  mayRepeat(): boolean {
+    return this.#repeating > 0;
+  }
+
+  after({ event, kind, received, sent }: Turn): void {
     const { mail, clients } = this.#controls;
+    if (this.#repeating > 0 && (kind === 'local' || (received && this.#work.has(received.id))))
+      for (const { id } of sent) this.#work.add(id);
     if (Math.max(event, mail.letters.length) > eventsMax || clients.isHalfFull) this.#end();
+  }
+
+  /** An old message of one view may pass for a new one in another. Heartbeats would drown those that matter. */
+  #repeatOldWork(): void {
+    const controls = this.#controls;
+    for (const id of this.#work) {
+      const letter = controls.mail.letters[id]!;
+      if (this.#mix.random.chance(this.#repeating)) controls.decide({ kind: 'repeat', message: letter.name }, letter);
+    }
   }
 
   #ask(): void {
     const { random, asked } = this.#mix;
+    if (this.#repeating > 0) this.#after(0.1 * random.fraction(), () => this.#repeatOldWork());
     if (this.#workload.left.length === 0) return;
     this.#controls.decide(this.#workload.take(random.pick(asked)));
     this.#after(0.4 * random.fraction(), () => this.#ask());
