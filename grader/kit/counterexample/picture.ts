@@ -1,5 +1,5 @@
 /** The part of an execution that a verdict shows, with the citations of its sentences renumbered to suit. */
-import type { Trace } from '#contract/verdict/trace.ts';
+import { isOutage, type Trace } from '#contract/verdict/trace.ts';
 import type { Cause, Counterexample } from '#contract/verdict/verdict.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { BrokenRule, Outcome } from '../scenario/scenario.ts';
@@ -44,7 +44,10 @@ export function pictureOf({ finding, cause, trace, told }: Seen): {
   cause: Cause | undefined;
 } {
   const cited = [...(cause?.finding.causes ?? []), ...finding.causes];
-  const { kept, missed } = withinBounds(trace.events, told ?? trace.events.map((_, event) => event), cited);
+  const all = told ?? trace.events.map((_, event) => event);
+  // A scene is not shrunk, so its faults may lie long before the violation.
+  const faults = trace.scene ? all.filter((event) => isOutage(trace.events[event]!)) : [];
+  const { kept, missed } = withinBounds(trace.events, all, cited, faults);
   const at = new Map(kept.map((event, index) => [event, index]));
   const citationsOf = (sentence: Finding) => ({
     causes: sentence.causes.map((event) => at.get(event) ?? 0),

@@ -23,12 +23,13 @@ export function withinBounds(
   events: readonly TraceEvent[],
   told: readonly number[],
   cited: readonly number[],
+  alsoWanted: readonly number[] = [],
 ): Bounded {
   if (told.length <= lastShown) return { kept: told, missed: [] };
   const broken = Math.max(...cited);
   const led = told.filter((event) => event <= broken);
   const early = led.slice(0, -lastShown);
-  const wanted = new Set([...cited, ...turnsOf(events, early)]);
+  const wanted = new Set([...cited, ...alsoWanted, ...turnsOf(events, early)]);
   const kept: number[] = [];
   const missed: number[] = [];
   let gap: number[] = [];

@@ -105,6 +105,12 @@ test.each([
   expect(violations[0]!.message).toBe('Too many.');
 });
 
+test('a sentence on a scene’s costs links to no event unless it cites one', () => {
+  const fine = ({ scene, costs }: History) => scene && costs().length > 0 && 'Too many.';
+  const { violations } = explored(toy(withRules({}), spending(), { ...suite, always: { fine }, eventually: {} }));
+  expect(violations[0]!.counterexample.cited).toEqual([]);
+});
+
 test('Run lists every budget', () => {
   expect(toy(goals, spending('env.send(env.id, 0);'), suite).run()).toMatchObject({
     summary: { outcome: 'short' },

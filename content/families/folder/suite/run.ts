@@ -77,12 +77,12 @@ export function* withScenes(
 
 /** It cites nothing, because the run shows another execution. */
 function troubleIn({ scenes, rules }: Description, { id }: SceneSchedule, outcome: Outcome): RunSummary | undefined {
-  const told = (headline: string, what: string): RunSummary =>
-    summarised('short', headline, finding`In the scene “${scenes![id]!.title}”: ${what} Submit to see that execution.`);
+  const told = (headline: string, what: string, more = 'that execution'): RunSummary =>
+    summarised('short', headline, finding`In the scene “${scenes![id]!.title}”: ${what} Submit to see ${more}.`);
   if (outcome.kind === 'crashed')
     return told('A scene ended in an error', `${outcome.crash.message.replace(/\.$/, '')}.`);
   const [broken] = outcome.findings;
   if (!broken) return undefined;
   const { title, headline = `Broke “${title}”` } = rules[broken[0]]!;
-  return told(headline, broken[1].message);
+  return told(headline, broken[1].message, broken[1].budget && 'where that cost arose');
 }

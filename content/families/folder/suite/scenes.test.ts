@@ -111,6 +111,25 @@ test('a scene that breaks a rule costs the stage of its faults, and is shown who
   });
 });
 
+test('a long scene’s picture keeps a crash from long before the violation', () => {
+  const long = ({ ask, wait, crash, restart }: Scene) => {
+    wait(100);
+    ask(0, get);
+    wait(100);
+    crash(1);
+    wait(100);
+    restart(1);
+    for (let n = 0; n < 300; n++) {
+      wait(50);
+      ask(0, get);
+    }
+  };
+  const description = withScene({ nodes: 5 }, { faults: ['restarts'] });
+  const { trace } = explored(toy(description, echoing, writing(long, onlyInScene))).violations[0]!.counterexample;
+  expect(trace.omitted).toBeDefined();
+  expect(trace.events.filter(({ kind }) => kind === 'crash')).toMatchObject([{ node: 1, at: 200 }]);
+});
+
 test('a workload meets the judge’s sizes and faults instead of its own', () => {
   const together = ({ nodes, ask, cut }: Scene) => {
     cut(nodes.slice(0, 1));

@@ -1,4 +1,5 @@
 /** Linearizability as a rule (Herlihy and Wing 1990), whose sentence names only the requests that no order explains. */
+import { counted } from '#contract/text/counted.ts';
 import { checkLinearizability, type Operation as Interval } from '#grader/check/linearizability.ts';
 import type { Model, Operation, Reply, Request, Rule, Sentence } from '../../kit.d.ts';
 import { callOf, operationOf, say } from './say.ts';
@@ -42,7 +43,7 @@ function stepOf<State>(model: Model<State>, state: State, request: Operation): [
 function unexplained(core: readonly Reply[]): Sentence {
   const replies = core.toSorted((one, other) => one.order - other.order);
   if (replies.length === 1) return say`No order of the requests explains this reply. ${told(replies[0]!)}`;
-  const more = replies.length > namedMax ? `, with ${replies.length - namedMax} earlier ones` : '';
+  const more = replies.length > namedMax ? `, with ${counted(replies.length - namedMax, 'earlier one')}` : '';
   return replies
     .slice(-namedMax)
     .reduce(

@@ -48,7 +48,8 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
       Object.assign(found, { isOmission: true, by: undefined });
     } else if (found.causes.length === 0) {
       found.causes.push(last.event);
-      found.cited.push(found.message.length);
+      // The last event has nothing to do with a scene's costs, so the sentence does not link to it.
+      if (!(breach.isAboutCost && execution.cluster.scene)) found.cited.push(found.message.length);
     }
     findings.set(breach.rule, found);
   }
