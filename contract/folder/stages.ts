@@ -63,3 +63,7 @@ export const allStages = ({
   rules: Rules;
 }): { id: string; title: string }[] =>
   [...stagesFor(faults), ...goalStages(rules)].map(({ id, title }) => ({ id, title }));
+
+/** The ids of the rules that are goals. Breaking one costs no other stage, so it excuses nothing else that went wrong. */
+export const goalRules = ({ rules }: { rules: Record<string, { goal?: string | undefined }> }): string[] =>
+  Object.keys(rules).filter((id) => rules[id]!.goal !== undefined);

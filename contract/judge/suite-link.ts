@@ -12,8 +12,8 @@ export type AskSuite = (question: string) => string;
 export type Question = { seed: number } & (
   | { kind: 'outline' }
   | (PlanSource & { kind: 'plan'; groups?: GroupIds | undefined; follow?: Following })
-  /** If `isShrinking`, no learner reads the sentences. */
-  | ({ kind: 'judge'; isShrinking?: boolean } & Witnessed)
+  /** If `isShrinking`, no learner reads the sentences. `goals` are the ids of those rules. */
+  | ({ kind: 'judge'; isShrinking?: boolean; goals?: readonly string[] } & Witnessed)
 );
 
 /** Each group's nodes, by its name. */
@@ -90,7 +90,7 @@ export interface Witnessed {
   clients?: readonly (readonly number[])[] | undefined;
   groups?: GroupIds | undefined;
   cuts?: readonly { from: number; to: number; since: number; until: number }[] | undefined;
-  scene?: { id: string; costs: CostLog } | undefined;
+  scene?: { id: string; costs: CostLog; isCutShort: boolean } | undefined;
   /** Absent unless the `eventually` rules are due. */
   ending?: WitnessedEnding | undefined;
 }

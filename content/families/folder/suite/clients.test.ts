@@ -91,6 +91,19 @@ test.each([
   expect(() => judging(() => undefined).played(0)).toThrow();
 });
 
+test('clients end before a right program runs out of replies and outputs', () => {
+  function* request(): Conversation {
+    for (let n = 0; n < 19; n++) yield { operation: 'get', client: 1 };
+  }
+  const telling = timely.replace('if (ask) return', 'if (ask) this.env.tell(0);\n if (ask) return');
+  const { played } = toy({ ...description, faults: [] }, telling, {
+    ...suite,
+    request,
+    eventually: { fine: answered },
+  });
+  expect(range(40).some((index) => played(index).execution.clients.isHalfFull)).toBe(true);
+});
+
 const requestsIn = (one: (scene: Scene) => void): string[] =>
   historiesIn(description, timely, { ...suite, scenes: { one } }, (kata) => kata.scene('one'))[0]!.requests.map(
     ({ operation, node, reply }) => `${operation} on ${node}${reply ? '' : ', unanswered'}`,

@@ -93,8 +93,33 @@ test('a flood in a scene breaks its budget, and costs no other stage', () => {
   const flood = `if (value === 50) { const again = () => { for (let n = 0; n < 500; n++) env.send(env.id, 0); env.setTimer(10, again); }; again(); }`;
   const quiet = { ...suite, request: () => ({ operation: 'get' }) };
   const { violations, stages } = explored(toy(goals, spending(flood), quiet));
-  expect(violations).toMatchObject([{ invariant: 'few', message: expect.stringContaining('stopped the scene') }]);
+  expect(violations).toMatchObject([{ invariant: 'few', message: expect.stringContaining('cut the scene short') }]);
   expect(stages!.filter((stage) => !earnsShare(stage))).toMatchObject([{ id: 'goal-few' }]);
+});
+
+test('a flood does not excuse a program from the scene’s other rules', () => {
+  const flood = `if (value === 50) for (let n = 0; n < 31_000; n++) env.send(env.id, 0);`;
+  const fine = ({ requests, outputs }: History) =>
+    requests[0]?.['value'] === 50 && outputs.length === 0 && 'Nothing was told.';
+  const authors = { ...suite, request: () => ({ operation: 'get' }), eventually: { fine } };
+  expect(earned(spending(flood), authors)).toEqual([]);
+  expect(earned(spending(`${flood} env.tell(0);`), authors)).toEqual(['calm', 'loss', 'restarts', 'goal-small']);
+});
+
+const withSilence = withRules({ silent: rule({ goal: 'Silence' }) });
+const silent = ({ outputs }: History) => outputs.length > 0 && 'A node told something.';
+
+test('a broken goal does not excuse too many outputs', () => {
+  const source = spending('for (let n = 0; n < 1_001; n++) env.tell(n);');
+  expect(() => toy(withSilence, source, { ...suite, always: { silent } }).played(0)).toThrow('more than 1,000 replies');
+});
+
+test('a broken goal does not excuse a rule that throws', () => {
+  const fine = (): never => {
+    throw new Error('It is malformed');
+  };
+  const kata = toy(withSilence, spending('env.tell(0);'), { ...suite, always: { silent }, eventually: { fine } });
+  expect(() => kata.scene('load')).toThrow('It is malformed');
 });
 
 test.each([

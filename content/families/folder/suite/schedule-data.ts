@@ -84,7 +84,7 @@ export function fromData(kata: Kata, [head, ...entries]: readonly Entry[]): Scri
     const named = head.oneOf('style', [...styles, ...Object.keys(successors)]);
     const style = successors[named] ?? (named as Style);
     const listed = head.has('requests') && { requests: readRequests(kata, head) };
-    const workload = head.has('workload') && { workload: readSceneId(kata, head, 'workload') };
+    const workload = head.has('workload') && { workload: readWorkload(kata, head, 'workload') };
     return { kind: 'seeded', stage, size, style, seed: head.integer('seed', uint32), ...listed, ...workload };
   }
   if (head?.kind !== 'cluster') return null;
@@ -127,6 +127,11 @@ function readSceneId({ description: { scenes = {} } }: Kata, entry: Entry, field
   return Object.hasOwn(scenes, id) ? id : entry.refuse('this kata has no such scene');
 }
 
+function readWorkload(kata: Kata, entry: Entry, field: string): string {
+  const id = readSceneId(kata, entry, field);
+  return kata.description.scenes![id]!.workload ? id : entry.refuse('that scene is no workload');
+}
+
 function readClock(entry: Entry): Clock {
   const { offsetMsMax, driftMax } = clockLimits;
   return {
@@ -138,8 +143,11 @@ function readClock(entry: Entry): Clock {
 function readSource(kata: Kata, entry: Entry): PlanSource {
   const { min, max } = kata.description.nodes;
   const common = { seed: entry.integer('seed', uint32), nodes: entry.integers('nodes', anyId, [min, max]) };
-  if (entry.has('scene')) return { ...common, scene: readSceneId(kata, entry, 'scene') };
-  return { ...common, targets: entry.integers('targets', anyId, [1, 2 * requestsMax]) };
+  if (entry.has('scene')) return { ...common, scene: readWorkload(kata, entry, 'scene') };
+  const targets = entry.integers('targets', anyId, [1, 2 * requestsMax]);
+  return targets.every((id) => common.nodes.includes(id))
+    ? { ...common, targets }
+    : entry.refuse('a target is no node');
 }
 
 function checkRequest({ description }: Kata, { ids, source }: Cluster, request: RequestDecision): void {

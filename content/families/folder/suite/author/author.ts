@@ -1,6 +1,7 @@
 /** The judge's end of the line to an author's suite. It trusts no answer, and throws a `KataError` for nonsense. */
 import type { Description } from '#contract/folder/description.ts';
 import { clientRequestsMax, openRequestsMax, valueUnitsMax } from '#contract/folder/limits.ts';
+import { goalRules } from '#contract/folder/stages.ts';
 import { type AskSuite, type Breach, KataError, type Question, type Witnessed } from '#contract/judge/suite-link.ts';
 import type { Following, PlanSource, SuiteReply } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
@@ -44,12 +45,14 @@ export class Author {
   isShrinking = false;
   readonly #description: Description;
   readonly #signatures: Signatures;
+  readonly #goals: readonly string[];
   #ask: AskSuite | undefined;
   #outline: Outline | undefined;
 
   constructor(description: Description, signatures: Signatures) {
     this.#description = description;
     this.#signatures = signatures;
+    this.#goals = goalRules(description);
   }
 
   link(ask: AskSuite): void {
@@ -90,7 +93,9 @@ export class Author {
     const citable = seen.events.length + (seen.ending?.lateMessage ? 1 : 0);
     const isPart = (part: unknown): part is string | number =>
       typeof part === 'string' || (Number.isInteger(part) && (part as number) >= 0 && (part as number) < citable);
-    return listOf(this.#answer({ kind: 'judge', seed: 0, isShrinking: this.isShrinking, ...seen })).map((breach) => {
+    return listOf(
+      this.#answer({ kind: 'judge', seed: 0, isShrinking: this.isShrinking, goals: this.#goals, ...seen }),
+    ).map((breach) => {
       const { rule, sentence, isAboutCost } = fieldsOf(breach);
       if (
         typeof rule !== 'string' ||

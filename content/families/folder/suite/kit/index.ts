@@ -51,7 +51,7 @@ function outlineOf({ request, scenes = {}, always = {}, eventually = {}, finalRe
   };
 }
 
-/** One rule may rely on what another checks, such as a reply's shape. So its error counts only if no rule is broken. */
+/** One rule may rely on what another checks, such as a reply's shape. So its error counts unless another is broken that is no goal. */
 function judged({ always = {}, eventually = {} }: Suite, seen: Question & { kind: 'judge' }, doing: Doing): Breach[] {
   const breaches: Breach[] = [];
   let failure: { what: string; thrown: unknown } | undefined;
@@ -74,7 +74,7 @@ function judged({ always = {}, eventually = {} }: Suite, seen: Question & { kind
   const whole = historyOf(seen, () => void (reading.hasReadCost = true));
   check(always, whole.always);
   if (seen.ending) check(eventually, whole.eventually);
-  if (!failure || breaches.length > 0) return breaches;
+  if (!failure || breaches.some(({ rule }) => !seen.goals?.includes(rule))) return breaches;
   doing(failure.what);
   throw failure.thrown;
 }

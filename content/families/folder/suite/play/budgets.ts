@@ -15,18 +15,23 @@ type Scene = Pick<Context, 'kata' | 'cluster'>;
 
 export const isExceeded = ({ used, max }: BudgetReport): boolean => used > max;
 
-/** One for each of the scene's budgets. */
-export const budgetReports = (scene: Scene, log: CostLog): BudgetReport[] =>
+/** One for each of the scene's budgets. Requests after `cutShortAt` never came. */
+export const budgetReports = (scene: Scene, log: CostLog, cutShortAt = Infinity): BudgetReport[] =>
   Object.entries(scene.kata.description.rules).flatMap(([rule, { title, goal, budget }]) =>
     budget && budget.scene === scene.cluster.scene!.id
-      ? { rule, title: goal ?? title, ...measured(scene, log, budget) }
+      ? { rule, title: goal ?? title, ...measured(scene, log, budget, cutShortAt) }
       : [],
   );
 
 export const requestsWithin = ({ fromMs, toMs = Infinity }: Budget, times: readonly number[]): number =>
   times.filter((at) => fromMs <= at && at < toMs).length;
 
-function measured({ kata, cluster }: Scene, log: CostLog, budget: Budget): Omit<BudgetReport, 'rule' | 'title'> {
+function measured(
+  { kata, cluster }: Scene,
+  log: CostLog,
+  budget: Budget,
+  cutShortAt: number,
+): Omit<BudgetReport, 'rule' | 'title'> {
   const { cost, per, max, group, fromMs, toMs = Infinity } = budget;
   const members = groupsIn(kata.description, cluster.ids.length)
     .filter(({ name }) => group === undefined || name === group)
@@ -34,7 +39,8 @@ function measured({ kata, cluster }: Scene, log: CostLog, budget: Budget): Omit<
   const byNode = members.map(({ node }) => log[cost][node]!.slice(stepNear(fromMs), stepNear(toMs)));
   const { length } = byNode[0]!;
   const total = range(length).map((step) => byNode.reduce((sum, steps) => sum + steps[step]!, 0));
-  const requests = per === 'request' ? requestsWithin(budget, cluster.scene!.requestTimes) : 1;
+  const made = cluster.scene!.requestTimes.filter((at) => at <= cutShortAt);
+  const requests = per === 'request' ? requestsWithin(budget, made) || 1 : 1;
   /** It rounds up, so that a cost beyond the limit never looks as if it were within it. */
   const usedIn = (from: number, to: number): number => {
     const most = Math.max(

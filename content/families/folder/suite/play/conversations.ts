@@ -78,8 +78,10 @@ export class Conversations {
 
   /** A client waits for a node that will come back. */
   #ask(request: RequestDecision): void {
-    const { clients, outages, settling } = this.#execution;
-    const givesUp = outages.isGone(request.node) || settling.isTimeUp;
+    const { cluster, clients, outages, settling } = this.#execution;
+    // A scene's author knows how many replies and outputs it needs.
+    const isTooMuch = cluster.scene ? settling.cutShortAt !== undefined : clients.isHalfFull;
+    const givesUp = outages.isGone(request.node) || settling.isTimeUp || isTooMuch;
     if (!givesUp && !outages.isRunning(request.node)) return this.#askIn(usualDelayMs, request);
     clients.open--;
     if (givesUp) return;

@@ -56,7 +56,8 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
   const budgets = judged?.budgets ?? [];
   for (const budget of budgets.filter(isExceeded)) {
     const at = judged!.deadline ?? turns.at(-1)!.at;
-    const stopped = judged!.deadline === undefined ? ` The judge stopped the scene at ${inMilliseconds(at)}.` : '';
+    const { cutShortAt } = execution.settling;
+    const stopped = cutShortAt === undefined ? '' : ` The judge cut the scene short at ${inMilliseconds(cutShortAt)}.`;
     const message = overrunInWords(budget, kata.description.rules[budget.rule]!.budget!) + stopped;
     const end = turns.length + deadlines.push({ at, node: 0 }) - 1;
     findings.set(budget.rule, { message, causes: [end], cited: [message.length], budget });

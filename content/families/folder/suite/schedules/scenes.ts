@@ -70,9 +70,11 @@ export class SceneFollower implements Adversary {
   begin(controls: Controls): void {
     this.#controls = controls;
     const { faults, slowLinks, requests, endAt } = this.#written;
-    for (const { at, ms } of slowLinks) controls.at(at, () => controls.faults.note('reordering', at + ms));
-    for (const decision of [...faults, ...requests]) controls.at(decision.at, () => void controls.decide(decision));
-    controls.at(endAt, () => controls.finish());
+    const plan = (at: number, task: () => unknown): void =>
+      controls.at(at, () => void (controls.settling.hasBegun || task()));
+    for (const { at, ms } of slowLinks) plan(at, () => controls.faults.note('reordering', at + ms));
+    for (const decision of [...faults, ...requests]) plan(decision.at, () => controls.decide(decision));
+    plan(endAt, () => controls.finish());
   }
 
   fateOf({ flight, sentAt }: Letter): Fate {
