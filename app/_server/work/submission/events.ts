@@ -16,7 +16,7 @@ import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { hidingColumn, hidingsFrom, type HidingRow } from '../visibility/hiding.ts';
 import { maySeeOldWork } from '../visibility/policy.ts';
 import { placeOf } from './line.ts';
-import { shownState, runState, withoutChanges, type ShownRow, type RunRow } from './state.ts';
+import { shownState, shownRunState, withoutChanges, type ShownRow, type RunRow } from './state.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
 const tickMs = 1000;
@@ -120,7 +120,7 @@ async function selectJobState(session: Session, { kind, id }: Job, placeSince: n
   const hidings = await hidingsFrom(session.accountId, row);
   const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
   if (maySeeOldWork(hidings, work).kind === 'denied') return null;
-  if (row.kind === 'run') return runState(row, placeSince);
+  if (row.kind === 'run') return shownRunState(row, hidings, placeSince);
   const state = await shownState(row, hidings, placeSince);
   if (learner?.left) return withoutChanges(state);
   return row.hasJoined && isOwn ? withInstructorNotes(state, row) : state;

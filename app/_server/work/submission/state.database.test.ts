@@ -72,6 +72,37 @@ it('pages and streams get no unshown rules or earlier work during a from-memory 
   expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: { length: 4 } } });
 });
 
+it('a run lists no budgets during a from-memory attempt', async () => {
+  const actor = await someActor();
+  const deadlineAt = new Date(Date.now() + 1_200_000);
+  const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', limitSeconds: 1200, deadlineAt });
+  const { kata } = memory;
+  const budgets = [{ rule: 'secret', title: 'Secret', cost: 'messages', per: 'node', max: 9, used: 1 }];
+  const report = {
+    kind: 'ran',
+    seed: 1,
+    kata,
+    elapsedMs: 1,
+    console: '',
+    complaints: [],
+    trace: { nodes: 1, events: [] },
+    budgets,
+  };
+  const data = {
+    accountId: actor.id,
+    kata,
+    language: 'typescript',
+    source: Buffer.from(''),
+    state: 'done',
+    report,
+  } as const;
+  const { id } = await database().run.create({ data });
+  const stream = async () => (await jobEvents(sessionFor(actor), 'run', id, new Request('http://127.0.0.1/'))).text();
+  expect(await stream()).toMatch(/^(?!.*secret).*"kind":"ran"/s);
+  await database().attempt.update({ where: { id: memory.id }, data: { endedAt: new Date(), end: 'handed_in' } });
+  expect(await stream()).toContain('secret');
+});
+
 it('a verdict explains only the rules that it shows broken, and none from memory', async () => {
   const actor = await someActor();
   const deadlineAt = new Date(Date.now() + 1_200_000);

@@ -18,7 +18,7 @@ import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/
 import { readSolutionCosts } from '#domain/kata/read-solution-costs.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { maySeeRules, type Hiding } from '../visibility/policy.ts';
+import { maySeeKataTexts, maySeeRules, type Hiding } from '../visibility/policy.ts';
 import { selectHeadway } from './headway.ts';
 import { placeOf } from './line.ts';
 import { readVerdictMaterial } from './rule-titles.ts';
@@ -100,8 +100,16 @@ export async function submissionState(row: StateRow, placeSince?: number): Promi
   }
 }
 
+/** Without the budgets, if the reader's `hidings` cover the task. */
+export async function shownRunState(row: RunRow, hidings: readonly Hiding[], placeSince?: number): Promise<RunState> {
+  const state = await runState(row, placeSince);
+  if (state.kind !== 'done' || state.report.kind !== 'ran' || maySeeKataTexts(hidings, row.kata).kind === 'allowed')
+    return state;
+  return { ...state, report: { ...state.report, budgets: undefined } };
+}
+
 /** A run reports no progress. An unreadable report is logged and reported as an internal error. */
-export async function runState(row: RunRow, placeSince?: number): Promise<RunState> {
+async function runState(row: RunRow, placeSince?: number): Promise<RunState> {
   switch (row.state) {
     case 'queued':
       return placeOf(row.id, placeSince);
