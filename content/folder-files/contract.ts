@@ -61,9 +61,7 @@ export const keepsContract = (earlier: Description, next: Description): boolean 
 
 /**
  * An attempt keeps the starter that it began from, which Reset restores and its work is compared with. Further languages
- * may get one, but a first starter would make the stages strict.
+ * may get one.
  */
 export const keepsStarters = (earlier: readonly Program[], next: readonly Program[]): boolean =>
-  earlier.length === 0
-    ? next.length === 0
-    : earlier.every((one) => next.some((other) => isDeepStrictEqual(one, other)));
+  earlier.every((one) => next.some((other) => isDeepStrictEqual(one, other)));

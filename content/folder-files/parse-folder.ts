@@ -11,6 +11,7 @@ import {
   tooLarge,
   tooManyPrograms,
 } from '#contract/folder/files.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { type FolderSteps, folderSteps, problemsOfSteps } from '../kata-files/folder-steps.ts';
 import { FolderError, type FolderFiles, hintsMax } from './layout.ts';
 import { parseJson } from './parse-json.ts';
@@ -21,8 +22,6 @@ export interface JudgedParts extends FolderSteps {
   description: Description;
   /** The text of suite.ts. */
   suite: string;
-  /** Whether a stage earns its share only by holding, as in every folder with a starter. */
-  isStrict: boolean;
 }
 
 export interface WholeKata extends JudgedParts {
@@ -45,13 +44,16 @@ export const parseDescription = (files: FolderFiles): Description =>
 /** Ignores the other files, so that an author can grade before those are written. Throws a `FolderError`. */
 export function parseJudgedParts(files: FolderFiles): JudgedParts {
   const description = parseDescription(files);
-  const isStrict = starterFiles.some((path) => files.has(path));
-  return { description, suite: textOf(files, 'suite.ts'), isStrict, ...stepsIn(files, description) };
+  return { description, suite: textOf(files, 'suite.ts'), ...stepsIn(files, description) };
 }
 
 /** Throws a `FolderError`. */
-export const parseStarters = (files: FolderFiles): Program[] =>
-  starterFiles.filter((path) => files.has(path)).map((path) => programAt(files, path));
+export function parseStarters(files: FolderFiles): Program[] {
+  if (!parseDescription(files).ownStarter) return [];
+  const paths = starterFiles.filter((path) => files.has(path));
+  if (paths.length === 0) throw new FolderError(`kata.json has \`ownStarter\`. Add ${withOr(starterFiles)} beside it.`);
+  return paths.map((path) => programAt(files, path));
+}
 
 /** Throws a `FolderError`. */
 export function parseFolder(files: FolderFiles): WholeKata {

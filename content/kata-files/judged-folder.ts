@@ -13,16 +13,11 @@ import { readFolderWording } from './read-vocabulary.ts';
 
 const family = join(import.meta.dirname, '../families/folder');
 
-/** `suite` is the text of the folder's suite.ts, and `checks` come from its steps.md. A folder with a starter `isStrict`. */
-export const judgedFolder = (
-  description: Description,
-  suite: string,
-  checks?: readonly FolderCheck[],
-  isStrict = false,
-): JudgedKata => ({
+/** `suite` is the text of the folder's suite.ts, and `checks` come from its steps.md. */
+export const judgedFolder = (description: Description, suite: string, checks?: readonly FolderCheck[]): JudgedKata => ({
   slug: description.slug,
   schedules: schedulesMax,
-  suiteFile: join(family, isStrict ? 'suite/strict.ts' : 'suite/index.ts'),
+  suiteFile: join(family, 'suite/index.ts'),
   facadeFile: join(family, 'facade/index.ts'),
   folder: { description, suite, checks, kitFile: join(family, 'suite/kit/index.ts') },
   python: pythonKataOf(description),
@@ -31,13 +26,8 @@ export const judgedFolder = (
 });
 
 /** Also has the part that plays only the checks. It is easy to pass, so it must never judge a learner. */
-export const judgedForAuthor = ({
-  description,
-  suite,
-  checks,
-  isStrict,
-}: Omit<FolderKata, 'kitFile'> & { isStrict?: boolean }): JudgedKata => ({
-  ...judgedFolder(description, suite, checks, isStrict),
+export const judgedForAuthor = ({ description, suite, checks }: Omit<FolderKata, 'kitFile'>): JudgedKata => ({
+  ...judgedFolder(description, suite, checks),
   ...(checks?.length && { parts: { [checksPart]: join(family, 'suite/checks-alone.ts') } }),
 });
 

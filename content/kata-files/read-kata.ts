@@ -42,7 +42,7 @@ export const readKataTexts = oncePerKata(async (slug): Promise<KataTexts> => {
   const [prompt, hints] = await Promise.all([read('prompt.md'), read('hints.md').then(hintsOf)]);
   const description = findDescription(slug);
   if (description) {
-    const written = kata.languages.map(async (language) => ({
+    const written = (description.ownStarter ? kata.languages : []).map(async (language) => ({
       language,
       source: await read(fileNameIn(language, 'starter')),
     }));

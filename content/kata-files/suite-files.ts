@@ -2,7 +2,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Description } from '#contract/folder/description.ts';
-import { starterFiles } from '#contract/folder/files.ts';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { pythonModuleOf } from '../kata-definition/kata.ts';
@@ -39,8 +38,7 @@ export const suiteFiles = (): JudgedKata[] =>
 /** A test holds our own folders to all that `kata check` asks. */
 function folderKataIn(home: string, description: Description): JudgedKata {
   const read = (file: string): string => (existsSync(join(home, file)) ? readFileSync(join(home, file), 'utf8') : '');
-  const isStrict = starterFiles.some((file) => existsSync(join(home, file)));
-  return judgedFolder(description, read('suite.ts'), folderSteps(read('steps.md'), description).checks, isStrict);
+  return judgedFolder(description, read('suite.ts'), folderSteps(read('steps.md'), description).checks);
 }
 
 /** `home` holds api.go and the folder go. */

@@ -139,6 +139,9 @@ export const fieldsSchema = z.strictObject({
   /** The slug of a kata of ours that this one continues. */
   sequelOf: id.optional(),
 
+  /** Whether the folder's own starters replace the generated ones. Its stages then earn their shares only by holding. */
+  ownStarter: z.literal(true, 'must be true, or left out').optional(),
+
   /** A kata has either this or `groups`. */
   nodes: z
     .strictObject({ min: size, max: size })

@@ -3,7 +3,7 @@ import { fileNameIn, findLanguageOfFile, languages } from '../language/languages
 
 export const requiredFiles = ['kata.json', 'prompt.md', 'suite.ts'];
 export const optionalFiles = ['mutants.json', 'hints.md', 'opening.md', 'steps.md'];
-/** A folder with any of these offers only their languages. */
+/** These count only if kata.json has `ownStarter`, because released versions ignored them. */
 export const starterFiles = languages.map((language) => fileNameIn(language, 'starter'));
 export const namedFiles = [...requiredFiles, ...optionalFiles, ...starterFiles];
 

@@ -38,11 +38,12 @@ import { unstartedOf } from './world/started.ts';
 export interface SessionOptions extends Concluding, Exploration {
   /** Worst first. */
   rules: readonly ListedRule[];
-  /** See `SuiteDefinition` for these four. */
+  /** See `SuiteDefinition` for these five. */
   ceiling: number;
   budget?: Budget | undefined;
   eventsAfterFailure: number;
   isSeededOnly?: boolean | undefined;
+  isThorough?: boolean | undefined;
   /** See `Suite.open`. */
   keep?: KeepResult | undefined;
 }
@@ -74,6 +75,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const replayed = replay && rebuilt(options, replay);
   const schedules = replayed ? 1 : options.schedules;
   const schedulesWithFailure = budgeted ? Math.min(schedules, plannedWithFailure) : schedules;
+  const isThorough = budgeted && options.isThorough;
   const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
   const goals = goalRules(options.stages);
   const sheet = ruleSheet(rules);
@@ -133,6 +135,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
 
   function isOutOfSchedules(staging: StageSheet): boolean {
     if (!options.isSeededOnly || staging.firstBroken() === Infinity) return next >= schedules;
+    if (isThorough) return next >= belowFailure.drawnMax * schedules;
     if (next < schedulesWithFailure) return false;
     const played = playedIn.slice(0, staging.firstBroken()).reduce((sum, count) => sum + count, 0);
     return (
@@ -145,7 +148,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (reached || hits === hitsMax || isOutOfSchedules(staging)) return true;
     if (!searched()) return false;
     if (staging.firstBroken() === 0) return true;
-    return options.isSeededOnly ? hasSpent(belowFailure.spentMax) : next >= searchEnd();
+    return options.isSeededOnly ? hasSpent(isThorough ? 1 : belowFailure.spentMax) : next >= searchEnd();
   };
 
   function isWanted({ play }: Scheduled, staging: StageSheet): boolean {

@@ -20,6 +20,8 @@ export interface SuiteDefinition extends WorldDefinition {
   budget?: Budget;
   /** The budget of events for finding more broken rules, once a session has one. Default: `eventBudget`. */
   eventsAfterFailure?: number;
+  /** With `isSeededOnly`: the stages before a broken one get a pass's whole budget, because points rest on their holding. */
+  isThorough?: boolean | undefined;
   /** Set if chance finds its bugs. The stages below a broken one then get further seeded schedules. */
   isSeededOnly?: true;
   /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
@@ -85,6 +87,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
         evidence: definition.evidence,
         ceiling,
         eventsAfterFailure,
+        isThorough: definition.isThorough,
         budget: definition.budget,
         isSeededOnly: definition.isSeededOnly,
         // A stored counterexample may be longer than an execution may be now.

@@ -44,8 +44,8 @@ export async function ownJudgeFor({ kind, id, kata }: Work, judging: Judging): P
 
 /** The description keeps the kata's name, from which learners import its contract. */
 const readJudged = oncePerVersion((files, slug) => {
-  const { description, suite, checks, isStrict } = parseJudgedParts(files);
-  return { ...judgedFolder(description, suite, checks, isStrict), slug };
+  const { description, suite, checks } = parseJudgedParts(files);
+  return { ...judgedFolder(description, suite, checks), slug };
 });
 
 /** Its verdicts name the version. If the suite fails, only the kata's staff learn how. */

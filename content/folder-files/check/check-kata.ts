@@ -96,7 +96,11 @@ export async function checkKata(kata: WholeKata, judge: Grading, options: CheckO
   };
 }
 
-/** Judges one program with each seed, and the generated starter with only the first. A solution must also pass the steps' checks. */
+/** Learners can submit an author's starter again and again, until a seed misses its first bug. */
+const seedsFor = (role: Role, seeds: number): number =>
+  role === 'starter' ? 1 : role === 'own starter' ? 5 * seeds : seeds;
+
+/** Judges one program with each of its seeds. A solution must also pass the steps' checks. */
 export async function tryProgram(
   { description, checks = [] }: WholeKata,
   role: Role,
@@ -107,7 +111,7 @@ export async function tryProgram(
   const finding: Finding = { role, program, verdicts: [], cpuTimesMs: [], wrong: [], suiteReports: [] };
   const grade = (asked: GradeRequest) => judge.grade(asked, (one) => finding.suiteReports.push(one));
   const request = { kata: description.slug, language: program.language, source: program.source };
-  for (let seed = 1; seed <= (role === 'starter' ? 1 : seeds); seed++) {
+  for (let seed = 1; seed <= seedsFor(role, seeds); seed++) {
     onTrial?.(program, seed);
     const { result: verdict, cpuMs } = await grade({ ...request, seed });
     finding.verdicts.push(verdict);

@@ -8,7 +8,7 @@ const register = readFolder(join(import.meta.dirname, '../../katas/quorum-regist
 const mutants = JSON.parse(register.get('mutants.json')!) as Record<string, { edits: Edit[] }>;
 
 /** In the order of the stages that they break. No bug needs a node that stays down. */
-const bugs = ['node-breaks-ties', 'last-store-wins', 'counts-answers', 'asks-once', 'ack-before-save'];
+const bugs = ['last-store-wins', 'node-breaks-ties', 'counts-answers', 'asks-once', 'ack-before-save'];
 
 /** The starter after this many repairs. */
 export const afterRepairs = (count: number): string =>
@@ -17,4 +17,8 @@ export const afterRepairs = (count: number): string =>
     withoutHead(register.get('solutions/two-phases.ts')!),
   );
 
-export const fiveBugs: FolderFiles = new Map([...register, ['starter.ts', afterRepairs(0)]]);
+export const fiveBugs: FolderFiles = new Map([
+  ...register,
+  ['kata.json', JSON.stringify({ ...(JSON.parse(register.get('kata.json')!) as object), ownStarter: true })],
+  ['starter.ts', afterRepairs(0)],
+]);

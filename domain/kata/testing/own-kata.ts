@@ -5,6 +5,7 @@ import { readFolder } from '#content/folder-files/read-folder.ts';
 import { templateIn } from '#content/folder-files/template.ts';
 import { listingOf } from '#content/kata-definition/own-kata.ts';
 import type { Description } from '#contract/folder/description.ts';
+import { starterFiles } from '#contract/folder/files.ts';
 import { root } from '#ops/build/root.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { addVersion, newOwnSlug } from '../add-version.ts';
@@ -31,6 +32,7 @@ export function zebraFolder(described: Partial<Description> = {}, files: Record<
     shortTitle: 'Zebras',
     summary: 'Count the zebras on every node.',
     rules: Object.fromEntries(rules) as unknown,
+    ownStarter: starterFiles.some((path) => path in files) || undefined,
     ...described,
   };
   return new Map([

@@ -24,18 +24,21 @@ test('a starter with five bugs earns nothing untouched, and more with each repai
   expect(shares).toEqual([0, 1, 2, 3, 5, 6]);
 });
 
-test('without a starter, the same folder forgives the first of those bugs', async () => {
-  const lenient = parseFolder(new Map([...fiveBugs].filter(([path]) => path !== 'starter.ts')));
+test('without `ownStarter`, the same folder ignores its starter, and forgives the first of those bugs', async () => {
+  const lenient = parseFolder(
+    new Map(fiveBugs).set('kata.json', JSON.stringify({ ...kata.description, ownStarter: undefined })),
+  );
+  expect(lenient.starters).toEqual([]);
   const verdict = await judge.on(judgedForAuthor(lenient)).grade({ ...request, source: afterRepairs(0) });
   expect(stagesOf(verdict)[0]).toMatchObject({ outcome: 'broken', earns: true });
 });
 
 test.each([
-  ['accepts five bugs', afterRepairs(0), 'good', 'Your starter.ts earns no stage with 3 seeds.'],
+  ['accepts five bugs', afterRepairs(0), 'good', 'Your starter.ts earns no stage with 5 seeds.'],
   ['refuses four', afterRepairs(1), 'bad', 'Your starter.ts earns a stage with seed 1'],
   ['refuses half a line', `${afterRepairs(0)}\nif (`, 'bad', 'Your starter.ts does not compile.'],
 ])('the check %s', async (_, source, mark, words) => {
   const starter = { ...kata.starters[0]!, source };
-  const finding = await tryProgram(kata, 'own starter', starter, billedGrading(judge), { seeds: 3 });
+  const finding = await tryProgram(kata, 'own starter', starter, billedGrading(judge), { seeds: 1 });
   expect(findingLine(finding)).toMatchObject({ mark, text: expect.stringContaining(words) });
 });

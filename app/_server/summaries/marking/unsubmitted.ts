@@ -1,5 +1,5 @@
 /** The code that a sitting saved in time, but that never went to the judge. Checks no policy. */
-import { addsNothing } from '#content/attempt/beyond-starter.ts';
+import { addsNothing, indentsOtherwise } from '#content/attempt/beyond-starter.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
@@ -25,8 +25,15 @@ export async function listUnsubmitted({ id, kata, contract, mode, deadlineAt }: 
     where not exists (
       select from "Submission" where "attemptId" = ${id}::uuid and language = last.language and source = last.source)
     order by revision desc`;
-  const starters = untouched(modeOf(mode), await readAttemptTexts(database(), { kata, contract }));
+  const texts = await readAttemptTexts(database(), { kata, contract });
+  const starters = untouched(modeOf(mode), texts);
   return rows
     .map((row) => ({ ...row, source: decodeText(row.source) }))
-    .filter(({ language, source }) => !addsNothing(source, starters[language] ?? ''));
+    .filter(({ language, source }) => {
+      const starter = starters[language] ?? '';
+      return (
+        !addsNothing(source, starter) ||
+        (texts.hasOwnStarters && language === 'python' && indentsOtherwise(source, starter))
+      );
+    });
 }

@@ -14,12 +14,8 @@ import { withScenes } from './run.ts';
 import { schedulesOfCheck } from './schedules/of-check.ts';
 import { sceneSchedules } from './schedules/scenes.ts';
 
-/** `checks` is absent if the folder has no steps. If `isStrict`, a stage earns its share only by holding. */
-export default function suiteOf(
-  description: Description,
-  checks?: readonly FolderCheck[],
-  { isStrict = false } = {},
-): KitSuite {
+/** `checks` is absent if the folder has no steps. */
+export default function suiteOf(description: Description, checks?: readonly FolderCheck[]): KitSuite {
   const { plan, world, link, stageIndex, costs } = clusterOf(description);
   const cluster = scenario(plan);
   const plays = (schedules: readonly Schedule[]) => schedules.map((schedule) => cluster.playOf(schedule));
@@ -39,7 +35,8 @@ export default function suiteOf(
         ...quota,
         plays: plays(schedules),
       }));
-    return { ...stageWith(id, title), brings, ...(!isStrict && { quotas }) };
+    // Quotas forgive rare bugs, which are just what an author's starter may hold.
+    return { ...stageWith(id, title), brings, ...(!description.ownStarter && { quotas }) };
   });
   const goals = goalStages(description.rules).map(({ id, title, rule }) => ({
     ...stageWith(id, title),
@@ -48,6 +45,7 @@ export default function suiteOf(
   const suite = defineSuite({
     ...world,
     isSeededOnly: true,
+    isThorough: description.ownStarter,
     budget: searchBudget,
     eventsAfterFailure: 20_000,
     scenarios: [cluster],
