@@ -2,6 +2,9 @@
 import { afterAll, expect, test } from 'vitest';
 import { described, echoing } from '#content/families/folder/suite/testing/toy.ts';
 import { judgedFolder } from '#content/kata-files/judged-folder.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { kataScriptOf } from './kata-script.ts';
+import { sharedParser } from './sandbox/javascript/parser.ts';
 import { judgeWith } from './sandbox/testing/shared-judge.ts';
 
 /** `rule` is on line 5, and `request` on line 3. */
@@ -122,4 +125,10 @@ test('a submission that hoards memory has exhausted it @full', async () => {
 test('an endless loop in the submission is the submission’s @full', async () => {
   const verdict = await judge.grade(request('sound', echoing.replace('get(request) {', '$& for (;;);')));
   expect(verdict).toMatchObject({ kind: 'exhausted', resource: 'time', endless: { name: 'get', line: 4 } });
+});
+
+// A fresh isolate would evaluate the whole library, and every verdict in Python or Go gets one.
+test.each(suiteFiles())('the judge’s script for $slug does not contain zod @slow', async (kata) => {
+  const { script } = await kataScriptOf(kata, sharedParser);
+  expect(JSON.stringify(script).includes('ZodError')).toBe(false);
 });

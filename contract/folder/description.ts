@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { budgetScopes, costNames } from '../verdict/budget.ts';
+import { getsOperation } from './groups.ts';
 import { costStepMs, nodesMax, sceneLimits, scenesMax } from './limits.ts';
 import { faultNames } from './stages.ts';
 import { findValueType } from './value-type.ts';
@@ -180,9 +181,6 @@ export const descriptionSchema = fieldsSchema.transform((fields, context): Descr
   const total = nodesInGroups(fields);
   return { ...fields, nodes: fields.nodes ?? { min: total, max: total } };
 });
-
-export const getsOperation = ({ requests }: { requests: boolean | readonly string[] }, operation: string): boolean =>
-  typeof requests === 'boolean' ? requests : requests.includes(operation);
 
 const nodesInGroups = ({ groups = {} }: Fields): number =>
   Object.values(groups).reduce((sum, one) => sum + one.size, 0);

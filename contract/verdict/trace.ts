@@ -130,6 +130,3 @@ export const traceSchema = z.object({
   spelling: z.record(z.string(), z.string()).optional(),
 });
 export type Trace = z.infer<typeof traceSchema>;
-
-/** Whether a node stops or comes back in this event. */
-export const isOutage = ({ kind }: TraceEvent): boolean => ['crash', 'restart', 'pause', 'resume'].includes(kind);

@@ -1,5 +1,6 @@
 /** The part of an execution that a verdict shows, with the citations of its sentences renumbered to suit. */
-import { isOutage, type Trace } from '#contract/verdict/trace.ts';
+import { isNodeFault } from '#contract/verdict/faults.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Cause, Counterexample } from '#contract/verdict/verdict.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { BrokenRule, Outcome } from '../scenario/scenario.ts';
@@ -46,7 +47,7 @@ export function pictureOf({ finding, cause, trace, told }: Seen): {
   const cited = [...(cause?.finding.causes ?? []), ...finding.causes];
   const all = told ?? trace.events.map((_, event) => event);
   // A scene is not shrunk, so its faults may lie long before the violation.
-  const faults = trace.scene ? all.filter((event) => isOutage(trace.events[event]!)) : [];
+  const faults = trace.scene ? all.filter((event) => isNodeFault(trace.events[event]!.kind)) : [];
   const { kept, missed } = withinBounds(trace.events, all, cited, faults);
   const at = new Map(kept.map((event, index) => [event, index]));
   const citationsOf = (sentence: Finding) => ({

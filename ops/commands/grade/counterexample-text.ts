@@ -9,7 +9,8 @@ import { clockReading, groupName, settingInWords } from '#content/words/setting.
 import { spanInWords } from '#content/words/spans.ts';
 import { sentenceIn, spelt, typeInLine } from '#content/words/spelling.ts';
 import { counted } from '#contract/text/counted.ts';
-import { isOutage, type Span, type Trace, type TraceEvent, type TraceMessage } from '#contract/verdict/trace.ts';
+import { isNodeFault } from '#contract/verdict/faults.ts';
+import type { Span, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { foldsIn, isRaft } from './folds.ts';
 import { notesInWords } from './notes-text.ts';
@@ -60,7 +61,7 @@ export function tableOf(counterexample: Counterexample, paint: Paint): string[] 
   const rows = firsts.flatMap((index, place) => {
     const event = trace.events[index]!;
     const number = numberOf(causes, index);
-    const isMarked = number > 0 || (trace.scene !== undefined && isOutage(event));
+    const isMarked = number > 0 || (trace.scene !== undefined && isNodeFault(event.kind));
     if (!isWhole && !isMarked && (place < from || place >= from + rowsMax)) return [];
     const fold = folds.get(index);
     if (fold) return [{ index, cells: ['', String(event.at), ...clockCell(''), '…', shown(fold.what), ''], sent: [] }];

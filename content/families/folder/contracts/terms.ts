@@ -1,5 +1,6 @@
 /** The sentences that all of a kata's contracts and its fine print share. */
-import { type Description, getsOperation } from '#contract/folder/description.ts';
+import type { Description } from '#contract/folder/description.ts';
+import { getsOperation } from '#contract/folder/groups.ts';
 import { calmDelayMsMax, clockLimits, openRequestsMax } from '#contract/folder/limits.ts';
 import type { FaultName } from '#contract/folder/stages.ts';
 import { counted, grouped } from '#contract/text/counted.ts';

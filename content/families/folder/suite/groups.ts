@@ -1,6 +1,7 @@
 /** A kata's groups as indices of nodes. A kata without any has a single group, whose size varies. */
 import { range } from '#content/families/cluster/world/quiet-world.ts';
-import { type Description, getsOperation } from '#contract/folder/description.ts';
+import type { Description } from '#contract/folder/description.ts';
+import { getsOperation } from '#contract/folder/groups.ts';
 import type { GroupIds } from '#contract/judge/suite-link.ts';
 
 export interface Group {
