@@ -33,7 +33,7 @@ const callsIn = (calls: Description['operations']) =>
 type Rule = Description['rules'][string];
 type Scene = NonNullable<Description['scenes']>[string];
 
-const fixedInRule = ({ title, headline, explanation, goal, budget, ...rule }: Rule) => ({
+const fixedInRule = ({ title, headline, explanation, aboutTime, goal, budget, ...rule }: Rule) => ({
   ...rule,
   isGoal: goal !== undefined,
   budget: { ...budget, max: undefined },

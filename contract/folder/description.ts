@@ -115,6 +115,8 @@ const rule = z.strictObject({
   /** What happened if the rule broke. */
   headline: line(80).optional(),
   explanation: line(500),
+  /** Whether a broken `eventually` rule adds that time ran out. Default: unless it reads a cost. */
+  aboutTime: z.boolean().optional(),
   /** Makes the rule a stage of its own, with this title. */
   goal: line(40).optional(),
   /** The judge checks such a rule itself, so the suite leaves it out. */

@@ -90,7 +90,7 @@ export interface Witnessed {
   clients?: readonly (readonly number[])[] | undefined;
   groups?: GroupIds | undefined;
   cuts?: readonly { from: number; to: number; since: number; until: number }[] | undefined;
-  scene?: { id: string; costs: CostLog; isCutShort: boolean } | undefined;
+  scene?: { id: string; costs: CostLog } | undefined;
   /** Absent unless the `eventually` rules are due. */
   ending?: WitnessedEnding | undefined;
 }

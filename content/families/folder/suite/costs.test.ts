@@ -1,7 +1,7 @@
 /** What rules and budgets see of a scene's costs, and what a goal earns. */
 import { expect, test } from 'vitest';
 import { earnsShare } from '#contract/verdict/stages.ts';
-import type { History, Scene, Suite } from '../kit.d.ts';
+import type { Conversation, History, Scene, Suite } from '../kit.d.ts';
 import { described, explored, historiesIn, lenient, refusal, toy } from './testing/toy.ts';
 
 /** A put sends 4 bytes to each peer, and saves as many bytes as its value says. */
@@ -93,14 +93,14 @@ test('a flood in a scene breaks its budget, and costs no other stage', () => {
   const flood = `if (value === 50) { const again = () => { for (let n = 0; n < 500; n++) env.send(env.id, 0); env.setTimer(10, again); }; again(); }`;
   const quiet = { ...suite, request: () => ({ operation: 'get' }) };
   const { violations, stages } = explored(toy(goals, spending(flood), quiet));
-  expect(violations).toMatchObject([{ invariant: 'few', message: expect.stringContaining('cut the scene short') }]);
+  expect(violations).toMatchObject([{ invariant: 'few', message: expect.stringContaining('left out most requests') }]);
   expect(stages!.filter((stage) => !earnsShare(stage))).toMatchObject([{ id: 'goal-few' }]);
 });
 
-test('a flood does not excuse a program from the scene’s other rules', () => {
+test('a flood at a scene’s start does not excuse a program from the rest of it', () => {
   const flood = `if (value === 50) for (let n = 0; n < 31_000; n++) env.send(env.id, 0);`;
   const fine = ({ requests, outputs }: History) =>
-    requests[0]?.['value'] === 50 && outputs.length === 0 && 'Nothing was told.';
+    requests.at(-1)?.['value'] === 30 && outputs.length === 0 && 'Nothing was told.';
   const authors = { ...suite, request: () => ({ operation: 'get' }), eventually: { fine } };
   expect(earned(spending(flood), authors)).toEqual([]);
   expect(earned(spending(`${flood} env.tell(0);`), authors)).toEqual(['calm', 'loss', 'restarts', 'goal-small']);
@@ -128,6 +128,25 @@ test.each([
 ])('a rule that reads `%s` never says that time ran out', (_, fine) => {
   const { violations } = explored(toy(withRules({}), spending(), { ...suite, eventually: { fine } }));
   expect(violations[0]!.message).toBe('Too many.');
+});
+
+test('a rule may say that it is not about time', () => {
+  const description = withRules({ fine: rule({ aboutTime: false }) });
+  const { violations } = explored(toy(description, spending(), { ...suite, eventually: { fine: () => 'Unfair.' } }));
+  expect(violations[0]!.message).toBe('Unfair.');
+});
+
+test('a budget per request counts each request of a client that reacts', () => {
+  function* twice(): Conversation {
+    for (const value of [5, 6]) yield { operation: 'put', value };
+  }
+  const description = withRules({ a: rule(budget({ cost: 'messages', per: 'request', max: 9 })) });
+  const authors = {
+    ...lenient,
+    finalRequest: { operation: 'get' },
+    scenes: { load: ({ ask }: Scene) => ask(0, twice) },
+  };
+  expect(toy(description, spending(), authors).scene('load').budgets).toMatchObject([{ used: 2 }]);
 });
 
 test('a sentence on a scene’s costs links to no event unless it cites one', () => {

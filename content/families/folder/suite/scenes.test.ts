@@ -87,6 +87,13 @@ test.each<[string, (scene: Scene) => void, string[]]>([
   expect(() => historyOf(one, withScene({}, { faults }))).toThrow(refusal(words));
 });
 
+test.each([
+  ['a generator', function* () {}],
+  ['async', async () => undefined],
+])('a scene that is %s is refused, because its body would not run', (_, one) => {
+  expect(() => historyOf(one)).toThrow('must be a plain function');
+});
+
 test('kata.json and the suite must list the same scenes', () => {
   expect(() => toy(withScene(), echoing).played(0)).toThrow(refusal('Write it as a function in `scenes`'));
   const unlisted = writing(() => undefined);

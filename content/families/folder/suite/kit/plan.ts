@@ -55,7 +55,8 @@ class Drawing {
   }
 
   /** Takes a request, or a client, whose first request then stands for it. */
-  add(asked: unknown): void {
+  add(given: unknown): void {
+    const asked: unknown = typeof given === 'function' ? given() : given;
     const { requests, reacting } = this.plan;
     if (!(asked instanceof Iterator)) return void requests.push(asked);
     const conversation = asked as Conversation;
@@ -70,7 +71,10 @@ class Drawing {
 function drawn(suite: Suite, question: PlanQuestion): Drawing {
   const drawing = new Drawing(question.seed);
   if (question.scene !== undefined) {
-    suite.scenes![question.scene]!(sceneFor(drawing, question));
+    const returned: unknown = suite.scenes![question.scene]!(sceneFor(drawing, question));
+    // Its body would not run, or only in part.
+    if (returned instanceof Iterator || returned instanceof Promise)
+      throw new TypeError('A scene must be a plain function, not a generator or an async one');
     return drawing;
   }
   const { targets, nodes, groups, follow } = question;
@@ -100,7 +104,7 @@ function sceneFor(drawing: Drawing, { nodes, groups }: PlanQuestion): Scene {
     groups: copiedGroups(groups),
     ask(node, request) {
       listing('ask')(node);
-      drawing.add(typeof request === 'function' ? request() : request);
+      drawing.add(request);
     },
     wait: listing('wait'),
     cut: listing('cut'),

@@ -12,7 +12,7 @@ export interface Controls extends Context {
   readonly clients: Clients;
   readonly outages: Outages;
   readonly timers: Timers;
-  readonly settling: { readonly hasBegun: boolean };
+  readonly settling: { readonly floodedAt: number | undefined };
   /** The program's longest time-out so far, within `settleMs`. A fault that should outlast one goes by this. */
   readonly timeoutMs: number;
   /** Runs the task at this time, but no sooner than the next whole millisecond, so that a script can repeat it. */

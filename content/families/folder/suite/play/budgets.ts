@@ -7,19 +7,20 @@ import { costStepMs } from '#contract/folder/limits.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { BudgetReport, BudgetUse } from '#contract/verdict/budget.ts';
 import { groupsIn } from '../groups.ts';
+import type { Clients } from './clients.ts';
 import type { Context } from './context.ts';
 
 const pointsMax = 60;
 
-type Scene = Pick<Context, 'kata' | 'cluster'>;
+type Scene = Pick<Context, 'kata' | 'cluster'> & { clients: Clients };
 
 export const isExceeded = ({ used, max }: BudgetReport): boolean => used > max;
 
-/** One for each of the scene's budgets. Requests after `cutShortAt` never came. */
-export const budgetReports = (scene: Scene, log: CostLog, cutShortAt = Infinity): BudgetReport[] =>
+/** One for each of the scene's budgets. */
+export const budgetReports = (scene: Scene, log: CostLog): BudgetReport[] =>
   Object.entries(scene.kata.description.rules).flatMap(([rule, { title, goal, budget }]) =>
     budget && budget.scene === scene.cluster.scene!.id
-      ? { rule, title: goal ?? title, ...measured(scene, log, budget, cutShortAt) }
+      ? { rule, title: goal ?? title, ...measured(scene, log, budget) }
       : [],
   );
 
@@ -27,10 +28,9 @@ export const requestsWithin = ({ fromMs, toMs = Infinity }: Budget, times: reado
   times.filter((at) => fromMs <= at && at < toMs).length;
 
 function measured(
-  { kata, cluster }: Scene,
+  { kata, cluster, clients }: Scene,
   log: CostLog,
   budget: Budget,
-  cutShortAt: number,
 ): Omit<BudgetReport, 'rule' | 'title'> {
   const { cost, per, max, group, fromMs, toMs = Infinity } = budget;
   const members = groupsIn(kata.description, cluster.ids.length)
@@ -39,7 +39,10 @@ function measured(
   const byNode = members.map(({ node }) => log[cost][node]!.slice(stepNear(fromMs), stepNear(toMs)));
   const { length } = byNode[0]!;
   const total = range(length).map((step) => byNode.reduce((sum, steps) => sum + steps[step]!, 0));
-  const made = cluster.scene!.requestTimes.filter((at) => at <= cutShortAt);
+  // A final request has a negative name.
+  const made = clients.entries.flatMap(({ witnessed: { kind, at }, request }) =>
+    kind === 'request' && request!.decision.name >= 0 ? at : [],
+  );
   const requests = per === 'request' ? requestsWithin(budget, made) || 1 : 1;
   /** It rounds up, so that a cost beyond the limit never looks as if it were within it. */
   const usedIn = (from: number, to: number): number => {

@@ -80,7 +80,7 @@ export class Conversations {
   #ask(request: RequestDecision): void {
     const { cluster, clients, outages, settling } = this.#execution;
     // A scene's author knows how many replies and outputs it needs.
-    const isTooMuch = cluster.scene ? settling.cutShortAt !== undefined : clients.isHalfFull;
+    const isTooMuch = !cluster.scene && clients.isHalfFull;
     const givesUp = outages.isGone(request.node) || settling.isTimeUp || isTooMuch;
     if (!givesUp && !outages.isRunning(request.node)) return this.#askIn(usualDelayMs, request);
     clients.open--;

@@ -37,7 +37,8 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
     const last = turns[found.causes.at(-1) ?? turns.length - 1]!;
     const { deadline = Infinity } = judged!;
     const isLate = found.causes.some((event) => turns[event]!.at > deadline);
-    const isAboutTime = kata.author.outline.eventually.has(breach.rule) && !breach.isAboutCost;
+    const { aboutTime = !breach.isAboutCost } = kata.description.rules[breach.rule]!;
+    const isAboutTime = aboutTime && kata.author.outline.eventually.has(breach.rule);
     if (isAboutTime && deadline !== Infinity && !isLate) {
       const waited = `${kata.description.settleMs / 1_000} s after the last request or fault`;
       found.message += ` The time ran out at ${inMilliseconds(deadline)}`;
@@ -56,9 +57,10 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
   const budgets = judged?.budgets ?? [];
   for (const budget of budgets.filter(isExceeded)) {
     const at = judged!.deadline ?? turns.at(-1)!.at;
-    const { cutShortAt } = execution.settling;
-    const stopped = cutShortAt === undefined ? '' : ` The judge cut the scene short at ${inMilliseconds(cutShortAt)}.`;
-    const message = overrunInWords(budget, kata.description.rules[budget.rule]!.budget!) + stopped;
+    const { floodedAt } = execution.settling;
+    const thinned =
+      floodedAt === undefined ? '' : ` After ${inMilliseconds(floodedAt)}, the judge left out most requests.`;
+    const message = overrunInWords(budget, kata.description.rules[budget.rule]!.budget!) + thinned;
     const end = turns.length + deadlines.push({ at, node: 0 }) - 1;
     findings.set(budget.rule, { message, causes: [end], cited: [message.length], budget });
   }

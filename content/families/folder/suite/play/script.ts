@@ -27,7 +27,7 @@ export interface Cluster {
   /** Where the requests came from, if any of their clients reacts. */
   source?: PlanSource | undefined;
   /** Set if it plays a scene as that is written. No script has this. */
-  scene?: { id: string; delayMs: number; requestTimes: readonly number[] };
+  scene?: { id: string; delayMs: number };
 }
 
 /** A delay within the calm's limit, or a fault. A slow message waits for a `release`, or else for the `calm`. */

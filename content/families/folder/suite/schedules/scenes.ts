@@ -20,6 +20,9 @@ export const sceneSeed = 1;
 export const sceneSchedules = ({ scenes = {} }: Description): SceneSchedule[] =>
   Object.keys(scenes).map((id) => ({ kind: 'scene', id }));
 
+/** A flooded scene keeps so many of its requests, evenly spread. */
+const floodedRequestsMax = 20;
+
 interface StagedScene {
   cluster: Cluster;
   written: WrittenScene;
@@ -49,7 +52,7 @@ function stage(kata: Kata, id: string): StagedScene {
     if (budget.fromMs >= written.endAt + description.settleMs)
       refuse(`The budget \`${rule}\` counts from ${budget.fromMs} ms on, when the scene \`${id}\` is over.`);
   }
-  const scene = { id, delayMs, requestTimes };
+  const scene = { id, delayMs };
   const cluster = { ids, tags: ids, startsAt: ids.map(() => 0), seed: sceneSeed, namesNodes: true, source, scene };
   return { cluster, written };
 }
@@ -70,11 +73,14 @@ export class SceneFollower implements Adversary {
   begin(controls: Controls): void {
     this.#controls = controls;
     const { faults, slowLinks, requests, endAt } = this.#written;
-    const plan = (at: number, task: () => unknown): void =>
-      controls.at(at, () => void (controls.settling.hasBegun || task()));
-    for (const { at, ms } of slowLinks) plan(at, () => controls.faults.note('reordering', at + ms));
-    for (const decision of [...faults, ...requests]) plan(decision.at, () => controls.decide(decision));
-    plan(endAt, () => controls.finish());
+    for (const { at, ms } of slowLinks) controls.at(at, () => controls.faults.note('reordering', at + ms));
+    for (const fault of faults) controls.at(fault.at, () => void controls.decide(fault));
+    const stride = Math.ceil(requests.length / floodedRequestsMax);
+    for (const [nth, request] of requests.entries())
+      controls.at(request.at, () => {
+        if (controls.settling.floodedAt === undefined || nth % stride === 0) controls.decide(request);
+      });
+    controls.at(endAt, () => controls.finish());
   }
 
   fateOf({ flight, sentAt }: Letter): Fate {

@@ -19,9 +19,10 @@ export default defineSuite({
       return invented && say`Node ${invented.node} invented ${invented.value} ${invented}.`;
     },
     quick({ scene, requests, outputs }) {
-      const late = scene && outputs.find(({ value, at }) => at > (requests[value - 1]?.at ?? at) + 2_000);
+      const sent = new Map(requests.map((request) => [request.value, request]));
+      const late = scene && outputs.find(({ value, at }) => at > (sent.get(value)?.at ?? at) + 2_000);
       if (!late) return;
-      return say`${late.value} was broadcast ${requests[late.value - 1]!}, and reached node ${late.node} only ${late}.`;
+      return say`${late.value} was broadcast ${sent.get(late.value)!}, and reached node ${late.node} only ${late}.`;
     },
   },
   eventually: {
