@@ -146,7 +146,7 @@ export default {
     packages('^content/source/', 'prettier', '@astral-sh/ruff-wasm-web'),
     packages('^content/kata-files/prompt-outline', 'mdast', 'unified', 'remark-parse', 'remark-gfm'),
     packages('^content/(standing|spotting)/', 'ts-fsrs'),
-    core('^content/kata-files/', solutionFiles, folderFiles),
+    core('^content/(kata-files|solution-costs)/', solutionFiles, folderFiles),
     { from: { path: templates }, to: {} },
 
     may(domain, contract, prisma, publicContent, keys),

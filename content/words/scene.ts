@@ -2,7 +2,6 @@
  * What an event's words may need to know about the rest of the trace, such as its lanes' names. Built once per trace.
  */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Unfolded } from './columns.ts';
 
 export interface Scene {
   trace: Trace;
@@ -14,7 +13,7 @@ export interface Scene {
   cited: ReadonlySet<number>;
   /** The broken rule's id, if there is one. */
   rule?: string;
-  unfolded?: Unfolded;
+  unfolded?: ReadonlySet<number> | undefined;
 }
 
 /** The event before this one on the same lane; undefined for the first. */

@@ -7,7 +7,7 @@ import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { atMost, cannotReplay, type Entry, type Range, uint32 } from '#grader/kit/world/schedule-data.ts';
 import type { Clock } from '#grader/sim/world/schedule.ts';
 import { type Asked, misfitOf } from './author/signatures.ts';
-import { askedNodes } from './groups.ts';
+import { askedNodes } from './author/groups.ts';
 import { nameMax } from './play/names.ts';
 import type { Kata } from './play/context.ts';
 import {

@@ -6,7 +6,7 @@ import { type AskSuite, type Breach, KataError, type Question, type Witnessed } 
 import type { Following, PlanSource, SuiteReply } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
 import type { Json } from '../../kit.d.ts';
-import { askedNodes, groupsIn, idsByGroup } from '../groups.ts';
+import { askedNodes, groupsIn, idsByGroup } from './groups.ts';
 import { type Asked, misfitOf, type Signatures } from './signatures.ts';
 
 export interface Outline {

@@ -6,7 +6,7 @@ import type { Budget, Description } from '#contract/folder/description.ts';
 import { costStepMs } from '#contract/folder/limits.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { BudgetReport, BudgetUse } from '#contract/verdict/budget.ts';
-import { groupsIn } from '../groups.ts';
+import { groupsIn } from '../author/groups.ts';
 import type { Clients } from './clients.ts';
 import type { Context } from './context.ts';
 

@@ -4,13 +4,19 @@
  */
 import { sceneLimits } from '#contract/folder/limits.ts';
 import { type Following, KataError } from '#contract/judge/suite-link.ts';
-import { nodeThatGets } from '../groups.ts';
+import { nodeThatGets } from '../author/groups.ts';
+import type { Controls } from './adversary.ts';
 import type { Entry } from './clients.ts';
-import type { Execution } from './execution.ts';
 import { type RequestDecision, usualDelayMs } from './script.ts';
 
 /** Every planned request has a lower id and name, so adding a multiple of this gives a new one. */
 const stride = sceneLimits.requests;
+
+interface Execution extends Omit<Controls, 'settling'> {
+  readonly settling: { readonly isTimeUp: boolean; readonly hasBegun: boolean; begin(): void };
+  afterOtherTasks(task: () => void): void;
+  request(decision: RequestDecision): void;
+}
 
 interface Conversation {
   first: RequestDecision;

@@ -1,5 +1,5 @@
 /** The crashes and pauses of one execution. Each ends by itself, and no more nodes stay down than the kata allows. */
-import { type Group, groupsIn } from '../groups.ts';
+import { type Group, groupsIn } from '../author/groups.ts';
 import type { Context } from './context.ts';
 import { crashAs, type DownMs } from './script.ts';
 

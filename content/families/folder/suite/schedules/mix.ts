@@ -9,7 +9,7 @@ import { clockLimits, nodesMax } from '#contract/folder/limits.ts';
 import { type FaultName, stagesFor } from '#contract/folder/stages.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
 import type { Clock } from '#grader/sim/world/schedule.ts';
-import { askedNodes } from '../groups.ts';
+import { askedNodes } from '../author/groups.ts';
 import type { Controls } from '../play/adversary.ts';
 import type { Cluster, Links } from '../play/script.ts';
 import { has, type NodeSet, only, someFrom } from './node-set.ts';

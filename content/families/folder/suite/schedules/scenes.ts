@@ -2,7 +2,7 @@
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { type Outline, refuse } from '../author/author.ts';
-import { readScene, type WrittenScene } from '../author/scene.ts';
+import { readScene, type WrittenScene } from './read-scene.ts';
 import type { Adversary, Controls } from '../play/adversary.ts';
 import { requestsWithin } from '../play/budgets.ts';
 import type { Kata, Letter } from '../play/context.ts';

@@ -1,7 +1,7 @@
 /** The requests of a seeded schedule. The suite makes them up in advance, and an adversary chooses when they come. */
 import type { Description } from '#contract/folder/description.ts';
 import type { Asked } from '../author/signatures.ts';
-import { askedNodes, nodeThatGets } from '../groups.ts';
+import { askedNodes, nodeThatGets } from '../author/groups.ts';
 import type { Kata } from '../play/context.ts';
 import type { Cluster, RequestDecision } from '../play/script.ts';
 import type { Mix } from './mix.ts';

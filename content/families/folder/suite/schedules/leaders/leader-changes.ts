@@ -4,7 +4,7 @@
  * In a kata with groups it mostly works within one, and leaves all other messages alone.
  */
 import type { Description } from '#contract/folder/description.ts';
-import { groupsIn } from '../../groups.ts';
+import { groupsIn } from '../../author/groups.ts';
 import type { Adversary, Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
 import type { Action, Kata, Letter, Turn } from '../../play/context.ts';

@@ -1,6 +1,6 @@
 /** The traffic of random schedules that go by the clock instead of by replies: a scene's requests, or none at all. */
 import { refuse } from '../../author/author.ts';
-import { readScene } from '../../author/scene.ts';
+import { readScene } from '../read-scene.ts';
 import type { Controls } from '../../play/adversary.ts';
 import type { Kata } from '../../play/context.ts';
 import type { Cluster } from '../../play/script.ts';

@@ -5,10 +5,10 @@ import type { FaultName } from '#contract/folder/stages.ts';
 import type { PlanSource } from '#contract/judge/suite-link.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { described } from '#grader/sim/described.ts';
-import { type Group, groupsIn } from '../groups.ts';
+import { type Group, groupsIn } from '../author/groups.ts';
 import type { Kata } from '../play/context.ts';
 import { crashAs, cutsAs, type Links, type RequestDecision, type Timed } from '../play/script.ts';
-import { type Plan, refuse } from './author.ts';
+import { type Plan, refuse } from '../author/author.ts';
 
 interface SlowLinks extends Links {
   at: number;
