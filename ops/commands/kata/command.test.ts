@@ -78,9 +78,15 @@ test('a wrong solution gets its sentence, and a command that repeats it, even in
 
 test('a suite that throws is reported once, with its line', () => {
   using kata = someKata();
-  kata.edit('suite.ts', 'const { reply } = read;', "throw new Error('Oops');");
+  kata.edit(
+    'suite.ts',
+    'const { reply } = read;',
+    "const { reply } = read; if (reply.at >= 0) throw new Error('Oops');",
+  );
   const { status, stdout, stderr } = kata.run('kata', 'check', 'likes');
-  expect(stdout).toMatch(/^○ suite.ts fails at line 15: .*Oops.*\n {2}To repeat: .*\n\nNot fit to set/);
+  expect(stdout).toMatch(
+    /^○ suite.ts fails at line 15: .*Oops.*\n {2}To repeat: .*\n◌ .*left out 6 more programs\.\n\nNot fit to set/,
+  );
   expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
 });
 
