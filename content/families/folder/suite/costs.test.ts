@@ -106,6 +106,19 @@ test('a flood at a scene’s start does not excuse a program from the rest of it
   expect(earned(spending(`${flood} env.tell(0);`), authors)).toEqual(['calm', 'loss', 'restarts', 'goal-small']);
 });
 
+test('a program whose costs come early is no flood if it stays within its budget per request', () => {
+  const steady = ({ ask, wait }: Scene) => {
+    for (let n = 0; n < 100; n++) {
+      ask(0, { operation: 'put', value: n === 0 ? 50 : 5 });
+      wait(10);
+    }
+  };
+  const description = withRules({ a: rule(budget({ cost: 'messages', per: 'request', max: 400 })) });
+  const source = spending('if (value === 50) for (let n = 0; n < 31_000; n++) env.send(env.id, 0);');
+  const { budgets } = toy(description, source, { ...lenient, scenes: { load: steady } }).scene('load');
+  expect(budgets).toMatchObject([{ used: 312 }]);
+});
+
 const withSilence = withRules({ silent: rule({ goal: 'Silence' }) });
 const silent = ({ outputs }: History) => outputs.length > 0 && 'A node told something.';
 

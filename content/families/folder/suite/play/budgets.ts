@@ -24,6 +24,19 @@ export const budgetReports = (scene: Scene, log: CostLog): BudgetReport[] =>
       : [],
   );
 
+/** Whether a budget is exceeded for good. One per request may still recover, as further requests come. */
+export const isOverspent = (scene: Scene, log: CostLog): boolean =>
+  budgetReports(scene, log).some((report) =>
+    report.per === 'request' ? totalIn(report) > report.max * scene.cluster.scene!.requestsMax : isExceeded(report),
+  );
+
+/** The disks need not all have been fullest at once, so the largest stands for them. */
+const totalIn = ({ cost, nodes }: BudgetReport): number =>
+  overSteps(
+    cost,
+    nodes.map(({ used }) => used),
+  );
+
 export const requestsWithin = ({ fromMs, toMs = Infinity }: Budget, times: readonly number[]): number =>
   times.filter((at) => fromMs <= at && at < toMs).length;
 

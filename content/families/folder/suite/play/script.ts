@@ -26,8 +26,8 @@ export interface Cluster {
   clocks?: readonly Clock[] | undefined;
   /** Where the requests came from, if any of their clients reacts. */
   source?: PlanSource | undefined;
-  /** Set if it plays a scene as that is written. No script has this. */
-  scene?: { id: string; delayMs: number };
+  /** Set if it plays a scene as that is written. No script has this. Its clients make at most `requestsMax`. */
+  scene?: { id: string; delayMs: number; requestsMax: number };
 }
 
 /** A delay within the calm's limit, or a fault. A slow message waits for a `release`, or else for the `calm`. */

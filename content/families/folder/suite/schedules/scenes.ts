@@ -1,6 +1,7 @@
 /** The schedules that play an author's scenes as they are written. They are the same in every verdict, and do not shrink. */
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Description } from '#contract/folder/description.ts';
+import { clientRequestsMax } from '#contract/folder/limits.ts';
 import { type Outline, refuse } from '../author/author.ts';
 import { readScene, type WrittenScene } from './read-scene.ts';
 import type { Adversary, Controls } from '../play/adversary.ts';
@@ -52,7 +53,8 @@ function stage(kata: Kata, id: string): StagedScene {
     if (budget.fromMs >= written.endAt + description.settleMs)
       refuse(`The budget \`${rule}\` counts from ${budget.fromMs} ms on, when the scene \`${id}\` is over.`);
   }
-  const scene = { id, delayMs };
+  const requestsMax = written.requests.reduce((sum, { reacts }) => sum + (reacts ? clientRequestsMax : 1), 0);
+  const scene = { id, delayMs, requestsMax };
   const cluster = { ids, tags: ids, startsAt: ids.map(() => 0), seed: sceneSeed, namesNodes: true, source, scene };
   return { cluster, written };
 }
