@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { visibleText } from './visible-text.ts';
+import { visibleProse, visibleText, visibleTitle } from './visible-text.ts';
 
 describe('printed text', () => {
   it('printed text keeps its lines, tabs and letters of any script', () => {
@@ -29,4 +29,14 @@ describe('printed text', () => {
     expect(visibleText('\ud800x')).toBe('\ufffdx');
     expect([...visibleText(`e${'\u0301'.repeat(200)}`)].length).toBe(5);
   });
+});
+
+it('prose keeps its soft hyphens, word breaks and marks of direction, but no override or control', () => {
+  const typeset = 'Nachrichten\u00adreihenfolge, ข้อ\u200bความ, \u200fשלום\u200e, \u202bשלום';
+  expect(visibleProse(typeset)).toBe(typeset);
+  expect(visibleProse('\u202eesrever \u001b]rest')).toBe('⟨U+202E⟩esrever ␛]rest');
+});
+
+it('a title keeps a change of direction only if it also ends it', () => {
+  expect(visibleTitle('\u2069a \u202bb\u202c \u2067c\u2069 \u202bd')).toBe('a \u202bb\u202c \u2067c\u2069 d');
 });

@@ -25,11 +25,34 @@ export function visibleText(text: string): string {
   return text
     .replace(escapeSequences, '')
     .replace(/\r\n?/g, '\n')
-    .replace(controls, (char) => (char === '\u007f' ? '\u2421' : String.fromCharCode(0x2400 + char.charCodeAt(0))))
-    .replace(invisibles, (char) => `⟨U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}⟩`)
+    .replace(controls, controlPicture)
+    .replace(invisibles, codePoint)
     .replace(towers, '$1')
     .toWellFormed();
 }
+
+const controlPicture = (char: string): string =>
+  char === '\u007f' ? '\u2421' : String.fromCharCode(0x2400 + char.charCodeAt(0));
+
+const codePoint = (char: string): string => `⟨U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}⟩`;
+
+/** No script needs these. The overrides would show a word's letters in reverse. */
+const needless = /[\u0080-\u009f\u202d\u202e\u206a-\u206f\ufff9-\ufffb]/g;
+/** Tibetan, and Hebrew with its vowels and accents, stack more than four marks. */
+const tallTowers = /(\p{M}{8})\p{M}+/gu;
+
+/**
+ * The filter for a paragraph that a kata's author wrote. Unlike `visibleText`, it keeps what typography needs: soft
+ * hyphens, word breaks and marks of direction. Their effect ends with the paragraph.
+ */
+export const visibleProse = (text: string): string =>
+  text.replace(controls, controlPicture).replace(needless, codePoint).replace(tallTowers, '$1').toWellFormed();
+
+const embeddings =
+  /(\u202a[^\u202a-\u202c\u2066-\u2069]*\u202c|\u202b[^\u202a-\u202c\u2066-\u2069]*\u202c|[\u2066-\u2068][^\u202a-\u202c\u2066-\u2069]*\u2069)|[\u202a-\u202c\u2066-\u2069]/g;
+
+/** The same for a title, which stands among our words. A change of direction that it leaves open would reorder them. */
+export const visibleTitle = (text: string): string => visibleProse(text).replace(embeddings, '$1');
 
 /** A name in a message, where right-to-left text must not reorder the words around it. */
 export const isolated = (name: string): string => `\u2068${visibleText(name)}\u2069`;

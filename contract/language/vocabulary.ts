@@ -43,6 +43,19 @@ export function reworded(text: string, rewordings: readonly Rewording[]): string
 export const translate = (text: string, vocabulary: Vocabulary): string =>
   reworded(text, rewordingsOf(text, vocabulary));
 
+/** A path or an address, such as /dev/null, is the same in every language. */
+const paths = /(?<![\w.:-])[\w.:-]*(?:\/[\w.-]+)+/;
+
+/** Respells the content of one code span. Some of a vocabulary's phrases include the backticks. */
+export function spellCode(code: string, vocabulary: Vocabulary): string {
+  const span = `\`${code}\``;
+  return reworded(span, rewordingsOf(span, vocabulary, paths)).slice(1, -1);
+}
+
+/** For an author's plain text. Only what stands between backticks changes, because "null" is also German for zero. */
+export const spellCodeSpans = (text: string, vocabulary: Vocabulary): string =>
+  text.replaceAll(/`([^`]+)`/g, (_span, code: string) => `\`${spellCode(code, vocabulary)}\``);
+
 /**
  * How a sentence quotes the learner. An exception's message has no closing mark, so it takes the rest. The judge's own
  * exceptions are no quotations: a plain `Error`, and the `TypeError` that refuses an argument.
