@@ -3,15 +3,16 @@
  * and the terminal agree. Ids, schedules and events stay as they are, and so does everything that the learner wrote.
  */
 import {
-  quoted,
   reworded,
-  rewordingsOf,
+  sentenceRewordings,
+  spellCodeSpans,
   translate,
   translateQuoting,
   type Vocabulary,
   type Wording,
 } from '#contract/language/vocabulary.ts';
 import type { RunReport, RunSummary } from '#contract/verdict/run-report.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Cause, Counterexample, StepChecks, Verdict, Violation } from '#contract/verdict/verdict.ts';
 
 export function inLanguage<Result extends Verdict | RunReport>(result: Result, wording: Wording | undefined): Result {
@@ -19,7 +20,7 @@ export function inLanguage<Result extends Verdict | RunReport>(result: Result, w
   const { sentences: vocabulary, spelling } = wording;
   const say = (text: string) => translateQuoting(text, vocabulary);
   const titled = (items: readonly { title: string }[]) =>
-    items.map((item) => ({ ...item, title: translate(item.title, vocabulary) }));
+    items.map((item) => ({ ...item, title: titleIn(item.title, wording) }));
   const violations = (list: readonly Violation[]) => list.map((violation) => violationIn(violation, wording));
   const given: Verdict | RunReport = result;
   return {
@@ -31,22 +32,29 @@ export function inLanguage<Result extends Verdict | RunReport>(result: Result, w
     ...('steps' in given && given.steps && { steps: stepsIn(given.steps, wording) }),
     ...('remarks' in given &&
       given.remarks && { remarks: given.remarks.map((remark) => ({ ...remark, message: say(remark.message) })) }),
-    ...('summary' in given && given.summary && { summary: citingIn(given.summary, vocabulary) }),
+    ...('summary' in given && given.summary && { summary: citingIn(given.summary, wording) }),
     ...('complaints' in given && { complaints: given.complaints.map(say) }),
     ...('error' in given && { error: say(given.error) }),
     ...('tooManyEvents' in given &&
       given.tooManyEvents?.call !== undefined && {
         tooManyEvents: { ...given.tooManyEvents, call: translate(given.tooManyEvents.call, spelling) },
       }),
-    ...('trace' in given && { trace: { ...given.trace, spelling } }),
-    ...('sample' in given && { sample: { ...given.sample, spelling } }),
-    ...('counterexample' in given && given.counterexample && { counterexample: spelt(given.counterexample, spelling) }),
+    ...('trace' in given && { trace: traceIn(given.trace, wording) }),
+    ...('sample' in given && { sample: traceIn(given.sample, wording) }),
+    ...('counterexample' in given && given.counterexample && { counterexample: spelt(given.counterexample, wording) }),
   };
 }
 
-const spelt = (counterexample: Counterexample, spelling: Vocabulary): Counterexample => ({
+const titleIn = (title: string, { sentences, isAuthored }: Wording): string =>
+  isAuthored ? spellCodeSpans(title, sentences) : translate(title, sentences);
+
+/** JavaScript's wording of a folder kata respells nothing, so its traces need no spelling. */
+const traceIn = (trace: Trace, { sentences, spelling }: Wording): Trace =>
+  Object.keys(sentences).length === 0 ? trace : { ...trace, spelling };
+
+const spelt = (counterexample: Counterexample, wording: Wording): Counterexample => ({
   ...counterexample,
-  trace: { ...counterexample.trace, spelling },
+  trace: traceIn(counterexample.trace, wording),
 });
 
 function stepsIn(steps: StepChecks, wording: Wording): StepChecks {
@@ -59,40 +67,40 @@ function stepsIn(steps: StepChecks, wording: Wording): StepChecks {
       : {
           ...given,
           error: translateQuoting(given.error, wording.sentences),
-          ...(given.counterexample && { counterexample: spelt(given.counterexample, wording.spelling) }),
+          ...(given.counterexample && { counterexample: spelt(given.counterexample, wording) }),
         };
   return { ...steps, within: { ...within, shortfall } };
 }
 
-function violationIn(violation: Violation, { sentences: vocabulary, spelling }: Wording): Violation {
+function violationIn(violation: Violation, wording: Wording): Violation {
   const { message, cause, counterexample } = violation;
   return {
-    ...breachIn(violation, vocabulary),
-    ...(cause && { cause: citingIn(cause, vocabulary) }),
-    counterexample: { ...spelt(counterexample, spelling), ...citedIn(message, counterexample, vocabulary) },
+    ...breachIn(violation, wording),
+    ...(cause && { cause: citingIn(cause, wording) }),
+    counterexample: { ...spelt(counterexample, wording), ...citedIn(message, counterexample, wording) },
   };
 }
 
-function citingIn<Citing extends Cause | RunSummary>(citing: Citing, vocabulary: Vocabulary): Citing {
-  return { ...breachIn(citing, vocabulary), ...citedIn(citing.message, citing, vocabulary) };
+function citingIn<Citing extends Cause | RunSummary>(citing: Citing, wording: Wording): Citing {
+  return { ...breachIn(citing, wording), ...citedIn(citing.message, citing, wording) };
 }
 
 function breachIn<Breach extends Pick<Cause, 'headline' | 'message' | 'within'>>(
   breach: Breach,
-  vocabulary: Vocabulary,
+  wording: Wording,
 ): Breach {
   const { headline, message, within } = breach;
   return {
     ...breach,
-    ...(headline !== undefined && { headline: translate(headline, vocabulary) }),
-    message: reworded(message, rewordingsOf(message, vocabulary, quoted)),
-    ...(within !== undefined && { within: withinIn(within, vocabulary) }),
+    ...(headline !== undefined && { headline: titleIn(headline, wording) }),
+    message: reworded(message, sentenceRewordings(message, wording)),
+    ...(within !== undefined && { within: withinIn(within, wording.sentences) }),
   };
 }
 
 /** A citation is an index into the message, so it moves with the words before it. */
-function citedIn(message: string, { cited }: Pick<Cause, 'cited'>, vocabulary: Vocabulary): Pick<Cause, 'cited'> {
-  const rewordings = rewordingsOf(message, vocabulary, quoted);
+function citedIn(message: string, { cited }: Pick<Cause, 'cited'>, wording: Wording): Pick<Cause, 'cited'> {
+  const rewordings = sentenceRewordings(message, wording);
   const moved = (end: number) =>
     rewordings.reduce((sum, { at, length, text }) => (at < end ? sum + text.length - length : sum), end);
   return cited ? { cited: cited.map(moved) } : {};

@@ -2,9 +2,10 @@
 import type { Description } from '#contract/folder/description.ts';
 import { allStages } from '#contract/folder/stages.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { translate, type Vocabulary } from '#contract/language/vocabulary.ts';
+import { spellCodeSpans, translate, type Vocabulary } from '#contract/language/vocabulary.ts';
+import { goalPrefix } from '#contract/verdict/stages.ts';
 import type { Opening } from '../opening/opening.ts';
-import { visibleText } from '../words/visible-text.ts';
+import { visibleText, visibleTitle } from '../words/visible-text.ts';
 import { folderCode, folderPrompt, folderRules, type OwnStarter, withoutTitle } from './folder-texts.ts';
 import {
   folderOf,
@@ -79,8 +80,8 @@ export const folderMaterial = ({
   },
   opening: null,
   openingText: visibleText(withoutTitle(opening)),
-  rules: folderRules(description).map((rule) => reworded(rule, visibleText)),
-  stages: allStages(description).map(({ id, title }) => ({ id, title: visibleText(title) })),
+  rules: folderRules(description).map((rule) => ({ ...reworded(rule, visibleTitle), isAuthored: true })),
+  stages: allStages(description).map(({ id, title }) => ({ id, title: visibleTitle(title) })),
   steps: steps.map((step) => stepReworded(step, visibleText)),
   vocabulary: onceEach((language, use) => readFolderVocabulary(description, language, use)),
 });
@@ -128,12 +129,15 @@ const reworded = (rule: RuleWords, say: (text: string) => string): RuleWords => 
 export function findRule(material: Material | undefined, id: string, language?: Language): RuleWords | undefined {
   const rule = material?.rules.find((one) => one.id === id);
   if (!material || !rule || !language) return rule;
-  return reworded(rule, (text) => translate(text, material.vocabulary(language, 'verdicts')));
+  const spell = 'isAuthored' in rule ? spellCodeSpans : translate;
+  return reworded(rule, (text) => spell(text, material.vocabulary(language, 'verdicts')));
 }
 
 /** With titles in plain text. Without a `language`, they keep the suite's own names. */
 export const stagesIn = (material: Material, language?: Language): StageNames =>
-  material.stages.map(({ id, title }) => ({
-    id,
-    title: (language ? translate(title, material.vocabulary(language, 'verdicts')) : title).replaceAll('`', ''),
-  }));
+  material.stages.map(({ id, title }) => {
+    // A goal's title is its author's.
+    const spell = id.startsWith(goalPrefix) ? spellCodeSpans : translate;
+    const spelt = language ? spell(title, material.vocabulary(language, 'verdicts')) : title;
+    return { id, title: spelt.replaceAll('`', '') };
+  });

@@ -68,6 +68,8 @@ function wordingOf(read: (use: Use) => Vocabulary): Wording | undefined {
 export const readWording = (folder: string, language: Dialect): Wording | undefined =>
   wordingOf((use) => readVocabulary(folder, language, use));
 
-/** The same for any kata in a folder, which need not be in the catalogue. */
-export const readFolderWording = (description: Description, language: Dialect): Wording | undefined =>
-  wordingOf((use) => readFolderVocabulary(description, language, use, dirname(import.meta.dirname)));
+/** For any kata in a folder, which need not be in the catalogue. Even JavaScript has one, to remove `verbatim`'s marks. */
+export function readFolderWording(description: Description, language: Dialect): Wording {
+  const read = (use: Use) => readFolderVocabulary(description, language, use, dirname(import.meta.dirname));
+  return { sentences: read('verdicts'), spelling: read('viewer'), isAuthored: true };
+}

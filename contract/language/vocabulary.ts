@@ -10,6 +10,8 @@ export interface Wording {
   sentences: Vocabulary;
   /** Names and a few words, which travel with each trace for the viewer. */
   spelling: Vocabulary;
+  /** Set for a kata in a folder. Its titles are its author's, and so are the `verbatim` parts of its sentences. */
+  isAuthored?: true;
 }
 
 /** One replacement: `length` characters from index `at` become `text`. */
@@ -44,7 +46,7 @@ export const translate = (text: string, vocabulary: Vocabulary): string =>
   reworded(text, rewordingsOf(text, vocabulary));
 
 /** A path or an address, such as /dev/null, is the same in every language. */
-const paths = /(?<![\w.:-])[\w.:-]*(?:\/[\w.-]+)+/;
+export const paths = /(?<![\w.:-])[\w.:-]*(?:\/[\w.-]+)+/;
 
 /** Respells the content of one code span. Some of a vocabulary's phrases include the backticks. */
 export function spellCode(code: string, vocabulary: Vocabulary): string {
@@ -79,3 +81,18 @@ export const quoted = new RegExp(
 /** For the judge's sentences. Leaves what they quote of the learner alone. */
 export const translateQuoting = (text: string, vocabulary: Vocabulary): string =>
   reworded(text, rewordingsOf(text, vocabulary, quoted));
+
+/** Noncharacters, which Unicode reserves for a program's own use. No result leaves the judge with them. */
+export const verbatimMarks = /[\ufdd0\ufdd1]/g;
+
+/** Marks an author's words in a sentence that also holds values, because the sentence travels as one string. */
+export const verbatim = (words: string): string => `\ufdd0${words}\ufdd1`;
+
+/** Respells a sentence of the judge's, but for its quotations and `verbatim` parts, and removes the marks of those. */
+export function sentenceRewordings(sentence: string, { sentences, isAuthored }: Wording): Rewording[] {
+  const all = rewordingsOf(sentence, sentences, quoted);
+  if (!isAuthored) return all;
+  const isVerbatim = ({ at }: Rewording) => sentence.lastIndexOf('\ufdd0', at) > sentence.lastIndexOf('\ufdd1', at);
+  const marks = [...sentence.matchAll(verbatimMarks)].map(({ index }) => ({ at: index, length: 1, text: '' }));
+  return [...all.filter((one) => !isVerbatim(one)), ...marks].sort((one, other) => one.at - other.at);
+}
