@@ -59,8 +59,13 @@ test('a file that is too large, or too many solutions, are refused on disk and i
 
 test.each([
   ['kata.json', '"minutes": 20,', '"minutes": 20', 'kata.json, line 8: this is not valid JSON.'],
-  ['kata.json', '"restarts"]', '"restarts",]', 'line 13: a comma comes before the closing bracket.'],
-  ['kata.json', '"minutes"', '// Short.\n"minutes"', 'line 7: JSON has no comments.'],
+  ['kata.json', '"restarts"]', '"restarts",,]', 'line 13: this is not valid JSON.'],
+  ['kata.json', '"minutes"', '/* "Short"\n*/ // "\n“minutes”', 'line 9: JSON takes only straight double quotes.'],
+  ['kata.json', '"minutes"', '/* Short.\n"minutes"', 'line 7: this comment never ends.'],
+  ['kata.json', '"minutes"', '# Short.\n"minutes"', 'line 7: a comment cannot start with #.'],
+  ['kata.json', /\}\s*$/, '', 'the JSON ends too soon.'],
+  ['kata.json', ': 20', ': true\u00a0', 'line 7: JSON does not allow a no-break space (U+00A0) here.'],
+  ['kata.json', '"minutes"', '"__proto__": { "minutes": 5 }, "minutes"', 'has the unknown field "__proto__".'],
   ['kata.json', '"counter"', '“counter”', 'line 4: JSON takes only straight double quotes.'],
   ['kata.json', '"minutes"', '\u00a0"minutes"', 'line 7: JSON does not allow a no-break space (U+00A0) here.'],
   ['kata.json', ': 20', ':\u200b20', 'line 7: JSON does not allow an invisible character (U+200B) here.'],
@@ -94,6 +99,28 @@ test.each([
 ])('in %s, changing %s to %j is explained', (path, part, replacement, sentence) => {
   const changed = new Map(files).set(path, files.get(path)!.replace(part, replacement));
   expect(() => parseFolder(changed)).toThrow(sentence);
+});
+
+test('comments and trailing commas change nothing, and a text may look like either', () => {
+  const summary = 'See http://example.org/* and [1,]';
+  const plain = new Map(files).set('kata.json', files.get('kata.json')!.replace(/(?<="summary": ").*(?=")/, summary));
+  const annotated = new Map(plain);
+  for (const path of ['kata.json', 'mutants.json']) {
+    const withCommas = plain.get(path)!.replaceAll(/(?<=\S)(?=\n *[\]}])/g, ', // "A quote, and a {');
+    annotated.set(path, `/* By “me”.\n */ ${withCommas}// The end`);
+  }
+  expect(parseFolder(annotated)).toEqual(parseFolder(plain));
+  expect(parseFolder(annotated).description.summary).toBe(summary);
+});
+
+test('a mutants.json in which everything is commented out has no mutants', () => {
+  const commented = files.get('mutants.json')!.replaceAll(/^/gm, '// ');
+  expect(parseFolder(new Map(files).set('mutants.json', commented)).mutants).toEqual([]);
+});
+
+test.each(['[', '{"a":'])('a file full of %s is refused before the stack overflows', (opening) => {
+  const nested = new Map(files).set('kata.json', opening.repeat(fileBytesMax / opening.length));
+  expect(() => parseFolder(nested)).toThrow('kata.json, line 1: more than 50 brackets are open here.');
 });
 
 const indented = ' '.repeat(30_000);

@@ -45,7 +45,7 @@ export const generatedFiles = (
     ],
     ['types/shapes.d.ts', shapesOf(description)],
     ['types/globals.d.ts', sandboxGlobals],
-    ['kata.schema.json', `${JSON.stringify(z.toJSONSchema(descriptionSchema, schemaOptions), null, 2)}\n`],
+    ['kata.schema.json', `${JSON.stringify(editorSchema(), null, 2)}\n`],
     [`${description.slug}.d.ts`, contractOf(description, 'typescript')],
     [`${pythonModuleOf(description.slug)}.pyi`, contractOf(description, 'python')],
     ['api.go', contractOf(description, 'go')],
@@ -53,8 +53,12 @@ export const generatedFiles = (
     ...mutants.map(({ file, source }) => [`mutants/${file}`, source] as const),
   ]);
 
-/** Editors know this draft best. */
-const schemaOptions = { io: 'input', target: 'draft-7' } as const;
+/** Editors know this draft best. Without the two extra keywords, VS Code would flag what we accept. */
+const editorSchema = () => ({
+  ...z.toJSONSchema(descriptionSchema, { io: 'input', target: 'draft-7' }),
+  allowComments: true,
+  allowTrailingCommas: true,
+});
 
 /** The types that kit.d.ts imports. The schema has checked every name, so none needs escaping. */
 function shapesOf({ operations, outputs, rules, scenes = {}, groups = {} }: Description): string {

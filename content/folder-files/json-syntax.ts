@@ -1,58 +1,73 @@
-/** Finds and explains the first mistake in a text that is not JSON. */
+/** Reads JSON that may have comments and trailing commas, and explains its first mistake. */
+import { getNodeValue, parseTree, visit } from 'jsonc-parser';
+import { FolderError } from './layout.ts';
 
-export interface SyntaxMistake {
-  /** An index into the text. */
-  at: number;
-  sentence: string;
+const options = { allowTrailingComma: true, allowEmptyContent: true };
+
+/** Far more than any schema allows. The parser recurses, so a file full of brackets would overflow the stack. */
+const depthMax = 50;
+
+/** Its objects have no prototype, so `__proto__` is a key like any other. Throws a `FolderError` with the line. */
+export function readJson(file: string, text: string): unknown {
+  const refuse = (at: number, sentence: string): never => {
+    throw new FolderError(`${file}, line ${text.slice(0, at).split('\n').length}: ${sentence}`);
+  };
+  /** Per open bracket, the keys so far. */
+  const open: Set<string>[] = [];
+  const begin = (at: number) => {
+    if (open.push(new Set()) > depthMax) refuse(at, `more than ${depthMax} brackets are open here. Close some.`);
+  };
+  const end = () => open.pop();
+  let latest = { from: 0, to: 0 };
+
+  visit(
+    text,
+    {
+      onObjectBegin: begin,
+      onArrayBegin: begin,
+      onObjectEnd: end,
+      onArrayEnd: end,
+      onObjectProperty(_name, at, length) {
+        latest = { from: at, to: at + length };
+        const key = text.slice(at, at + length);
+        // The parser would silently keep the last, so a copied rule or mutant would replace its original.
+        if (open.at(-1)!.has(key)) refuse(at, `${key} is there twice. Rename or remove one.`);
+        open.at(-1)!.add(key);
+      },
+      onLiteralValue(_value, at, length) {
+        latest = { from: at, to: at + length };
+      },
+      onError(_code, at) {
+        // A text that ran on past a curly quote ends at the next straight one, so the mistake shows right behind it.
+        const touching = latest.to === at ? text.slice(latest.from, at) : '';
+        refuse(at, curlyEndAdvice(touching) ?? textAdvice(text.slice(at)) ?? punctuationAdvice(text.slice(at)));
+      },
+    },
+    options,
+  );
+  const tree = parseTree(text, [], options);
+  // Without a tree, the file has only comments.
+  return tree ? getNodeValue(tree) : {};
 }
 
-export function firstSyntaxMistake(text: string): SyntaxMistake {
-  const at = firstWrongCharacter(text);
-  return { at, sentence: advice(text.slice(0, at), text.slice(at)) };
+/** Undefined unless `rest` starts with a quoted text that has a mistake in it. */
+function textAdvice(rest: string): string | undefined {
+  const sound = /^"(?:[ !#-[\]-\uffff]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*/.exec(rest)?.[0];
+  if (sound === undefined) return undefined;
+  const next = rest[sound.length];
+  if (next === '"') return undefined;
+  if (next === '\\') return escapeAdvice(/^\\[^"\p{Z}\p{C}]?[a-z\d]{0,19}/iu.exec(rest.slice(sound.length))![0]);
+  return curlyEndAdvice(sound) ?? (next === undefined ? endsTooSoon : controlAdvice(next));
 }
 
-/** V8 names no position for some mistakes, so this bisects for the longest start that could still become JSON. */
-function firstWrongCharacter(text: string): number {
-  let good = 0;
-  let bad = text.length + 1;
-  while (bad - good > 1) {
-    const middle = (good + bad) >> 1;
-    if (mayContinue(text.slice(0, middle))) good = middle;
-    else bad = middle;
-  }
-  return good;
+const endsTooSoon = 'the JSON ends too soon. Close every quote and bracket.';
+
+/** Looks for a curly quote without a partner, where the writer meant the text to end. */
+function curlyEndAdvice(quoted: string): string | undefined {
+  const unpaired = quoted.replaceAll(/“[^“”„]*”|„[^“”„]*[“”]|«[^«»]*»/g, '_');
+  const quote = /[“”«»″＂](?=\s*([:,\]}]|\/[/*]|$))/.exec(unpaired)?.[0];
+  return quote && `the curly quote ${quote} does not end a text. Replace it with a straight ".`;
 }
-
-function mayContinue(start: string): boolean {
-  try {
-    JSON.parse(start);
-    return true;
-  } catch (error) {
-    const { message } = error as Error;
-    return message.startsWith('Unexpected end') || message.includes(` at position ${start.length} (`);
-  }
-}
-
-function advice(before: string, rest: string): string {
-  // A quoted text matters only if the mistake is in it, or right behind it.
-  const last = [...before.matchAll(/"((?:[^"\\]|\\.?)*)("?)/gs)].at(-1);
-  const [, quoted = '', closing] = last && last.index + last[0].length === before.length ? last : [];
-  const isInText = closing === '';
-  const escape = isInText ? unfinishedEscape(quoted) : undefined;
-  if (escape !== undefined && rest !== '') return escapeAdvice(escape + /^[^"\p{Z}\p{C}]?[a-z]{0,19}/iu.exec(rest)![0]);
-  const falseEnd = curlyEnd(quoted);
-  if (falseEnd !== undefined) return `the curly quote ${falseEnd} does not end a text. Replace it with a straight ".`;
-  if (rest === '') return 'the JSON ends too soon. Close every quote and bracket.';
-  return isInText ? controlAdvice(rest[0]!) : punctuationAdvice(before.trimEnd(), rest);
-}
-
-/** Complete escapes go first, because the second backslash in `\\` starts nothing. */
-const unfinishedEscape = (quoted: string): string | undefined =>
-  /\\(u[\da-f]{0,3})?$/i.exec(quoted.replaceAll('\\\\', '_'))?.[0];
-
-/** A curly quote without a partner, where the writer meant the text to end. The text then ran on into the JSON. */
-const curlyEnd = (quoted: string): string | undefined =>
-  /[“”«»″＂](?=\s*([:,\]}]|$))/.exec(quoted.replaceAll(/“[^“”„]*”|„[^“”„]*[“”]|«[^«»]*»/g, '_'))?.[0];
 
 const escapeAdvice = (escape: string): string =>
   `${escape === '\\' ? 'a text has a lone backslash in it' : `JSON has no escape ${escape}`}. Write a backslash as \\\\.`;
@@ -64,10 +79,12 @@ function controlAdvice(character: string): string {
   return `a text has ${characterName(character)} in it. Remove it.`;
 }
 
-function punctuationAdvice(before: string, rest: string): string {
-  const [character = ''] = rest;
-  if (character === '/') return 'JSON has no comments. Remove this one.';
-  if (before.endsWith(',') && /[\]}]/.test(character)) return 'a comma comes before the closing bracket. Remove it.';
+function punctuationAdvice(rest: string): string {
+  if (rest === '') return endsTooSoon;
+  if (rest.startsWith('/*')) return 'this comment never ends. Close it with */.';
+  if (rest.startsWith('#')) return 'a comment cannot start with #. Start it with //.';
+  // The parser takes `true` and an odd character behind it for one unknown word.
+  const [character = ''] = rest.replace(/^(true|false|null)(?=[^\n -~])/, '');
   if (/['`‘’‚“”„«»″＂]/.test(character))
     return `JSON takes only straight double quotes. Replace ${/[‘’“”]/.test(character) ? 'the curly quote ' : ''}${character} with ".`;
   if (/[^ -~]/.test(character)) {

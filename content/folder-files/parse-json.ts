@@ -1,14 +1,14 @@
 /** Parses a JSON file that a person wrote, and explains each mistake in a sentence. */
 import type { z } from 'zod';
 import { counted, grouped } from '#contract/text/counted.ts';
-import { characterName, firstSyntaxMistake } from './json-syntax.ts';
+import { characterName, readJson } from './json-syntax.ts';
 import { FolderError } from './layout.ts';
 
 const problemsMax = 10;
 
 /** Throws a `FolderError`, which names `file` and a line or a field. */
 export function parseJson<Schema extends z.ZodType>(file: string, text: string, schema: Schema): z.output<Schema> {
-  const result = schema.safeParse(valueOf(file, text), { error: demandOf });
+  const result = schema.safeParse(readJson(file, text), { error: demandOf });
   if (result.success) return result.data;
   const sentences = result.error.issues.slice(0, problemsMax).map((issue) => {
     const field = issue.path.map(String).join('.') || 'the file';
@@ -17,33 +17,6 @@ export function parseJson<Schema extends z.ZodType>(file: string, text: string, 
       : `${file}: ${field} ${issue.message}.`;
   });
   throw new FolderError(...sentences);
-}
-
-function valueOf(file: string, text: string): unknown {
-  const mistake = (at: number, sentence: string) =>
-    new FolderError(`${file}, line ${text.slice(0, at).split('\n').length}: ${sentence}`);
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    const { at, sentence } = firstSyntaxMistake(text);
-    throw mistake(at, sentence);
-  }
-  const repeated = findRepeatedKey(text);
-  if (repeated) throw mistake(repeated.at, `${repeated.key} is there twice. Rename or remove one.`);
-  return value;
-}
-
-/** `JSON.parse` would silently keep the last, so a copied rule or mutant would replace its original. */
-function findRepeatedKey(json: string): { key: string; at: number } | undefined {
-  const open: Set<string>[] = [];
-  for (const { 0: token, 1: key, 2: colon, index } of json.matchAll(/("(?:[^"\\]|\\.)*")(\s*:)?|[{}]/g)) {
-    if (token === '{') open.push(new Set());
-    else if (token === '}') open.pop();
-    else if (colon && open.at(-1)!.has(key!)) return { key: key!, at: index };
-    else if (colon) open.at(-1)!.add(key!);
-  }
-  return undefined;
 }
 
 const kinds: Record<string, string> = {

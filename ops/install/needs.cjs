@@ -3,7 +3,7 @@
 
 /** @typedef {'judge' | 'author' | 'live' | 'site' | 'all'} Needs */
 
-const toReadSolutions = ['@noble/hashes', 'es-module-lexer', 'esbuild', 'iconv-lite', 'node', 'zod'];
+const toReadSolutions = ['@noble/hashes', 'es-module-lexer', 'esbuild', 'iconv-lite', 'jsonc-parser', 'node', 'zod'];
 
 const judge = [
   ...toReadSolutions,
