@@ -1,6 +1,7 @@
 /** Build products: the Prisma client, the rule texts and the site. Each is rebuilt when its inputs change. */
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { OperatorError } from '#contract/command/failure.ts';
 import { ensure, type Product } from './ensure.ts';
 import { root } from './root.ts';
 import { together } from './together.ts';
@@ -29,9 +30,27 @@ export const ruleWords: Product = {
   doing: 'Collecting rule descriptions',
   stamp: 'content/generated/.inputs',
   inputs: ['content', 'contract', 'grader/check', 'grader/kit', 'grader/sim', 'ops/build', 'package.json'],
-  prepare: (scratch) => ['ops/build/write-rules.ts', join(scratch, 'generated')],
+  prepare(scratch) {
+    requirePlainJson();
+    return ['ops/build/write-rules.ts', join(scratch, 'generated')];
+  },
   env: {},
 };
+
+/** An author's kata.json may have comments. Once we ship it, Node and browsers import it, and would only crash. */
+function requirePlainJson(): void {
+  const imports = readFileSync(join(root, 'content/shipped-folders.ts'), 'utf8');
+  for (const [path] of imports.matchAll(/katas\/[\w-]+\/kata\.json/g)) {
+    const text = readFileSync(join(root, 'content', path), 'utf8');
+    try {
+      JSON.parse(text);
+    } catch (error) {
+      throw new OperatorError(
+        `content/${path} is shipped, so it must be plain JSON (${(error as Error).message}); remove any comments and trailing commas.`,
+      );
+    }
+  }
+}
 
 /**
  * Next derives the id of a server action from this salt, the file and the function's name. Builds of the same sources
