@@ -69,6 +69,7 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
 
   await test.step('an instructor starts a kata, checks it and grades a solution', async () => {
     await succeed('npx quorum-dojo kata new counter');
+    await succeed('npx quorum-dojo kata new shared-value --from quorum-register');
     expect(await succeed('npx quorum-dojo kata check counter --seeds 1')).toContain('Fit to set.');
     expect(await succeed('npx quorum-dojo grade counter counter/solutions/gossip.ts')).toContain('Passed');
   });

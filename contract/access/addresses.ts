@@ -174,6 +174,8 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   '/cohorts/[id]/katas/[own]': managersPage,
   'GET /cohorts/[id]/katas/[own]/folder.zip': download(managers),
   'GET /cohorts/[id]/katas/counter.zip': download(managers),
+  // A manager who may not see a kata's solutions gets no copy of it: listCopyableKatas (solution/copyable-katas.ts).
+  'GET /cohorts/[id]/examples/[example]': download(managers),
   'POST /api/cohorts/[id]/katas': rowOf<AccessAnswer>('refused', all(leaders, 'opens')),
   '/cohorts/[id]/learners/[account]': managersPage,
   '/cohorts/[id]/people': managersPage,

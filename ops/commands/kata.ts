@@ -14,26 +14,28 @@ import { pushKata } from './kata/push-kata.ts';
 import { refuseTokenAmong } from './submit/read-site.ts';
 import { processTerminal } from './submit/terminal.ts';
 
-const usage = `Usage: ${commandLine('kata', 'new FOLDER')}, ${commandLine('kata', 'check FOLDER')} [--seeds N], or ${commandLine('kata', 'push FOLDER')} [--cohort COHORT].`;
+const usage = `Usage: ${commandLine('kata', 'new FOLDER')} [--from SLUG], ${commandLine('kata', 'check FOLDER')} [--seeds N], or ${commandLine('kata', 'push FOLDER')} [--cohort COHORT].`;
 
 async function main(args: string[]): Promise<number> {
   refuseTokenAmong(args);
   const { flags, positionals } = parseFlags(args, {
-    flags: { seeds: 'text', cohort: 'text' },
+    flags: { from: 'text', seeds: 'text', cohort: 'text' },
     allowPositionals: true,
     refusal: (problem) => new UsageError(`${problem} ${usage}`),
   });
   const [action, folder, ...others] = positionals;
-  const { seeds, cohort } = flags;
-  const hasStrayFlag = (seeds !== undefined && action !== 'check') || (cohort !== undefined && action !== 'push');
+  const { from, seeds, cohort } = flags;
+  const hasStrayFlag =
+    (from !== undefined && action !== 'new') ||
+    (seeds !== undefined && action !== 'check') ||
+    (cohort !== undefined && action !== 'push');
   if (!folder || others.length > 0 || hasStrayFlag) throw new UsageError(usage);
   if (action === 'check') return checkFolder(folder, wholeNumber('--seeds', seeds, 1, 1_000) ?? usualSeeds);
   if (action === 'push') return pushKata({ folder, cohort }, { ...processTerminal, showStatus });
   if (action !== 'new') throw new UsageError(usage);
-  const slug = newKata(folder);
-  console.log(
-    `Wrote a replicated counter, with the slug ${slug}. Make it your own, starting with kata.json and suite.ts.`,
-  );
+  const slug = newKata(folder, from);
+  const written = from === undefined ? 'a replicated counter' : `a copy of ${from}`;
+  console.log(`Wrote ${written}, with the slug ${slug}. Make it your own, starting with kata.json and suite.ts.`);
   console.log(`To check it: ${commandLine('kata', `check ${folderWord(folder)}`)}`);
   return exitCodes.passed;
 }

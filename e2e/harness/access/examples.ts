@@ -86,6 +86,7 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
     ['[kata]/[level]', `${levels.kata}/1`],
     ['export/[file]', 'export/submissions.csv'],
     ['katas/[own]', `katas/${ownKata}`],
+    ['examples/[example]', 'examples/quorum-register'],
     ['incidents/[own]', 'incidents/new'],
     ['learners/[account]', `learners/${accountId}`],
     ['people/[account]', `people/${accountId}`],

@@ -55,6 +55,7 @@ const forLearners = {
       check:
         'says whether the kata is fit to set and what a verdict costs, and refreshes its types, contracts and starters',
       push: 'uploads it to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN, and waits for the site’s check',
+      '--from SLUG': 'with new, copies a kata that we ship as a folder, such as quorum-register',
       '--seeds N': 'with check, judges each solution and mutant with this many seeds, instead of 3',
       '--cohort COHORT': 'with push, names the cohort by its id, address or name, if you lead several',
     },

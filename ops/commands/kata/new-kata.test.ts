@@ -2,8 +2,12 @@ import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, symlinkSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { programsOf } from '#content/folder-files/check/check-kata.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
+import { templateIn, templateSlugs, withSlug } from '#content/folder-files/template.ts';
+import { pythonModuleOf } from '#content/kata-definition/kata.ts';
+import { root } from '#ops/build/root.ts';
 import { blocksOf } from '#ops/checks/manual/testing/pages.ts';
 import { newKata, template } from './new-kata.ts';
 import { typeProblemsIn } from './testing/type-problems.ts';
@@ -20,6 +24,47 @@ test('a new kata takes its slug from its folder, which may already hold a reposi
   expect(parseFolder(readFolder(folder)).description.slug).toBe('zahler-two');
   expect(existsSync(join(folder, 'generated/zahler-two.d.ts'))).toBe(true);
   expect(() => newKata(join(home.path, '42'))).toThrow('Cannot make a slug of "42".');
+});
+
+test.each(templateSlugs)('a copy of %s differs only in its slug, and in no language imports the old one', (from) => {
+  using home = scratch();
+  const folder = join(home.path, 'week-three');
+  newKata(folder, from);
+  const original = parseFolder(readFolder(templateIn(root, from)));
+  const copy = parseFolder(readFolder(folder));
+  const { sequelOf, ...kept } = original.description;
+  expect(copy.description).toEqual({ ...kept, $schema: './generated/kata.schema.json', slug: 'week-three' });
+  const sources = (kata: typeof copy) =>
+    programsOf(kata)
+      .map(([, { source }]) => source)
+      .join('\n');
+  expect(sources(copy)).toContain('./week-three');
+  expect(sources(copy)).not.toMatch(new RegExp(`\\./${from}|(from|import) ${pythonModuleOf(from)}`));
+});
+
+test('every way to import a contract is renamed, also in a mutant’s edit, and nothing else is', () => {
+  const importing = (slug: string, module: string) => ({
+    'solutions/a.js': `/** @import { Environment } from "./${slug}.js" */ const counter = './counter-two';`,
+    'solutions/a.py': `import ${module}\nfrom ${module} import Timer\nself.counter_kata.x: ${module}.Environment`,
+    'mutants.json': JSON.stringify([`from "./${slug}"`, `\nfrom ${module} import`]),
+  });
+  const files = new Map([...readFolder(template), ...Object.entries(importing('counter', 'counter_kata'))]);
+  expect(Object.fromEntries(withSlug(files, 'page-views'))).toMatchObject(importing('page-views', 'page_views'));
+});
+
+test('a copy never takes a slug of ours, which no site would accept', () => {
+  using home = scratch();
+  expect(newKata(join(home.path, 'quorum-register'), 'quorum-register')).toBe('our-quorum-register');
+});
+
+test.each([
+  ['raft-election', 'that kata is not a folder'],
+  ['../families', 'we ship no such kata'],
+])('asking for a copy of %s lists the katas that can be copied, and writes nothing', (from, reason) => {
+  using home = scratch();
+  const folder = join(home.path, 'mine');
+  expect(() => newKata(folder, from)).toThrow(`${reason}. Choose one of: counter, causal-broadcast, quorum-register`);
+  expect(existsSync(folder)).toBe(false);
 });
 
 test('nothing that an author wrote is overwritten', () => {

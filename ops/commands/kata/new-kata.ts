@@ -1,9 +1,10 @@
-/** `kata new FOLDER`: copies the counter. */
+/** `kata new FOLDER [--from SLUG]`: copies the counter, or a kata that we ship as a folder. */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
+import { findKata } from '#content/catalogue.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
-import { templateIn } from '#content/folder-files/template.ts';
+import { counterSlug, ourSlug, templateIn, templateSlugs, withSlug } from '#content/folder-files/template.ts';
 import { fieldsSchema } from '#contract/folder/description.ts';
 import { root } from '#ops/build/root.ts';
 import { UsageError } from '../grade/exit-code.ts';
@@ -13,17 +14,22 @@ import { writeGenerated } from './write-generated.ts';
 export const template = templateIn(root);
 
 /** Returns the slug. The folder may exist, if it holds only hidden files such as .git. Throws a `UsageError`. */
-export function newKata(folder: string): string {
-  const slug = slugOf(basename(resolve(folder)));
-  const renamed = (text: string) =>
-    text.replace('"slug": "counter"', `"slug": "${slug}"`).replace("'./counter'", `'./${slug}'`);
-  const files = new Map([...readFolder(template)].map(([path, text]) => [path, renamed(text)]));
+export function newKata(folder: string, from = counterSlug): string {
+  if (!templateSlugs.includes(from))
+    throw new UsageError(
+      `Cannot copy ${JSON.stringify(from)}, because ${findKata(from) ? 'that kata is not a folder' : 'we ship no such kata'}. Choose one of: ${templateSlugs.join(', ')}.`,
+    );
+  const named = slugOf(basename(resolve(folder)));
+  const slug = findKata(named) ? ourSlug(named) : named;
+  const files = withSlug(readFolder(templateIn(root, from)), slug);
   const kata = parseFolder(files);
   try {
     if (existsSync(folder) && readdirSync(folder).some((name) => !name.startsWith('.')))
       throw new Error('it is not empty. Name a new folder');
-    mkdirSync(join(folder, 'solutions'), { recursive: true });
-    for (const [path, text] of files) writeFileSync(join(folder, path), text, { flag: 'wx' });
+    for (const [path, text] of files) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      writeFileSync(join(folder, path), text, { flag: 'wx' });
+    }
     writeGenerated(folder, kata.description, kata.mutants);
   } catch (error) {
     const failure = error as NodeJS.ErrnoException;

@@ -1,17 +1,21 @@
 /** The course's own katas, and the way to add one. */
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { ownKataAddress } from '#contract/folder/upload.ts';
 import type { OwnKataEntry } from '#server/cohorts/kata/select-managed.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { ExamplesMenu } from './examples-menu.tsx';
 import { KataState } from './kata-state.tsx';
 import { UploadKata } from './upload-kata.tsx';
 
 interface OwnKatasProps {
   cohort: string;
   katas: readonly OwnKataEntry[];
+  /** Those of ours that the reader may download. */
+  copyable: readonly Kata[];
   editable: boolean;
 }
 
-export function OwnKatas({ cohort, katas, editable }: OwnKatasProps) {
+export function OwnKatas({ cohort, katas, copyable, editable }: OwnKatasProps) {
   if (!editable && katas.length === 0) return null;
   return (
     <section className="mt-10 max-w-[68rem]">
@@ -41,9 +45,7 @@ export function OwnKatas({ cohort, katas, editable }: OwnKatasProps) {
       )}
       {editable && (
         <UploadKata cohort={cohort}>
-          <a href={`/cohorts/${cohort}/katas/counter.zip`} download className="mx-2">
-            Download an example to start from
-          </a>
+          <ExamplesMenu cohort={cohort} katas={copyable.map(({ slug, title }) => ({ slug, title }))} />
         </UploadKata>
       )}
     </section>

@@ -1,6 +1,6 @@
 /** The folders that a cohort's managers may download. They hold suites and solutions. */
 import { readFolder } from '#content/folder-files/read-folder.ts';
-import { templateIn } from '#content/folder-files/template.ts';
+import { ourSlug, templateIn, withSlug } from '#content/folder-files/template.ts';
 import { readVersionFiles } from '#domain/kata/read-version.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -11,6 +11,10 @@ import { selectOptionalManagedKata } from './select-managed.ts';
 /** The counter. Null unless the actor manages the cohort. */
 export const selectOptionalTemplate = async (actor: Actor, cohortId: string) =>
   (await selectManagedCohort(actor, cohortId)) && writeArchive(readFolder(templateIn(process.cwd())));
+
+/** A kata that we ship as a folder, under a slug that an upload may take. Checks no policy. */
+export const packCopy = (slug: string) =>
+  writeArchive(withSlug(readFolder(templateIn(process.cwd(), slug)), ourSlug(slug)));
 
 /** `version` may be any string, and null asks for the newest. Null unless the actor manages the kata, and it has that one. */
 export async function selectOptionalFolder(actor: Actor, cohortId: string, slug: string, version: string | null) {

@@ -4,6 +4,7 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
 import { listOwnKatas } from '#server/cohorts/kata/select-managed.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
+import { listCopyableKatas } from '#server/work/solution/copyable-katas.ts';
 import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { Subpage } from '../../_cohort/subpage.tsx';
 import { OwnKatas } from '../../_katas/own-katas.tsx';
@@ -29,6 +30,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
   const own = await listOwnKatas(actor, cohort);
   const katas = [...publicKatas.all, ...own.flatMap(({ definition }) => definition ?? [])];
   const editable = cohort.leads && !cohort.archived;
+  const copyable = editable ? await listCopyableKatas(actor) : [];
   const links = (cohort.archived ? [] : entries)
     .filter(({ isSet }) => isSet)
     .map((entry) => [entry.id, <AssignmentLinks key={entry.id} cohort={cohort.id} entry={entry} />] as const);
@@ -50,7 +52,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
         edit={String(edit)}
         toSet={String(set)}
       />
-      <OwnKatas cohort={cohort.id} katas={own} editable={editable} />
+      <OwnKatas cohort={cohort.id} katas={own} copyable={copyable} editable={editable} />
       <Settings course={course} editable={editable} />
     </Subpage>
   );
