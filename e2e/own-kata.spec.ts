@@ -264,3 +264,13 @@ test('kata push uploads a folder, prints the site’s check, and then finds noth
   expect((await push(small)).stdout).toMatch(/gossip\.ts passes with 3 seeds.*Fit to set.*\/katas\/own-/s);
   expect((await push(small)).stdout).toContain('Nothing has changed since version 1');
 });
+
+test('an instructor downloads a copy of one of our katas', async ({ signedIn: desk, account, other, database }) => {
+  await desk.goto(`/cohorts/${await makeCohort(database, account, other)}/course`);
+  await desk.getByRole('button', { name: 'Download an example to start from' }).click();
+  await desk.getByRole('button', { name: 'Save settings' }).scrollIntoViewIfNeeded();
+  await takeScreenshots(desk, 'own-kata-examples', expectAccessible);
+  const download = desk.waitForEvent('download');
+  await desk.getByRole('link', { name: 'A quorum register' }).and(desk.locator('[download]')).click();
+  expect((await download).suggestedFilename()).toBe('our-quorum-register.zip');
+});
