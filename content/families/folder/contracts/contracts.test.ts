@@ -92,9 +92,9 @@ test('the fine print states each rule, and a rule’s title can add no marker to
   expect(blocks.filter(({ marker }) => marker === null)).toEqual([]);
 });
 
-test('a language respells the names in an author’s prose, but none of its words', () => {
+test('a language respells the names in the judge’s sentences, but none of their words', () => {
   const prose = 'Call `list` or getID. A list from an undefined array threw it away.';
-  const inWordsOf = (language: 'python' | 'go') => translate(prose, readFolderWording(awkward, language)!.sentences);
+  const inWordsOf = (language: 'python' | 'go') => translate(prose, readFolderWording(awkward, language).sentences);
   expect(inWordsOf('python')).toBe('Call `list_` or get_id. A list from an undefined array threw it away.');
   expect(inWordsOf('go')).toBe('Call `List` or GetID. A list from an undefined array threw it away.');
 });

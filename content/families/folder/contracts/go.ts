@@ -1,9 +1,9 @@
 /** A folder kata's api.go and starter.go. The judge compiles this contract with each submission. */
 import type { Description } from '#contract/folder/description.ts';
 import { type Scalar, typeInWords, type ValueType } from '#contract/folder/value-type.ts';
-import { translate } from '#contract/language/vocabulary.ts';
+import { spellCodeSpans, translate } from '#contract/language/vocabulary.ts';
 import { bulleted, columns, indented, type Lines, signature, spaced, textOf, wrapped } from './layout.ts';
-import { goPackageOf, type Method, namesIn, operationsOf, outputsOf } from './names.ts';
+import { contractVocabulary, docIn, goPackageOf, type Method, operationsOf, outputsOf } from './names.ts';
 import { countsBytes } from './scenes.ts';
 import * as terms from './terms.ts';
 
@@ -49,9 +49,6 @@ function declared(head: string, { parameters }: Method, tail: string, width: num
   return signature(head, typed, tail, width, '\t');
 }
 
-const inGo = (description: Description, text: string): string =>
-  translate(text, { ...namesIn(description, 'go'), null: 'nil' });
-
 const aboutGo = [
   'Messages and saved state are values of your own types, such as structs. Their fields may be unexported, and may hold numbers, strings, slices, maps, pointers and interfaces, but no function, channel or mutex. A message arrives with the type that it was sent with, so use a type switch. A pointer to nil arrives as nil, and a time.Time keeps only its instant and offset, so compare with Equal.',
   'What you hand to a client or the application travels as encoding/json writes it, except that a struct keeps its unexported fields if it has no exported field and no MarshalJSON. An embedded time.Time brings one.',
@@ -75,11 +72,12 @@ function particulars(description: Description): string[] {
 }
 
 export function goContract(description: Description): string {
-  const told = (text: string): string => inGo(description, text);
+  const vocabulary = contractVocabulary(description, 'go');
+  const told = (text: string): string => spellCodeSpans(text, vocabulary);
   const name = goPackageOf(description.slug);
   const operations = operationsOf(description, 'go');
   const answered = operations.filter(({ reply }) => reply);
-  const replies = answered.map((one) => `${one.name} takes ${told(typeInWords(one.reply!))}.`);
+  const replies = answered.map((one) => `${one.name} takes ${translate(typeInWords(one.reply!), vocabulary)}.`);
   const reply = goReplyOf(description);
   const width = columns - 3;
   const paragraphs = [
@@ -98,7 +96,11 @@ export function goContract(description: Description): string {
   const node = spaced(
     ...operations.map((operation) => {
       const ids = operation === answered[0] && `A request ${terms.requestIds}`;
-      const doc = terms.sentences(`${operation.name}:`, told(operation.doc ?? terms.anyOperation), ids);
+      const doc = terms.sentences(
+        `${operation.name}:`,
+        docIn(description, 'go', operation.doc ?? terms.anyOperation),
+        ids,
+      );
       return member(doc, declared(operation.name, operation, '', memberWidth));
     }),
     member('Receive gets a copy of what a node passed to [Env.Send].', 'Receive(from int, message any)'),
@@ -111,7 +113,10 @@ export function goContract(description: Description): string {
     reply &&
       member(terms.sentences('Reply answers a request.', ...replies), `Reply(request int, value ${goTypeOf(reply)})`),
     ...outputsOf(description, 'go').map((output) =>
-      member(`${output.name}: ${told(output.doc ?? terms.anyOutput)}`, declared(output.name, output, '', memberWidth)),
+      member(
+        `${output.name}: ${docIn(description, 'go', output.doc ?? terms.anyOutput)}`,
+        declared(output.name, output, '', memberWidth),
+      ),
     ),
     terms.hasDisk(description) &&
       spaced(
@@ -158,7 +163,7 @@ export function goStarter(description: Description, isBare: boolean): string {
       ],
       ...operationsOf(description, 'go').map((operation) => {
         const advice = operation.reply && 'Call n.env.Reply(request, …), now or later.';
-        const doc = inGo(description, operation.doc ?? terms.anyOperation);
+        const doc = docIn(description, 'go', operation.doc ?? terms.anyOperation);
         const lines = declared(`func (n *Node) ${operation.name}`, operation, ' {}', columns);
         // gofmt closes a body on a line of its own, unless the whole function has one line.
         const whole = lines.length > 1 ? [...lines.slice(0, -1), ') {', '}'] : lines;

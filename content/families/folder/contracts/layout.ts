@@ -1,5 +1,7 @@
 /** Lays generated code out for the editor's 80 columns, as each language's formatter would. */
 
+import { joinerInUse } from '#contract/text/invisible-marks.ts';
+
 export const columns = 80;
 
 /** Lines, in nested lists. `false` and `undefined` stand for a part that this kata lacks. */
@@ -19,8 +21,10 @@ export const spaced = (...parts: Lines[]): string[] =>
     .filter((part) => part.length > 0)
     .flatMap((part, index) => (index === 0 ? part : ['', ...part]));
 
-/** Some invisible characters end a line, or stop a compiler. */
-export const visible = (text: string): string => text.replaceAll(/\p{C}/gu, '');
+const invisibles = new RegExp(`(?!${joinerInUse.source})\\p{C}`, 'gu');
+
+/** Some invisible characters end a line, or stop a compiler. Those that spell a Persian word do neither. */
+export const visible = (text: string): string => text.replaceAll(invisibles, '');
 
 /** A long word stays whole. */
 export function wrapped(text: string, width: number): string[] {

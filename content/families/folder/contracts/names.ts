@@ -4,7 +4,7 @@
  */
 import type { Description } from '#contract/folder/description.ts';
 import { findValueType, type ValueType } from '#contract/folder/value-type.ts';
-import type { Vocabulary } from '#contract/language/vocabulary.ts';
+import { spellCodeSpans, type Vocabulary } from '#contract/language/vocabulary.ts';
 
 export type Family = 'javascript' | 'python' | 'go';
 
@@ -121,7 +121,7 @@ export function methodNamesIn(description: Description, family: Family): Vocabul
 /** Where a name such as `read`, which is also a word, stands for code. The last three are the judge's own phrases. */
 const asCode = ['`%`', '`%(', '.%(', '.%`', '% was called', 'but % needs', 'An argument of %'];
 
-/** Respells the names in the judge's sentences and an author's prose, and leaves plain words alone. */
+/** Respells the names in the judge's sentences and an author's code spans, and leaves plain words alone. */
 export function namesIn(description: Description, family: Family): Vocabulary {
   const { members, method, parameter } = spellings[family];
   const groups = description.groups && { groups: method('groups') };
@@ -139,6 +139,18 @@ export function namesIn(description: Description, family: Family): Vocabulary {
       ),
   );
 }
+
+const nulls: Record<Family, string> = { javascript: 'null', python: 'None', go: 'nil' };
+
+/** What a contract respells. */
+export const contractVocabulary = (description: Description, family: Family): Vocabulary => ({
+  ...namesIn(description, family),
+  null: nulls[family],
+});
+
+/** An author's `doc` in a language's spelling. `null` loses its backticks, as in the contract's own sentences. */
+export const docIn = (description: Description, family: Family, doc: string): string =>
+  spellCodeSpans(doc, contractVocabulary(description, family)).replaceAll(`\`${nulls[family]}\``, nulls[family]);
 
 /** Without its hyphens, a slug such as `de-fer` or `con-text` would spell one of these. */
 const takenByPackages = [

@@ -1,10 +1,10 @@
 /** A folder kata's api.pyi and starter.py. The judge never runs this stub: see ../python/driver.py. */
 import type { Description } from '#contract/folder/description.ts';
 import { type Scalar, typeInWords, type ValueType } from '#contract/folder/value-type.ts';
-import { translate } from '#contract/language/vocabulary.ts';
+import { spellCodeSpans, translate } from '#contract/language/vocabulary.ts';
 import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 import { bulleted, columns, indented, type Lines, signature, spaced, textOf, wrapped } from './layout.ts';
-import { type Method, namesIn, operationsOf, outputsOf } from './names.ts';
+import { contractVocabulary, docIn, type Method, operationsOf, outputsOf } from './names.ts';
 import * as terms from './terms.ts';
 
 const indent = '    ';
@@ -26,11 +26,10 @@ function unionOf(types: readonly ValueType[]): string {
 
 const typed = ({ parameters }: Method): string[] => parameters.map(({ name, type }) => `${name}: ${unionOf([type])}`);
 
-/** Respells an author's text, and keeps it from ending its docstring. */
-const inPython = (description: Description, text = ''): string =>
-  translate(text, { ...namesIn(description, 'python'), null: 'None' })
-    .replaceAll('\\', '\\\\')
-    .replaceAll('"', '\\"');
+/** Keeps an author's text from ending its docstring. */
+const safe = (text: string): string => text.replaceAll('\\', '\\\\').replaceAll('"', '\\"');
+
+const inPython = (description: Description, doc: string): string => safe(docIn(description, 'python', doc));
 
 function docstring(text: string): string[] {
   // The closing quotes must fit too, if one line is enough.
@@ -55,7 +54,8 @@ const modules =
   'The only other modules are abc, bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http, itertools, json, logging, math, operator, random, re, string, sys, textwrap, types and typing. `datetime` has no clock, and `sys` little more than stdout and stderr. To debug, print or log.';
 
 export function pythonContract(description: Description): string {
-  const told = (text?: string): string => inPython(description, text);
+  const vocabulary = contractVocabulary(description, 'python');
+  const told = (text: string): string => safe(spellCodeSpans(text, vocabulary));
   const operations = operationsOf(description, 'python');
   const answered = operations.filter(({ reply }) => reply);
   const replies = answered.map(({ key, reply }) => `\`${key}\` takes ${typeInWords(reply!)}.`);
@@ -80,9 +80,10 @@ export function pythonContract(description: Description): string {
     description.groups && ['@property', method('groups', [], 'Mapping[str, tuple[int, ...]]', `Holds ${terms.groups}`)],
     hasDisk && ['@property', method('disk', [], 'Disk', 'All that survives a crash.')],
     method('send', ['to: int', 'message: object'], 'None', `Any JSON. ${terms.fates(description)}`),
-    answered.length > 0 && method('reply', replyTypes, 'None', told(terms.sentences('Answers a request.', ...replies))),
+    answered.length > 0 &&
+      method('reply', replyTypes, 'None', translate(terms.sentences('Answers a request.', ...replies), vocabulary)),
     ...outputsOf(description, 'python').map((output) =>
-      method(output.name, typed(output), 'None', told(output.doc ?? terms.anyOutput)),
+      method(output.name, typed(output), 'None', inPython(description, output.doc ?? terms.anyOutput)),
     ),
     method(
       'set_timer',
@@ -108,7 +109,7 @@ export function pythonContract(description: Description): string {
         operation.name,
         typed(operation),
         'None',
-        terms.sentences(told(operation.doc ?? terms.anyOperation), ids),
+        terms.sentences(inPython(description, operation.doc ?? terms.anyOperation), ids),
       );
     }),
     method('receive', ['sender: int', 'message: Any'], 'None', 'The message is yours to change.'),

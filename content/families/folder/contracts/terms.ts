@@ -20,7 +20,7 @@ export const hasOutputs = ({ outputs }: Description): boolean => Object.keys(out
 /** Joins the sentences that apply. */
 export const sentences = (...texts: (string | false | undefined)[]): string => texts.filter(Boolean).join(' ');
 
-export const asSentence = (text: string): string => (/[.!?]$/.test(text) ? text : `${text}.`);
+export const asSentence = (text: string): string => (/\p{Sentence_Terminal}$/u.test(text) ? text : `${text}.`);
 
 export const listed = (items: readonly (string | false)[], word: 'and' | 'or'): string =>
   items

@@ -2,7 +2,7 @@
 import type { Description } from '#contract/folder/description.ts';
 import { type Scalar, typeInWords, type ValueType } from '#contract/folder/value-type.ts';
 import { bulleted, columns, indented, type Lines, signature, spaced, textOf, visible, wrapped } from './layout.ts';
-import { type Method, operationsOf, outputsOf } from './names.ts';
+import { docIn, type Method, operationsOf, outputsOf } from './names.ts';
 import * as terms from './terms.ts';
 
 const scalars: Record<Scalar, string> = {
@@ -68,7 +68,7 @@ export function typescriptContract(description: Description): string {
       signature('reply', replyTypes, ': void;', columns - 2, '  '),
     ],
     outputsOf(description, 'javascript').map((output) => [
-      comment(output.doc),
+      comment(docIn(description, 'javascript', output.doc ?? '')),
       // In an interface, a bare `new` declares a constructor.
       declared({ ...output, name: output.name === 'new' ? "'new'" : output.name }, ';'),
     ]),
@@ -91,7 +91,12 @@ export function typescriptContract(description: Description): string {
     comment(`Called ${terms.starts(description)}. It may already send and set timers.`),
     'constructor(environment: Environment);',
     operations.map((operation) => [
-      comment(terms.sentences(operation.doc, operation === answered[0] && `\`request\` ${terms.requestIds}`)),
+      comment(
+        terms.sentences(
+          docIn(description, 'javascript', operation.doc ?? ''),
+          operation === answered[0] && `\`request\` ${terms.requestIds}`,
+        ),
+      ),
       declared(operation, ';'),
     ]),
     'receive(from: number, message: any): void;',
@@ -117,8 +122,11 @@ const receive: Method = {
   reply: undefined,
 };
 
-const adviceOn = ({ doc, reply }: Method): string =>
-  terms.sentences(doc, reply && 'Call this.environment.reply(request, …), now or later.');
+const adviceOn = (description: Description, { doc = '', reply }: Method): string =>
+  terms.sentences(
+    docIn(description, 'javascript', doc),
+    reply && 'Call this.environment.reply(request, …), now or later.',
+  );
 
 const starter = (imports: string, ...members: Lines[]): string =>
   textOf(imports, '', 'export class Node {', indented('  ', spaced(...members)), '}');
@@ -132,7 +140,7 @@ export function typescriptStarter(description: Description, isBare: boolean): st
       ? `${head}}`
       : [comment(`Runs ${terms.starts(description)}.`), head, '  this.environment = environment;', '}'],
     ...[...operationsOf(description, 'javascript'), receive].map((method) => [
-      !isBare && comment(adviceOn(method)),
+      !isBare && comment(adviceOn(description, method)),
       declared(method, ' {}'),
     ]),
   );
@@ -148,7 +156,10 @@ export function javascriptStarter(description: Description, isBare: boolean): st
     ...[...operationsOf(description, 'javascript'), receive].map((method) => {
       const names = method.parameters.map(({ name }) => name);
       const tags = method.parameters.map(({ name, type }) => `@param {${unionOf([type])}} ${name}`);
-      return [comment(isBare ? '' : adviceOn(method), tags), signature(method.name, names, ' {}', columns - 2, '  ')];
+      return [
+        comment(isBare ? '' : adviceOn(description, method), tags),
+        signature(method.name, names, ' {}', columns - 2, '  '),
+      ];
     }),
   );
 }
