@@ -2,23 +2,26 @@
 import type { Description } from '#contract/folder/description.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { isConceptId } from '../concepts/concept.ts';
-import { visibleText } from '../words/visible-text.ts';
+import { visibleText, visibleTitle, withoutTypesetting } from '../words/visible-text.ts';
 import { folderKata, goalIds, type Described } from './folder-kata.ts';
 import type { Kata } from './kata.ts';
 
 /** An own kata continues none of ours, so that it changes no number and no next step. */
 export type Listing = Omit<Described, 'slug' | 'sequelOf'>;
 
+/** A title also names assignments, files and mails, whose filters would show a soft hyphen's code point. */
+const plainTitle = (title: string): string => visibleText(withoutTypesetting(title)).trim() || visibleText(title);
+
 /** Its texts are safe to read, but are still their author's. */
 export const listingOf = (
   { title, shortTitle, summary, minutes, source, faults, concepts, rules }: Description,
   starters: readonly { language: Language }[] = [],
 ): Listing => ({
-  title: visibleText(title),
-  ...(shortTitle !== undefined && { shortTitle: visibleText(shortTitle) }),
-  summary: visibleText(summary),
+  title: plainTitle(title),
+  ...(shortTitle !== undefined && { shortTitle: plainTitle(shortTitle) }),
+  summary: visibleTitle(summary),
   minutes,
-  ...(source !== undefined && { source: visibleText(source) }),
+  ...(source !== undefined && { source: visibleTitle(source) }),
   faults,
   concepts: concepts.filter(isConceptId),
   goals: goalIds(rules),

@@ -4,9 +4,10 @@ import { inRanges } from './id-ranges.ts';
 import { lanesOf } from './lanes.ts';
 import { enumerated, inLine } from './reading.ts';
 import { duration } from './time.ts';
+import { withoutTypesetting } from './visible-text.ts';
 
 /** Empty unless the execution played a scene. */
-export const sceneTitle = ({ scene = '' }: Trace): string => inLine(scene, 200);
+export const sceneTitle = ({ scene = '' }: Trace): string => inLine(withoutTypesetting(scene), 200);
 
 /** The name of a lane's group; empty if it has none. */
 export const groupName = ({ groups }: Trace, lane: number): string =>

@@ -54,5 +54,15 @@ const embeddings =
 /** The same for a title, which stands among our words. A change of direction that it leaves open would reorder them. */
 export const visibleTitle = (text: string): string => visibleProse(text).replace(embeddings, '$1');
 
+const typesetting = /[\u00ad\u061c\u180e\u200b-\u200f\u202a-\u202c\u2060-\u2069\ufeff]/;
+const typesettingMarks = new RegExp(`(?!${joinerInUse.source})${typesetting.source}`, 'gu');
+
+/**
+ * Drops the marks that only guide line breaks and direction. For an author's words that go on among other text, whose
+ * strict filter would show each mark's code point.
+ */
+export const withoutTypesetting = (text: string, isKept: (mark: string) => boolean = () => false): string =>
+  typesetting.test(text) ? text.replace(typesettingMarks, (mark) => (isKept(mark) ? mark : '')) : text;
+
 /** A name in a message, where right-to-left text must not reorder the words around it. */
 export const isolated = (name: string): string => `\u2068${visibleText(name)}\u2069`;

@@ -61,10 +61,13 @@ export interface Planned {
   calls?: unknown[][];
 }
 
-/** One of the answers to `judge`. Its sentence is a list of texts, and of the `order` of each event that it cites. */
+/** The author's own words, the text of a value among them, or the `order` of an event that the sentence cites. */
+export type SentencePart = string | { value: string } | number;
+
+/** One of the answers to `judge`. */
 export interface Breach {
   rule: string;
-  sentence: (string | number)[];
+  sentence: SentencePart[];
   /** Whether an `eventually` rule has read a cost, which more time would not lower. */
   isAboutCost: boolean;
 }

@@ -1,4 +1,5 @@
 /** What pages call a result. An unfinished one keeps its kind for programs, but people never see it as an error. */
+import { setApart } from '../text/direction.ts';
 import { earnsShare, isGoal, isUnfinished } from './stages.ts';
 import type { StageResult, Verdict } from './verdict.ts';
 
@@ -65,7 +66,7 @@ export function shownStages(stages: readonly StageResult[]): readonly StageResul
 }
 
 /** In a list of stages, where the others are named after faults. */
-export const stageLabel = ({ id, title }: StageResult): string => (isGoal(id) ? `Goal: ${title}` : title);
+export const stageLabel = ({ id, title }: StageResult): string => (isGoal(id) ? `Goal: ${setApart(title)}` : title);
 
 export const stageWords: Record<StageResult['outcome'], string> = {
   held: 'passed',

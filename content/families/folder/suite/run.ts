@@ -1,4 +1,5 @@
 /** What Run, and a pass, show of an execution without faults, and what Run says of the scenes. */
+import { headlineFromTitle } from '#content/words/verdict-titles.ts';
 import type { Description } from '#contract/folder/description.ts';
 import type { Program, RunResult } from '#contract/judge/judge-session.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -15,6 +16,7 @@ import { tallyLog } from '#grader/kit/world/log.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
 import { summarised } from '#grader/kit/world/summary.ts';
 import { partOf } from '#grader/kit/world/with-events.ts';
+import { authorsWords, gapBeside } from './play/authors-words.ts';
 import { budgetUses } from './play/budgets.ts';
 import type { Played } from './play/findings.ts';
 import { toldUpTo, traceOf } from './play/trace.ts';
@@ -44,7 +46,7 @@ export function runResultOf(played: Played): RunResult {
   const found = played.findings.get(rule)!;
   const told = toldUpTo(played, Math.max(...found.causes));
   const { trace, causes } = pictureOf({ finding: found, trace: traceOf(played), told }).picture;
-  const { title, headline = `Broke “${title}”` } = rules[rule]!;
+  const { title, headline = headlineFromTitle(title) } = rules[rule]!;
   const outcome = kata.author.outline.eventually.has(rule) ? 'short' : 'harm';
   return { kind: 'ran', trace, summary: summarised(outcome, headline, { ...found, causes }), complaints: [] };
 }
@@ -77,12 +79,15 @@ export function* withScenes(
 
 /** It cites nothing, because the run shows another execution. */
 function troubleIn({ scenes, rules }: Description, { id }: SceneSchedule, outcome: Outcome): RunSummary | undefined {
-  const told = (headline: string, what: string, more = 'that execution'): RunSummary =>
-    summarised('short', headline, finding`In the scene “${scenes![id]!.title}”: ${what} Submit to see ${more}.`);
+  const scene = authorsWords()(scenes![id]!.title);
+  const told = (headline: string, what: string, more = 'that execution'): RunSummary => {
+    const gap = gapBeside(scene + what);
+    return summarised('short', headline, finding`In the scene “${scene}”:${gap}${what}${gap}Submit to see ${more}.`);
+  };
   if (outcome.kind === 'crashed')
     return told('A scene ended in an error', `${outcome.crash.message.replace(/\.$/, '')}.`);
   const [broken] = outcome.findings;
   if (!broken) return undefined;
-  const { title, headline = `Broke “${title}”` } = rules[broken[0]]!;
+  const { title, headline = headlineFromTitle(title) } = rules[broken[0]]!;
   return told(headline, broken[1].message, broken[1].budget && 'where that cost arose');
 }

@@ -3,7 +3,7 @@ import type { Description } from '#contract/folder/description.ts';
 import { clientRequestsMax, openRequestsMax, valueUnitsMax } from '#contract/folder/limits.ts';
 import { goalRules } from '#contract/folder/stages.ts';
 import { type AskSuite, type Breach, KataError, type Question, type Witnessed } from '#contract/judge/suite-link.ts';
-import type { Following, PlanSource, SuiteReply } from '#contract/judge/suite-link.ts';
+import type { Following, PlanSource, SentencePart, SuiteReply } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
 import type { Json } from '../../kit.d.ts';
 import { askedNodes, groupsIn, idsByGroup } from './groups.ts';
@@ -39,6 +39,9 @@ const fieldsOf = (value: unknown): Record<string, unknown> => Object(value) as R
 
 const listOf = (value: unknown): unknown[] =>
   Array.isArray(value) ? value : refuse('The suite’s answer is malformed.');
+
+const isBlank = (part: SentencePart): boolean =>
+  typeof part !== 'number' && (typeof part === 'string' ? part : part.value).trim() === '';
 
 export class Author {
   /** Whether the current execution is a candidate for a smaller counterexample. */
@@ -91,8 +94,10 @@ export class Author {
 
   judge(seen: Witnessed): Breach[] {
     const citable = seen.events.length + (seen.ending?.lateMessage ? 1 : 0);
-    const isPart = (part: unknown): part is string | number =>
-      typeof part === 'string' || (Number.isInteger(part) && (part as number) >= 0 && (part as number) < citable);
+    const isPart = (part: unknown): part is SentencePart =>
+      typeof part === 'string' ||
+      typeof fieldsOf(part)['value'] === 'string' ||
+      (Number.isInteger(part) && (part as number) >= 0 && (part as number) < citable);
     return listOf(
       this.#answer({ kind: 'judge', seed: 0, isShrinking: this.isShrinking, goals: this.#goals, ...seen }),
     ).map((breach) => {
@@ -105,7 +110,7 @@ export class Author {
         return refuse(`The suite reported the rule ${described(rule)}, which kata.json does not have.`);
       const parts = listOf(sentence).slice(0, partsMax);
       if (!parts.every(isPart)) return refuse(`The rule \`${rule}\` cites something that is no event of its history.`);
-      if (parts.join('').trim() === '') refuse(`The rule \`${rule}\` returned an empty sentence.`);
+      if (parts.every(isBlank)) refuse(`The rule \`${rule}\` returned an empty sentence.`);
       return { rule, sentence: parts, isAboutCost: isAboutCost === true };
     });
   }

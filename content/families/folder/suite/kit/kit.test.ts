@@ -20,7 +20,9 @@ function sentence(rule: (history: History) => unknown): string | undefined {
   ];
   const seen = { nodes: [1, 2], survivors: [1, 2], events, faults: [], faultsEndedAt: 0, messages: 0 };
   const [breach] = answer({ always: { rule } }, { kind: 'judge', seed: 0, ...seen }) as Breach[];
-  return breach?.sentence.map((part) => (typeof part === 'number' ? `#${part}` : part)).join('');
+  return breach?.sentence
+    .map((part) => (typeof part === 'number' ? `#${part}` : typeof part === 'string' ? part : part.value))
+    .join('');
 }
 
 test('say takes a whole sentence in brackets, and any values after it', () => {

@@ -32,7 +32,7 @@ function partsFor(value: unknown): Parts {
   if (value instanceof Said) return value.parts;
   if (isMoment(value)) return [value.order];
   if (Array.isArray(value) && value.some((item) => item instanceof Said)) return spaced(value.map(partsFor));
-  return [clipped(typeof value === 'string' ? value : written(value))];
+  return [{ value: clipped(typeof value === 'string' ? value : written(value)) }];
 }
 
 const spaced = (all: readonly Parts[]): Parts => all.flatMap((parts, index) => (index > 0 ? [' ', ...parts] : parts));

@@ -3,6 +3,7 @@ import { inMilliseconds } from '#content/words/time.ts';
 import type { Breach } from '#contract/judge/suite-link.ts';
 import type { BudgetReport } from '#contract/verdict/budget.ts';
 import type { Finding } from '#grader/check/finding.ts';
+import { authorsWords, gapBeside, unmarked } from './authors-words.ts';
 import { isExceeded, overrunInWords } from './budgets.ts';
 import type { Execution } from './execution.ts';
 import type { Turn } from './context.ts';
@@ -41,7 +42,7 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
     const isAboutTime = aboutTime && kata.author.outline.eventually.has(breach.rule);
     if (isAboutTime && deadline !== Infinity && !isLate) {
       const waited = `${kata.description.settleMs / 1_000} s after the last request or fault`;
-      found.message += ` The time ran out at ${inMilliseconds(deadline)}`;
+      found.message += `${gapBeside(found.message)}The time ran out at ${inMilliseconds(deadline)}`;
       found.cited.push(found.message.length);
       found.message += `, ${waited}.`;
       found.causes.push(turns.length + deadlines.push({ at: deadline, node: last.node }) - 1);
@@ -67,12 +68,16 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
   return { findings, budgets, deadlines, hasSettled: judged?.deadline !== undefined };
 }
 
+const clipped = (text: string): string => (text.length > messageUnitsMax ? `${text.slice(0, messageUnitsMax)}…` : text);
+
 function cited({ clients }: Execution, turns: readonly Turn[], { lateLetter }: Judged, { sentence }: Breach): Finding {
   const found: Finding = { message: '', causes: [], cited: [] };
+  let reported: string | undefined;
+  const worded = authorsWords(() => (reported ??= JSON.stringify(clients.entries.map(({ witnessed }) => witnessed))));
   for (const part of sentence) {
     if (found.message.length > messageUnitsMax) break;
-    if (typeof part === 'string') {
-      found.message += part.length > messageUnitsMax ? `${part.slice(0, messageUnitsMax)}…` : part;
+    if (typeof part !== 'number') {
+      found.message += typeof part === 'string' ? worded(clipped(part)) : unmarked(clipped(part.value));
       continue;
     }
     const entry = clients.entries[part];
