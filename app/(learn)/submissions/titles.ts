@@ -3,7 +3,8 @@
  * start.
  */
 import { partOnly } from '#content/words/verdict-titles.ts';
-import { visibleText } from '#content/words/visible-text.ts';
+import { visibleText, withoutTypesetting } from '#content/words/visible-text.ts';
+import { setApart } from '#contract/text/direction.ts';
 import type { SubmissionName } from '#server/summaries/history/names.ts';
 import type { SubmissionDetail } from '#server/work/submission/queries.ts';
 import { outcomes } from '#ui/signs/status.tsx';
@@ -11,7 +12,7 @@ import { outcomes } from '#ui/signs/status.tsx';
 const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;
 
 const titled = (head: string, { kataTitle, learner }: SubmissionName): string =>
-  [head, ...(learner === null ? [] : [visibleText(learner)]), kataTitle].join(' · ');
+  [head, ...(learner === null ? [] : [visibleText(learner)]), setApart(kataTitle)].join(' · ');
 
 /** "Failed: submission 3 of attempt 2 · Raft leader election". `name` is null if the reader may not see it. */
 export function submissionTitle(name: SubmissionName | null): string {
@@ -32,8 +33,12 @@ export function comparisonTitle(left: SubmissionName | null, right: SubmissionNa
 
 /** The breadcrumb of a submission's attempt, if the reader can open that page. */
 export const attemptCrumbs = ({ kataTitle, attempt, learner }: SubmissionDetail): { title: string; href: string }[] =>
-  learner?.left ? [] : [{ title: `${kataTitle}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` }];
+  learner?.left
+    ? []
+    : [{ title: `${setApart(kataTitle)}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` }];
 
 /** `execution`: what the viewer shows, such as a rule's id. */
 export const executionTitle = (execution: string, name: SubmissionName | null): string =>
-  name === null ? 'Execution' : titled(`${visibleText(execution)}, step by step: ${place(name)}`, name);
+  name === null
+    ? 'Execution'
+    : titled(`${setApart(visibleText(withoutTypesetting(execution)))}, step by step: ${place(name)}`, name);

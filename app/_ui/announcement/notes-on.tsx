@@ -6,7 +6,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { InstructorNote } from '#contract/teaching/announcements.ts';
 import { icon } from '../signs/icon.ts';
 import { PlainText } from '../text/plain-text.tsx';
-import { WithCode } from '../text/with-code.tsx';
+import { AuthorText } from '../text/with-code.tsx';
 
 /** The notes for the verdict below it. */
 export const InstructorNotes = createContext<readonly InstructorNote[]>([]);
@@ -28,7 +28,7 @@ export function NotesOn({ rule, about }: { rule: string; about?: string }) {
             </p>
             {about && (
               <p className="font-medium">
-                <WithCode>{about}</WithCode>
+                <AuthorText>{about}</AuthorText>
               </p>
             )}
             <PlainText text={text} />

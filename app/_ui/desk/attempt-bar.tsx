@@ -39,11 +39,15 @@ export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
         <Brand compact />
         <nav className="crumbs grow" aria-label="Breadcrumb">
           {href === undefined ? (
-            <span aria-current="page">{title}</span>
+            <span aria-current="page" dir="auto">
+              {title}
+            </span>
           ) : (
             <Link href={href} className="flex min-w-0 items-center gap-1 py-1.5 font-[550] text-ink">
               <ChevronLeft {...smallIcon} className="flex-none" />
-              <span className="truncate">{title}</span>
+              <span className="truncate" dir="auto">
+                {title}
+              </span>
             </Link>
           )}
           <span className="tag max-wide:hidden">{name}</span>

@@ -46,7 +46,7 @@ export function FamilyRow(props: FamilyRowProps) {
           <Title kata={kata} />
         </h2>
         <p className="mt-0.5 text-ink-2 empty:hidden">
-          {summary}
+          <bdi>{summary}</bdi>
           {optional && continues === null && <span className="text-ink-3"> Optional.</span>}
         </p>
         {continues !== null && (
@@ -77,7 +77,11 @@ export function FamilyRow(props: FamilyRowProps) {
   );
 }
 
-const Title = ({ kata }: { kata: Named }) => <Link href={`/katas/${kata.slug}`}>{kata.title}</Link>;
+const Title = ({ kata }: { kata: Named }) => (
+  <Link href={`/katas/${kata.slug}`}>
+    <bdi>{kata.title}</bdi>
+  </Link>
+);
 
 const Notes = ({ children }: { children: ReactNode }) => (
   <div className="mt-1.5 flex flex-wrap gap-x-5 gap-y-1 empty:hidden">{children}</div>
@@ -91,7 +95,7 @@ const Services = ({ variants }: { variants: readonly Named[] }) =>
         <Fragment key={kata.slug}>
           {index > 0 && (index < variants.length - 1 ? ', ' : ' or ')}
           <Link href={`/katas/${kata.slug}`} className="whitespace-nowrap text-ink-2">
-            {kata.title}
+            <bdi>{kata.title}</bdi>
           </Link>
           <Solved kata={kata} />
         </Fragment>

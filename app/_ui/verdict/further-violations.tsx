@@ -2,8 +2,8 @@
 /** The other violations, folded. Each execution is drawn only when the reader opens it. */
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
-import { withCode } from '../execution/story/cited-sentence.tsx';
 import { smallIcon } from '../signs/icon.ts';
+import { AuthorText } from '../text/with-code.tsx';
 import type { LineLinks } from './ending-view.tsx';
 import type { Finding } from './findings.ts';
 import { StepThrough } from './step-through.tsx';
@@ -42,7 +42,9 @@ function Folded({ finding, submission, ...links }: { finding: Finding } & Links)
         onClick={() => setOpen(!open)}
       >
         <ChevronRight {...smallIcon} className={`flex-none transition-transform ${open ? 'rotate-90' : ''}`} />
-        <span className="grow">{withCode(headline)}</span>
+        <span className="grow">
+          <AuthorText>{headline}</AuthorText>
+        </span>
         {violation.bonus && <span className="tag">missed bonus</span>}
       </button>
       {open && (

@@ -9,7 +9,7 @@ import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
 import { Status } from '../signs/status.tsx';
-import { WithCode } from '../text/with-code.tsx';
+import { AuthorText, WithCode } from '../text/with-code.tsx';
 import { EndingView, Place, Thrown, type LineLinks } from './ending-view.tsx';
 import { answerOf, type ReplayAnswer, withoutOtherRules } from './replay-words.ts';
 import { ViolationView } from './violation-view.tsx';
@@ -64,7 +64,7 @@ function Found({ kata, found, ...links }: { kata: string; found: ReplayFinding }
       return (
         <article>
           <h3 className="verdict-headline">
-            <WithCode>{headline}</WithCode>
+            <AuthorText>{headline}</AuthorText>
           </h3>
           <ViolationView kata={kata} violation={found.violation} headline={headline} first legend {...links} />
         </article>

@@ -6,7 +6,7 @@ import { rulesOf, type RuleResult, type Verdict } from '#contract/verdict/verdic
 import { DiamondX } from '../signs/diamond-x.ts';
 import { smallIcon } from '../signs/icon.ts';
 import { toneClass, type Tone } from '../signs/status.tsx';
-import { WithCode } from '../text/with-code.tsx';
+import { AuthorText } from '../text/with-code.tsx';
 import { bonusesOf, ruleGroups, rulesShown, type RuleGroup } from './rule-groups.ts';
 
 type Outcome = RuleResult['outcome'];
@@ -54,7 +54,7 @@ function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> 
           <li key={id} className="rule-line">
             <Sign outcome={outcome} />
             <div className="min-w-0 grow">
-              <WithCode>{title}</WithCode>
+              <AuthorText>{title}</AuthorText>
               {outcome === 'broken' && (
                 <span className="block text-12 text-ink-3">
                   <span className="font-mono" translate="no">
@@ -94,7 +94,7 @@ export function Bonuses({ verdict }: { verdict: Verdict }) {
         <b className="font-medium">
           Bonus {outcome === 'held' && verdict.kind !== 'passed' ? 'not broken so far' : bonusWords[outcome]}:
         </b>{' '}
-        {title === undefined ? <code translate="no">{id}</code> : <WithCode>{title}</WithCode>}
+        {title === undefined ? <code translate="no">{id}</code> : <AuthorText>{title}</AuthorText>}
       </div>
     </div>
   ));

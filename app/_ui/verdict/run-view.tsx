@@ -11,7 +11,7 @@ import { InlineExecution, useTrimming } from '../execution/inline/counterexample
 import { CitedSentence } from '../execution/story/cited-sentence.tsx';
 import { shownOf } from '../execution/story/execution.ts';
 import { outcomes, runSigns, Status } from '../signs/status.tsx';
-import { WithCode } from '../text/with-code.tsx';
+import { AuthorText, WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { BudgetTable } from './budget/budget-table.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
@@ -52,7 +52,7 @@ export function RunView({ report, createdAt, edited, inLesson, stepThrough, ...l
       <div className="verdict-head">
         <h2>
           <Status tone={tone} glyph={glyph}>
-            {word}
+            <AuthorText>{word}</AuthorText>
           </Status>
         </h2>
         <p className="text-12 text-ink-3">

@@ -4,10 +4,10 @@ import { type Change, changeWords } from '#contract/verdict/change.ts';
 import type { Lesson } from '#contract/verdict/lesson.ts';
 import { sharesSentence, shownStages, stageLabel, stageWords } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
-import { withCode } from '../execution/story/cited-sentence.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
 import { smallIcon } from '../signs/icon.ts';
 import { toneClass } from '../signs/status.tsx';
+import { AuthorText } from '../text/with-code.tsx';
 
 const glyphs: Record<StageResult['outcome'], LucideIcon> = {
   held: Check,
@@ -62,7 +62,10 @@ export function StageRow({ stages, lesson }: { stages: readonly StageResult[]; l
           return (
             <li key={id} data-stage={outcome}>
               <Glyph {...smallIcon} />
-              <span>{withCode(stageLabel(stage))}</span> <span className="sr-only">{stageWords[outcome]}</span>
+              <span>
+                <AuthorText>{stageLabel(stage)}</AuthorText>
+              </span>{' '}
+              <span className="sr-only">{stageWords[outcome]}</span>
             </li>
           );
         })}
@@ -80,7 +83,8 @@ export function Changes({ changes = [] }: { changes: readonly Change[] | undefin
         const { label, isGood } = changeWords[kind];
         return (
           <li key={kind}>
-            <b className={`font-medium ${toneClass[isGood ? 'held' : 'broken']}`}>{label}:</b> {withCode(what)}
+            <b className={`font-medium ${toneClass[isGood ? 'held' : 'broken']}`}>{label}:</b>{' '}
+            <AuthorText>{what}</AuthorText>
           </li>
         );
       })}

@@ -18,9 +18,8 @@ import { NotesOn } from '../announcement/notes-on.tsx';
 import { Fold } from '../controls/fold.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
-import { withCode } from '../execution/story/cited-sentence.tsx';
 import { Status } from '../signs/status.tsx';
-import { WithCode } from '../text/with-code.tsx';
+import { AuthorText, WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { BudgetTable } from './budget/budget-table.tsx';
 import { CurrentStep } from './current-step.tsx';
@@ -168,7 +167,9 @@ function Lead({ finding, verdict, submission, name, ...rest }: LeadProps) {
   const { invariant: rule, cause } = finding.violation;
   return (
     <article>
-      <h3 className="verdict-headline">{withCode(finding.headline)}</h3>
+      <h3 className="verdict-headline">
+        <AuthorText>{finding.headline}</AuthorText>
+      </h3>
       <ViolationView
         {...finding}
         kata={verdict.kata}

@@ -7,7 +7,7 @@ import { InlineExecution, useTrimming } from '../execution/inline/counterexample
 import { CitedSentence, withCode } from '../execution/story/cited-sentence.tsx';
 import { withCause } from '../execution/story/with-cause.ts';
 import { RuleLinks } from '../prompt/rule-links.tsx';
-import { WithCode } from '../text/with-code.tsx';
+import { AuthorText } from '../text/with-code.tsx';
 import { BrokenBudget } from './budget/broken-budget.tsx';
 import { Place, type LineLinks } from './ending-view.tsx';
 import type { Finding } from './findings.ts';
@@ -38,7 +38,7 @@ export function ViolationView(props: ViolationViewProps) {
   const trimming = useTrimming(kata, counterexample);
   const reason = why && (
     <p className="mt-3 text-13 text-ink-2">
-      <b className="font-medium text-ink">Why it matters.</b> <WithCode>{why}</WithCode>
+      <b className="font-medium text-ink">Why it matters.</b> <AuthorText>{why}</AuthorText>
     </p>
   );
   if (violation.budget)

@@ -4,7 +4,7 @@
 import { wordsOfKata } from '#content/find-words.ts';
 import { textIn } from '#content/words/reading.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
-import { visibleText } from '#content/words/visible-text.ts';
+import { visibleText, withoutTypesetting } from '#content/words/visible-text.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { counted } from '#contract/text/counted.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
@@ -118,7 +118,7 @@ export function markerOf(verdict: Verdict): { line: number; column?: number; mes
   const blamed = lead?.cause ?? lead;
   if (blamed?.line === undefined || blamed.within !== undefined) return null;
   const { line, headline, message } = blamed;
-  return { line, message: visibleText(headline ? `${headline}. ${message}` : message) };
+  return { line, message: visibleText(headline ? `${withoutTypesetting(headline)}. ${message}` : message) };
 }
 
 /**

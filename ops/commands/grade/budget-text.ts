@@ -10,12 +10,12 @@ import {
 } from '#content/words/cost.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { BudgetReport, BudgetUse } from '#contract/verdict/budget.ts';
-import { type Paint, shown } from './paint.ts';
+import { type Paint, shown, shownTitle } from './paint.ts';
 
 /** One line per budget, below a heading. Empty if there are none. */
 export function budgetLines(budgets: readonly BudgetUse[] | undefined, paint: Paint): string[] {
   if (!budgets?.length) return [];
-  const rows = budgets.map((one) => [shown(one.title), measureWords(one), figure(one.used), figure(one.max)]);
+  const rows = budgets.map((one) => [shownTitle(one.title), measureWords(one), figure(one.used), figure(one.max)]);
   const [head, ...lines] = aligned([['Budget', 'Cost', 'Used', 'Limit'], ...rows], 2);
   return [paint('dim', head!), ...lines];
 }
@@ -28,7 +28,7 @@ export function brokenBudgetLines(budget: BudgetReport, paint: Paint): string[] 
   const rows = costliest.map(({ id, group = '', used }) => row(String(id), shown(group), figure(used)));
   const [head, ...lines] = aligned([row('Node', 'Group', nodeCostLabel(budget)), ...rows], hasGroups ? 2 : 1);
   return [
-    `  ${measureWords(budget)}, in the scene “${shown(budget.scene)}”:`,
+    `  ${measureWords(budget)}, in the scene “${shownTitle(budget.scene)}”:`,
     ...chartLines(budget, paint),
     '',
     paint('dim', head!),

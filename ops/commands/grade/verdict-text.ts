@@ -24,7 +24,7 @@ import {
 } from '#contract/verdict/verdict.ts';
 import { budgetLines } from './budget-text.ts';
 import { tableOf } from './counterexample-text.ts';
-import { type Paint, painter, shown } from './paint.ts';
+import { type Paint, painter, shown, shownTitle } from './paint.ts';
 import { bonusLines, countOf, ruleLines } from './rules-text.ts';
 import { violationLines } from './violation-text.ts';
 
@@ -82,18 +82,18 @@ const outcomeLabels = { ...stageWords, held: 'held' };
 
 function changeLine({ kind, what }: Change, paint: Paint): string {
   const { label, isGood } = changeWords[kind];
-  return `${paint(isGood ? 'green' : 'red', changeLabels[kind] ?? label)}: ${shown(what)}`;
+  return `${paint(isGood ? 'green' : 'red', changeLabels[kind] ?? label)}: ${shownTitle(what)}`;
 }
 
 const stageSigns = { held: '●', broken: '○', 'not-reached': '◌', started: '◌', 'not-started': '◌' };
 
 function stageLines(stages: readonly StageResult[], paint: Paint): string[] {
-  const width = Math.max(...stages.map((stage) => stageLabel(stage).length));
+  const width = Math.max(...stages.map((stage) => shownTitle(stageLabel(stage)).length));
   const shares = sharesSentence(stages);
   const lines = shownStages(stages).map((stage) => {
     const { outcome } = stage;
     const style = outcome === 'held' ? 'green' : outcome === 'broken' ? 'red' : 'dim';
-    return `  ${paint(style, stageSigns[outcome])} ${stageLabel(stage).padEnd(width)}  ${outcomeLabels[outcome]}`;
+    return `  ${paint(style, stageSigns[outcome])} ${shownTitle(stageLabel(stage)).padEnd(width)}  ${outcomeLabels[outcome]}`;
   });
   return shares ? [...lines, '', shares] : lines;
 }

@@ -3,7 +3,7 @@ import { withMentions } from '#content/words/key-lanes.ts';
 import { type Cause, rulesOf, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 import { brokenBudgetLines } from './budget-text.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
-import { type Paint, shown } from './paint.ts';
+import { type Paint, shown, shownTitle } from './paint.ts';
 
 /** Starts with an empty line. */
 export function violationLines(verdict: Verdict, violation: Violation, paint: Paint): string[] {
@@ -25,6 +25,6 @@ function heading(verdict: Verdict, breach: Violation | Cause, paint: Paint): str
   const id = `${invariant}${'bonus' in breach && breach.bonus ? ', bonus' : ''}`;
   // `submit` may get its verdict from an older site, which has no headlines.
   const words = breach.headline ?? rulesOf(verdict)?.find((rule) => rule.id === invariant)?.title;
-  const name = words === undefined ? paint('bold', id) : `${paint('bold', shown(words))} (${id})`;
+  const name = words === undefined ? paint('bold', id) : `${paint('bold', shownTitle(words))} (${id})`;
   return name + (within ? ` in \`${shown(within)}\`` : '') + (line ? ` at line ${line}` : '');
 }

@@ -1,5 +1,6 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { setApart } from '#contract/text/direction.ts';
 import { now } from '#domain/clock.ts';
 import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
@@ -45,7 +46,7 @@ export default async function AttemptPage({ params, searchParams }: AttemptPageP
   const at = now().getTime();
   const title = timeline.definition?.title ?? timeline.kata;
   return (
-    <HistoryPageFrame crumbs={[{ title: `${title}, attempt ${timeline.number}` }]} learner={learner}>
+    <HistoryPageFrame crumbs={[{ title: `${setApart(title)}, attempt ${timeline.number}` }]} learner={learner}>
       <AttemptHead timeline={timeline} titles={await selectIncidentTitles(actor)} now={at} own={learner === null} />
       {timeline.earlier && (
         <p className="mt-6 text-13">

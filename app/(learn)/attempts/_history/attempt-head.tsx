@@ -41,7 +41,7 @@ export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
     <>
       <div className="mt-3 flex flex-wrap items-baseline justify-between gap-x-8 gap-y-2">
         <h1 className="min-w-0 wrap-anywhere">
-          {kata?.title ?? slug}, attempt {number}
+          <bdi>{kata?.title ?? slug}</bdi>, attempt {number}
         </h1>
         <AttemptOutcomeStatus
           outcome={outcomeOf({ mode, state, passed: pass, submissions, last, prose: kata?.languages.length === 0 })}

@@ -1,6 +1,7 @@
 /** The context of one submission in its learner's history. */
 import { findRule } from '#content/kata-files/material.ts';
 import { titleFromId } from '#content/words/verdict-titles.ts';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -85,6 +86,8 @@ async function regradedOf(
   if (unfinished)
     return { at, got, outcome: shownOutcome({ kind, unfinished, stages: stages ?? undefined }), said: '' };
   const material = await readVerdictMaterial(kata, version);
-  const titles = rules.map((rule) => findRule(material, rule, language)?.title ?? titleFromId(rule));
+  const titles = rules.map((rule) =>
+    withoutTypesetting(findRule(material, rule, language)?.title ?? titleFromId(rule)),
+  );
   return { at, got, outcome: kind, said: titles.map((one) => `“${one.replaceAll('`', '')}”`).join(', ') || ending };
 }

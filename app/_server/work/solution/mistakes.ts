@@ -3,6 +3,7 @@ import { startsOver } from '#content/attempt/beyond-starter.ts';
 import { isSuccess } from '#content/standing/family-steps.ts';
 import type { SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { crashName, executionOf, stepName } from '#contract/verdict/execution.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { lessonOf, showsUnwritten, writesAhead } from '#contract/verdict/lesson.ts';
@@ -81,7 +82,7 @@ function wordsOf(verdict: Verdict, name: string): ({ kind: string } & Pick<Mista
   const title = rulesOf(verdict)?.find(({ id }) => id === invariant)?.title ?? titleFromId(invariant);
   return {
     kind: cause?.invariant ?? invariant,
-    headline: headline ?? headlineFromTitle(title),
+    headline: withoutTypesetting(headline ?? headlineFromTitle(title)),
     cause: cause?.headline ?? null,
   };
 }

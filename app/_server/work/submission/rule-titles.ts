@@ -1,6 +1,7 @@
 /** Names rules for people. Addresses and exports use their ids instead. */
 import { findRule, type Material } from '#content/kata-files/material.ts';
 import { titleFromId } from '#content/words/verdict-titles.ts';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
@@ -18,7 +19,8 @@ export async function readRuleTitles(katas: Pick<KnownKatas, 'all'>): Promise<Ti
   );
   const titleOf: TitleOfRule = (kata, rule, language) => {
     if (isOwnKata(kata) && !materials.has(kata)) return 'A rule of another course’s kata';
-    return findRule(materials.get(kata), rule, language)?.title ?? titleFromId(rule);
+    // Pages put it into sentences of ours, which pass through the strict filter.
+    return withoutTypesetting(findRule(materials.get(kata), rule, language)?.title ?? titleFromId(rule));
   };
   // A cohort's page names one rule for many learners.
   const known = new Map<string, string>();

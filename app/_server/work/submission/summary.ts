@@ -1,6 +1,7 @@
 /** Sums up a verdict for a list, in the words that the verdict itself opens with. */
 import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import { writesAhead } from '#contract/verdict/lesson.ts';
@@ -48,7 +49,12 @@ export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Summary
   if (steps === null) return whole;
   const shortfall = shortfallOf(result);
   const summary = shortfall?.kind === 'violation' ? shortfall.violation.headline : undefined;
-  return { ...whole, steps, headway: shownHeadwayOf(result), summary: summary ?? whole.summary };
+  return {
+    ...whole,
+    steps,
+    headway: shownHeadwayOf(result),
+    summary: summary === undefined ? whole.summary : withoutTypesetting(summary),
+  };
 }
 
 function summaryOfWhole(gist: Gist, rules: readonly RuleWords[]): Summary {
@@ -61,8 +67,10 @@ function summaryOfWhole(gist: Gist, rules: readonly RuleWords[]): Summary {
   return {
     shown: outcome,
     headway: shownHeadwayOf({ kind: outcome, stages }),
-    summary:
+    // Lists show it where they also show a program's error, through the strict filter.
+    summary: withoutTypesetting(
       lead.headline ?? today?.headline ?? headlineFromTitle(lead.title ?? today?.title ?? titleFromId(lead.rule)),
+    ),
   };
 }
 

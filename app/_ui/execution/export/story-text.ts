@@ -4,6 +4,7 @@
  */
 import { ofKata } from '#content/find-words.ts';
 import { settingInWords } from '#content/words/setting.ts';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { causeNumber, citedParts, type Sentence } from '../story/citations.ts';
 import { type Shown, withoutLaterEvents } from '../story/execution.ts';
@@ -22,7 +23,7 @@ export function storyText(execution: ExportedExecution): string {
   const setting = settingInWords(execution.trace);
   return [
     title,
-    ...(headline === undefined ? [] : [inOneLine(headline)]),
+    ...(headline === undefined ? [] : [inOneLine(withoutTypesetting(headline))]),
     ...(message === undefined ? [] : ['', citedSentence(execution)]),
     '',
     ...(setting.length > 0 ? [...setting, ''] : []),

@@ -1,6 +1,7 @@
 'use client';
 /** A violation's sentence with the numbers of its causes. Each number leads to its event. */
 import { visibleText } from '#content/words/visible-text.ts';
+import { hasRightToLeft } from '#contract/text/direction.ts';
 import { citedParts, type Citing, type Sentence } from './citations.ts';
 
 interface CitedSentenceProps {
@@ -12,9 +13,10 @@ interface CitedSentenceProps {
 }
 
 export function CitedSentence({ message, told, onActive, onPick }: CitedSentenceProps) {
-  return citedParts(message, told).map((part, index) =>
+  const isTwoWay = hasRightToLeft(typeof message === 'string' ? message : message.message);
+  const parts = citedParts(message, told).map((part, index) =>
     part.kind === 'text' ? (
-      <span key={index}>{withCode(part.text)}</span>
+      <span key={index}>{withCode(part.text, isTwoWay ? 'ltr' : undefined)}</span>
     ) : (
       <span key={index} className="whitespace-nowrap">
         {visibleText(part.word)}
@@ -22,6 +24,7 @@ export function CitedSentence({ message, told, onActive, onPick }: CitedSentence
       </span>
     ),
   );
+  return isTwoWay ? <span className="two-way">{parts}</span> : parts;
 }
 
 interface CitationProps extends Pick<CitedSentenceProps, 'onActive' | 'onPick'> {
@@ -41,10 +44,10 @@ function Citation({ cause: { number, event, broken }, onActive, onPick }: Citati
 }
 
 /** Text between two backticks is code. A single backtick is one of the learner's characters. */
-export const withCode = (text: string) =>
+export const withCode = (text: string, dir?: 'ltr') =>
   text.split(/(`[^`]+`)/).map((part, index) =>
     index % 2 === 1 ? (
-      <code key={index} translate="no">
+      <code key={index} translate="no" dir={dir}>
         {visibleText(part.slice(1, -1))}
       </code>
     ) : (

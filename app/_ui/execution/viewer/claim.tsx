@@ -8,7 +8,8 @@ import type { Execution } from '#contract/verdict/execution.ts';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { outcomes, runSigns, Status } from '#ui/signs/status.tsx';
-import { CitedSentence, withCode } from '../story/cited-sentence.tsx';
+import { AuthorText } from '../../text/with-code.tsx';
+import { CitedSentence } from '../story/cited-sentence.tsx';
 import { shownOf } from '../story/execution.ts';
 import { withCause } from '../story/with-cause.ts';
 
@@ -44,7 +45,9 @@ function headOf(execution: Execution, rule: RuleShown | null) {
         <>
           <span className="status text-shu">
             <DiamondX {...icon} />
-            <span>{withCode(headline ?? headlineFromTitle(rule?.title ?? titleFromId(invariant)))}</span>
+            <span>
+              <AuthorText>{headline ?? headlineFromTitle(rule?.title ?? titleFromId(invariant))}</AuthorText>
+            </span>
           </span>
           {bonus && <span className="tag">bonus</span>}
         </>
@@ -59,7 +62,11 @@ function headOf(execution: Execution, rule: RuleShown | null) {
     case 'sample':
       return 'A typical execution';
     case 'run':
-      return <Status {...runSigns[execution.summary.outcome]}>{execution.summary.headline}</Status>;
+      return (
+        <Status {...runSigns[execution.summary.outcome]}>
+          <AuthorText>{execution.summary.headline}</AuthorText>
+        </Status>
+      );
   }
 }
 

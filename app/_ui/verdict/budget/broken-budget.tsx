@@ -4,7 +4,7 @@ import { eachWords, figure, measureWords, nodeCostLabel, rankedNodes } from '#co
 import { counted } from '#contract/text/counted.ts';
 import type { BudgetReport } from '#contract/verdict/budget.ts';
 import { Fold } from '../../controls/fold.tsx';
-import { WithCode } from '../../text/with-code.tsx';
+import { AuthorText, WithCode } from '../../text/with-code.tsx';
 import { BudgetChart } from './budget-chart.tsx';
 
 interface BrokenBudgetProps {
@@ -30,7 +30,7 @@ export function BrokenBudget({ budget, message, children }: BrokenBudgetProps) {
           <figcaption className="text-13">
             <b className="font-medium">{measureWords(budget)}</b>{' '}
             <span className="block text-12 text-ink-3">
-              Scene: <WithCode>{budget.scene}</WithCode>
+              Scene: <AuthorText>{budget.scene}</AuthorText>
             </span>
           </figcaption>
           <BudgetChart budget={budget} />

@@ -1,7 +1,7 @@
 /** A program's costs beside their budgets, and after a pass beside those of the kata's solutions. */
 import { figure, figureRange, isOverBudget, measureWords } from '#content/words/cost.ts';
 import type { BudgetUse, SolutionCosts } from '#contract/verdict/budget.ts';
-import { WithCode } from '../../text/with-code.tsx';
+import { AuthorText } from '../../text/with-code.tsx';
 
 interface BudgetTableProps {
   budgets: readonly BudgetUse[] | undefined;
@@ -31,7 +31,8 @@ export function BudgetTable({ budgets = [], solutionCosts = {} }: BudgetTablePro
           return (
             <tr key={rule} data-over={isOverBudget(budget) || undefined}>
               <th scope="row">
-                <WithCode>{title}</WithCode> <span className="block text-12 text-ink-3">{measureWords(budget)}</span>
+                <AuthorText>{title}</AuthorText>{' '}
+                <span className="block text-12 text-ink-3">{measureWords(budget)}</span>
               </th>
               <td className="num budget-amount">
                 {figure(used)} {isOverBudget(budget) && <span className="block text-12 font-normal">too high</span>}

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { setApart } from '#contract/text/direction.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
@@ -42,7 +43,7 @@ export function nextWords(facts: NextFacts): NextWords {
     case 'running': {
       const { kata, attempt } = next;
       return {
-        title: `Now: ${kata.title}`,
+        title: `Now: ${setApart(kata.title)}`,
         text: (
           <>
             Attempt {attempt.number} is open and the clock is running
@@ -61,7 +62,7 @@ export function nextWords(facts: NextFacts): NextWords {
     }
     case 'await':
       return {
-        title: `Next: ${next.kata.title}`,
+        title: `Next: ${setApart(next.kata.title)}`,
         text: 'Your submission is being judged. You can follow its progress.',
         act: 'View submission',
         href: `/submissions/${next.submission.id}`,

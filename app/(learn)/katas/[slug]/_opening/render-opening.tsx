@@ -31,7 +31,11 @@ async function renderIdea(kata: Kata): Promise<ReactElement> {
   if (openingText !== '' || !opening)
     return (
       <Idea concepts={concepts}>
-        {openingText === '' ? <p>{summary}</p> : <Markdown text={openingText} untrusted={own !== undefined} />}
+        {openingText === '' ? (
+          <p dir="auto">{summary}</p>
+        ) : (
+          <Markdown text={openingText} untrusted={own !== undefined} />
+        )}
       </Idea>
     );
   const example = <Player caption={opening.caption} steps={opening.steps} drawings={drawingsOf(opening, slug)} />;

@@ -19,7 +19,9 @@ export async function ClosedKata({ actor, kata }: { actor: Actor; kata: Kata }) 
       <KeepFresh />
       <AfterExam grades={grades} />
       <main id="main" tabIndex={-1} className="page max-w-[46rem] outline-none" data-closed={isPast ? 'past' : 'sat'}>
-        <h1 className="wrap-anywhere">{kata.title}</h1>
+        <h1 className="wrap-anywhere">
+          <bdi>{kata.title}</bdi>
+        </h1>
         <p className="note mt-4 block text-14" role="status">
           <b>{isPast ? 'Your course no longer sets this kata.' : 'Your exam is submitted.'}</b>{' '}
           {isPast

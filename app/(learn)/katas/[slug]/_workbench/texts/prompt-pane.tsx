@@ -98,7 +98,9 @@ export function PromptPane(props: PromptPaneProps) {
         foot={
           kata.source !== undefined && (
             <p className="pane-foot">
-              <span className="truncate">Source: {kata.source}</span>
+              <span className="truncate">
+                Source: <bdi>{kata.source}</bdi>
+              </span>
             </p>
           )
         }

@@ -2,7 +2,7 @@
 import { findRule } from '#content/kata-files/material.ts';
 import type { RuleInTheWild } from '#server/work/solution/queries.ts';
 import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText, WithCode } from '#ui/text/with-code.tsx';
 import type { Passed } from './load-passed.ts';
 
 export function InTheWild({ wild, pass }: Pick<Passed, 'wild' | 'pass'>) {
@@ -27,7 +27,7 @@ async function Rule({ rule, mistakes, pass }: RuleInTheWild & Pick<Passed, 'pass
   return (
     <div className="grid gap-x-8 gap-y-1 border-t border-line py-2.5 wide:grid-cols-[18rem_minmax(0,1fr)]">
       <h3 className="text-14">
-        <WithCode>{title}</WithCode>
+        <AuthorText>{title}</AuthorText>
       </h3>
       <ul className="grid gap-1.5 text-13">
         {mistakes.map(({ what, where, url }) => (

@@ -38,7 +38,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
             className="mr-2 inline align-[-0.2em] text-held"
             aria-hidden="true"
           />
-          {kata.title}, {isWhole ? 'passed' : 'part passed'}
+          <bdi>{kata.title}</bdi>, {isWhole ? 'passed' : 'part passed'}
         </h1>
         <p className="mt-1 text-ink-2">
           <b className="text-ink">{reachedSentence(fresh, standing.requirements, pass.attempt.id)}</b>{' '}
@@ -84,7 +84,9 @@ export function SolutionsHead({ kata, teaches }: { kata: Kata } & Pick<Unpassed,
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
-        <h1 className="wrap-anywhere">{kata.title}</h1>
+        <h1 className="wrap-anywhere">
+          <bdi>{kata.title}</bdi>
+        </h1>
         <p className="mt-1 text-ink-2">
           {teaches
             ? 'You see the solutions because you’re an instructor. Each cohort decides whether its learners need a pass.'

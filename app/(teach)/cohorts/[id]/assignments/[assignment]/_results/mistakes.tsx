@@ -7,7 +7,7 @@ import type { Result } from '#server/summaries/results/mistakes.ts';
 import type { Results } from '#server/summaries/results/select-results.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText } from '#ui/text/with-code.tsx';
 
 /** A longer list starts folded, so that the next mistake stays in sight. */
 const unfoldedMax = 12;
@@ -29,7 +29,7 @@ export function Mistakes({ cohort: { id: cohort }, assignment, mistakes }: Resul
                 title
               ) : (
                 <Link href={`/cohorts/${cohort}/rules/${assignment.kata}/${rule}`}>
-                  <WithCode>{title}</WithCode>
+                  <AuthorText>{title}</AuthorText>
                 </Link>
               )}
             </h3>

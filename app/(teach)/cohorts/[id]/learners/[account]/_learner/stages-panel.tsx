@@ -10,7 +10,10 @@ export function StagesPanel({ stages }: { stages: readonly KataStage[] }) {
         {stages.map(({ kata, kataTitle, title, number, of }) => (
           <li key={kata}>
             <span className="min-w-0 grow wrap-anywhere">
-              <bdi>{kataTitle}</bdi>: <b>{title}</b>
+              <bdi>{kataTitle}</bdi>:{' '}
+              <b>
+                <bdi>{title}</bdi>
+              </b>
             </span>
             <span className="shrink-0 text-ink-3">
               stage {number} of {of}

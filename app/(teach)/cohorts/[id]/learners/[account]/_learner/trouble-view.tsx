@@ -9,7 +9,7 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
 import { Listing } from '#ui/listing/listing.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText, WithCode } from '#ui/text/with-code.tsx';
 
 interface TroubleViewProps {
   trouble: Trouble;
@@ -57,11 +57,11 @@ export function TroubleView({ trouble, title, cohort }: TroubleViewProps) {
         title
       ) : cohort === null ? (
         <span className="text-shu">
-          “<WithCode>{ruleTitle}</WithCode>”
+          “<AuthorText>{ruleTitle}</AuthorText>”
         </span>
       ) : (
         <Link className="text-shu" href={`/cohorts/${cohort}/rules/${kata}/${rule}`}>
-          “<WithCode>{ruleTitle}</WithCode>”
+          “<AuthorText>{ruleTitle}</AuthorText>”
         </Link>
       )}
     </>

@@ -9,6 +9,7 @@ import { Example } from '#app/(teach)/cohorts/_panel/example.tsx';
 import { Histogram } from '#app/(teach)/cohorts/_panel/histogram.tsx';
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { medianOf } from '#content/trouble/broken-rules.ts';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOptionalClearest, type CohortRule } from '#server/summaries/board/rule.ts';
@@ -26,7 +27,7 @@ import './rule.css';
 
 export async function generateMetadata(props: RulePageProps): Promise<Metadata> {
   const asked = await selectOptionalAsked(props);
-  return asked ? titled(asked.rule.title.replaceAll('`', ''), asked.cohort.name) : notFoundTitle;
+  return asked ? titled(withoutTypesetting(asked.rule.title).replaceAll('`', ''), asked.cohort.name) : notFoundTitle;
 }
 
 export default async function RulePage(props: RulePageProps) {

@@ -2,7 +2,7 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import type { CohortRule } from '#server/summaries/board/rule.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText, WithCode } from '#ui/text/with-code.tsx';
 import { ClassLink } from './class-link.tsx';
 
 /** `solutions`: whether to link to the kata's solutions. */
@@ -22,11 +22,11 @@ export function RuleHead({ cohort, kata, rule, solutions }: CohortRule & { solut
         )}
       </p>
       <h1>
-        <WithCode>{rule.title}</WithCode>
+        <AuthorText>{rule.title}</AuthorText>
       </h1>
       <div className="prose">
         <p>
-          <WithCode>{rule.explanation}</WithCode>
+          <AuthorText>{rule.explanation}</AuthorText>
         </p>
       </div>
       <p className="mt-2 text-13 text-ink-3">

@@ -4,7 +4,7 @@ import type { CohortRule } from '#server/summaries/board/rule.ts';
 import { listRuleNotes } from '#server/work/announcement/queries.ts';
 import { readRuleTitles } from '#server/work/submission/rule-titles.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText } from '#ui/text/with-code.tsx';
 import { NoteForm } from './note-form.tsx';
 
 const heading = 'rule-note';
@@ -24,7 +24,7 @@ export async function RuleNote({ cohort, kata, rule }: CohortRule) {
             {others.map(({ rule: other }) => (
               <li key={other}>
                 <Link href={`/cohorts/${cohort.id}/rules/${kata.slug}/${other}`}>
-                  <WithCode>{titleOf(kata.slug, other)}</WithCode>
+                  <AuthorText>{titleOf(kata.slug, other)}</AuthorText>
                 </Link>
               </li>
             ))}

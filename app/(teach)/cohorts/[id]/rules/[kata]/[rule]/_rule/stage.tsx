@@ -12,7 +12,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { icon } from '#ui/signs/icon.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText } from '#ui/text/with-code.tsx';
 import { BrokenBudget } from '#ui/verdict/budget/broken-budget.tsx';
 import { framesOf } from './frames.ts';
 import { StagePicture } from './stage-picture.tsx';
@@ -58,7 +58,9 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
   return (
     <main id="main" tabIndex={-1} className="stage outline-none" style={{ '--zoom': zooms[zoom] } as CSSProperties}>
       <header className="stage-head">
-        <p className="grow text-ink-3">{kata.title}</p>
+        <p className="grow text-ink-3">
+          <bdi>{kata.title}</bdi>
+        </p>
         <Button look="ghost" onClick={leave}>
           Exit <kbd translate="no">Esc</kbd>
         </Button>
@@ -66,14 +68,14 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
       <div className={`stage-body ${violation ? '' : 'stage-body-words'}`}>
         <div className="stage-words" tabIndex={0} role="region" aria-label="What happens">
           <h1>
-            <WithCode>{rule.title}</WithCode>
+            <AuthorText>{rule.title}</AuthorText>
           </h1>
           <div aria-live="polite">
             {frame && told && violation ? (
               <StageWords frame={frame} told={told} message={violation.message} />
             ) : (
               <p className="stage-prose">
-                <WithCode>{rule.explanation}</WithCode>
+                <AuthorText>{rule.explanation}</AuthorText>
               </p>
             )}
           </div>

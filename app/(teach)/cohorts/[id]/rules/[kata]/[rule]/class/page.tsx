@@ -1,6 +1,7 @@
 /** A rule on the projector, without names or code. It has its own address, so that a link can open it. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { selectOptionalClearest } from '#server/summaries/board/rule.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { type RulePageProps, selectOptionalAsked } from '../_rule/select-asked.ts';
@@ -8,7 +9,9 @@ import { Stage } from '../_rule/stage.tsx';
 
 export async function generateMetadata(props: RulePageProps): Promise<Metadata> {
   const asked = await selectOptionalAsked(props);
-  return asked ? titled('Class view', asked.rule.title.replaceAll('`', ''), asked.cohort.name) : notFoundTitle;
+  return asked
+    ? titled('Class view', withoutTypesetting(asked.rule.title).replaceAll('`', ''), asked.cohort.name)
+    : notFoundTitle;
 }
 
 export default async function ClassPage(props: RulePageProps) {
