@@ -1,6 +1,6 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { isAlive } from '#prisma/process-identity.ts';
 import { ensure, isUpToDate, type Product, workFolderOf } from './ensure.ts';
@@ -45,6 +45,13 @@ test('a build replaces the generated files, and never writes into one that a sit
   await ensure(product, quiet);
   expect(await reading.readFile('utf8')).toBe('old');
   expect(fs.readFileSync(client, 'utf8')).toBe('new');
+});
+
+test('a build removes a module that it no longer generates', async () => {
+  const { product, client } = toyProduct();
+  fs.writeFileSync(join(dirname(client), 'former.ts'), '');
+  await ensure(product, quiet);
+  expect(fs.readdirSync(dirname(client)).sort()).toEqual(['client', 'stamp']);
 });
 
 test('a failed build ends the builds beside it, gives its own error and keeps the old files', async () => {

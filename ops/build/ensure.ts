@@ -84,10 +84,14 @@ async function build(product: Product, scratch: string, signal: AbortSignal | un
 
 /** Renames each file into place, so that a running site finds it whole at every moment. */
 function replaceFiles(folder: string, source: string): void {
-  for (const file of filesIn(source)) {
+  const files = filesIn(source);
+  for (const file of files) {
     fs.mkdirSync(dirname(join(folder, file)), { recursive: true });
     fs.renameSync(join(source, file), join(folder, file));
   }
+  // A module that an older version wrote may import a file that is gone, which fails the type check. Subfolders are
+  // left alone, because the checks keep their own files there.
+  for (const file of fs.globSync('*.ts', { cwd: folder })) if (!files.includes(file)) fs.rmSync(join(folder, file));
 }
 
 const filesIn = (folder: string): string[] =>
