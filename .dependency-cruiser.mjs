@@ -21,10 +21,10 @@ const world = `${kata}world/`;
 const facade = `${kata}facade/`;
 /** What a page may know of the katas. */
 const publicContent =
-  '^content/(?!testing/|spotting/|levels/(?!counts)|level-sets|(generated|katas/[^/]+)/wild[.]ts$|(solution|folder)-files/|katas/[^/]+/(suite[.]ts|mutants[.]json)|[^/]+/[^/]+-key[.]|(katas|families)/[^/]+/((suite|world|levels|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
+  '^content/(?!testing/|spotting/|levels/(?!counts)|level-sets|prose/generated/(?!public/)|(generated|katas/[^/]+)/wild[.]|(solution|folder)-files/|katas/[^/]+/(suite[.]ts|mutants[.]json)|[^/]+/[^/]+-key[.]|(katas|families)/[^/]+/((suite|world|levels|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
 /** What prose and stories are judged by. Only the server reads them, and its policy says who sees them and when. */
 const keys =
-  '^content/(spotting/|(generated|katas/[^/]+)/wild[.]ts$|[^/]+/[^/]+-key[.]ts$|katas/[^/]+/(keys/|[^/]+-key[.]ts$))';
+  '^content/(spotting/|prose/generated/(?!public/)|(generated|katas/[^/]+)/wild[.]|[^/]+/[^/]+-key[.]|katas/[^/]+/(keys/|[^/]+-key[.]))';
 const solutionFiles = '^content/solution-files/';
 /** Reads a whole kata from a folder, with its suite, solutions and mutants. */
 const folderFiles = '^content/folder-files/';

@@ -1,6 +1,6 @@
 // @slow
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
+import { workedReport } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';

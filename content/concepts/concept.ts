@@ -28,6 +28,7 @@ export const conceptId = z.enum(conceptIds);
 export const isConceptId = (id: string): id is ConceptId => conceptIds.some((known) => known === id);
 
 export interface Concept {
+  /** Its file's name. */
   id: ConceptId;
   name: string;
   /** Two to four sentences. */

@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../catalogue.ts';
 import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
@@ -72,10 +71,4 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
     expect(goesWrong).not.toMatch(publishers);
     expect(definition).not.toMatch(publishers);
   });
-});
-
-test('every concept has a file, and every file is listed', () => {
-  const own = ['concept.ts', 'concepts.ts', 'named-in.ts', 'spotting-results.ts'];
-  const files = readdirSync(import.meta.dirname).filter((file) => !own.includes(file) && !file.endsWith('.test.ts'));
-  expect(files.sort()).toEqual(conceptIds.map((id) => `${id}.ts`).sort());
 });

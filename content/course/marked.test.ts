@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { rubrics as payments } from '../katas/idempotent-payments/rubric-key.ts';
 import { questions } from '../katas/outage-postmortem/questions.ts';
 import type { Mark } from '../prose/rubric.ts';
 import type { InstructorReview, WorkItem } from '../standing/work.ts';
@@ -38,8 +37,8 @@ function argued(...reviews: InstructorReview[]): WorkItem[] {
   return [submission(timed), argument(timed, { reviews })];
 }
 
-test('the grades know how many lines each rubric has', () => {
-  expect([payments.argument!.lines.length, questions.length]).toEqual([linesPerText, linesPerText]);
+test('the grades know how many lines an analysis’s rubric has', () => {
+  expect(questions.length).toBe(linesPerText);
 });
 
 test.each([

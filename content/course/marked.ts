@@ -14,7 +14,7 @@ export interface Marked {
   awaitsReview?: true | undefined;
 }
 
-/** In the rubric of an analysis, and in that of an argument. Rubrics are secret, so a test compares them with this. */
+/** In an analysis's rubric, and in an argument's. Rubrics are secret, so the build and a test compare them with this. */
 export const linesPerText = 6;
 
 /** A line is worth half a stage, so that an argument earns three tenths of the points beside seven stages. */

@@ -55,7 +55,7 @@ export interface Kata {
   steerable?: true;
   /** The concepts that it drills. Their glossary pages link to it once it is open. */
   concepts: readonly ConceptId[];
-  /** Its rubric is `explanation` in the kata's rubric-key.ts. A required kata must have both. */
+  /** Its rubric is `explanation` in the kata's rubric-key.yaml. A required kata must have both. */
   explanation?: ExplanationTask;
   /**
    * Whether the completion standard covers it. Standings are recomputed from learners' work, so turning this on takes
@@ -108,7 +108,7 @@ export interface ExplanationTask {
 }
 
 /**
- * A public report of a real system that broke some of a kata's rules. A kata's wild.ts lists them, for after a pass.
+ * A public report of a real system that broke some of a kata's rules. A kata's wild.yaml lists them, for after a pass.
  */
 export interface WildMistake {
   /** The ids of the rules that this mistake breaks. */

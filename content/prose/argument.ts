@@ -1,4 +1,4 @@
-/** The written argument that accompanies a kata's code. Public; its rubric is in the kata's rubric-key.ts. */
+/** The written argument that accompanies a kata's code. Public; its rubric is in the kata's rubric-key.yaml. */
 import { z } from 'zod';
 import { countWords } from './prose.ts';
 

@@ -1,4 +1,4 @@
-/** One-sentence explanations. The task is public; its rubric is in the kata's rubric-key.ts. */
+/** One-sentence explanations. The task is public; its rubric is in the kata's rubric-key.yaml. */
 import { countSentences, countWords } from './prose.ts';
 
 /** Long enough to say it, short enough to remember. */

@@ -17,7 +17,7 @@ export interface RubricLine {
 
 export interface Rubric {
   lines: readonly RubricLine[];
-  /** Markdown: a model answer, or '' if the lines say it all. */
+  /** Markdown: a model answer, or '' if the file gives none because the lines say it all. */
   model: string;
   /** Common wrong claims. */
   traps: readonly string[];
@@ -27,12 +27,10 @@ export interface Rubric {
   keys?: readonly QuestionKey[] | undefined;
 }
 
-/** What a kata's rubric-key.ts exports: a rubric for each kind of prose that the kata asks for. */
+/** What a kata's rubric-key.yaml holds: a rubric for each kind of prose that it asks for, other than an analysis. */
 export interface Rubrics {
   explanation?: Rubric;
   argument?: Rubric;
-  /** Undefined for an unknown incident. */
-  analysis?: (incident: string) => Rubric | undefined;
 }
 
 /** The lines without the key, to hang marks on. */

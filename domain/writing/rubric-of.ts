@@ -1,5 +1,7 @@
 /** Finds a writing's rubric. Server only: app/_server/work/writing/policy.ts decides who sees it, and when. */
-import { rubrics } from '#content/generated/rubric-key.ts';
+import { analysisRubric } from '#content/katas/outage-postmortem/analysis-key.ts';
+import { kata as postmortem } from '#content/katas/outage-postmortem/kata.ts';
+import { rubrics } from '#content/prose/generated/keys/rubrics.ts';
 import type { Rubric, Rubrics } from '#content/prose/rubric.ts';
 import type { WritingKind } from './texts.ts';
 
@@ -20,12 +22,11 @@ export function rubricOf(writing: Writing): Rubric {
 }
 
 export function findRubric({ kind, kata, incident }: Writing): Rubric | undefined {
-  const own = rubricsByKata.get(kata);
   switch (kind) {
     case 'argument':
     case 'explanation':
-      return own?.[kind];
+      return rubricsByKata.get(kata)?.[kind];
     case 'analysis':
-      return incident === null ? undefined : own?.analysis?.(incident);
+      return kata === postmortem.slug && incident !== null ? analysisRubric(incident) : undefined;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Generates the Prisma client, the rule texts and the kata lists if their sources changed. Type checks, lint and tests
- * need them. With `--front-door` or `--openings`, the judge also plays those pages' executions again.
+ * Generates the Prisma client, the rule texts and our prose's modules if their sources changed. Type checks, lint and
+ * tests need them. With `--front-door` or `--openings`, the judge also plays those pages' executions again.
  */
 import { runCommand } from '#contract/command/failure.ts';
 import { takeSwitches } from '#contract/command/flags.ts';

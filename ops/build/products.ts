@@ -1,4 +1,4 @@
-/** Build products: the Prisma client, the rule texts and the site. Each is rebuilt when its inputs change. */
+/** Build products: the Prisma client, the rule texts, our prose and the site. Each is rebuilt when its inputs change. */
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { OperatorError } from '#contract/command/failure.ts';
@@ -52,6 +52,15 @@ function requirePlainJson(): void {
   }
 }
 
+/** The outages, the quiz, the glossary and the rubrics, which are written in YAML. */
+export const texts: Product = {
+  doing: 'Reading the texts',
+  stamp: 'content/prose/generated/.inputs',
+  inputs: ['content', 'contract', 'ops/build', 'package.json'],
+  prepare: (scratch) => ['ops/build/write-texts.ts', join(scratch, 'generated')],
+  env: {},
+};
+
 /**
  * Next derives the id of a server action from this salt, the file and the function's name. Builds of the same sources
  * share it, so a form from one machine can be submitted to another. Other sources get other ids, so an older tab cannot
@@ -91,7 +100,7 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
 /** Generates the files that the rest of the repository imports or reads like source. */
 export async function ensureGenerated(log: (line: string) => void, signal?: AbortSignal): Promise<void> {
   await together(
-    [prismaClient, ruleWords].map((product) => (stopping) => ensure(product, log, stopping)),
+    [prismaClient, ruleWords, texts].map((product) => (stopping) => ensure(product, log, stopping)),
     signal,
   );
 }

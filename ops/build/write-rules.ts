@@ -13,7 +13,9 @@ import { stageNamesSchema } from '#content/kata-files/read-stages.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { allStages } from '#contract/folder/stages.ts';
 import { root } from './root.ts';
-import { writeKataLists } from './write-kata-lists.ts';
+import { readWild } from './texts/katas.ts';
+import { moduleSource } from './texts/modules.ts';
+import { writeWordList } from './write-word-list.ts';
 
 const content = join(root, 'content');
 const suiteFile = (kata: string, file = ''): string => join(content, 'katas', kata, 'suite', file);
@@ -40,7 +42,9 @@ await runCommand(async () => {
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'rules.json'), JSON.stringify(rulesSchema.parse(Object.fromEntries(rules))));
   writeFileSync(join(folder, 'stages.json'), JSON.stringify(Object.fromEntries(stages)));
-  writeKataLists(folder);
+  // Written here rather than with the other texts, because only the suites know the rules that it names.
+  writeFileSync(join(folder, 'wild.ts'), moduleSource({ wild: readWild(root, Object.fromEntries(rules)) }));
+  writeWordList(folder);
 });
 
 /**

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -19,7 +19,7 @@ describe('canaries', () => {
       Array.from({ length: 10 }, (_, at) => `sentence ${at}, known only to ${place}`);
     const secret = [
       'content/families/a/suite/rules.ts',
-      'content/katas/b/wild.ts',
+      'content/katas/b/wild.yaml',
       'content/katas/b/levels/a.ts',
       'content/katas/c/suite.ts',
       'content/katas/c/mutants.json',
@@ -42,8 +42,18 @@ describe('canaries', () => {
     expect(canaries(folder).toSorted()).toEqual(secret.flatMap(sentences).toSorted());
   });
 
-  it('the leak check has more than 20 of this repository’s secrets to search for', () => {
-    expect(canaries(root).length).toBeGreaterThan(20);
+  it('the leak check searches for every module of our prose that pages may not import', () => {
+    const secrets = canaries(root);
+    expect(secrets.length).toBeGreaterThan(20);
+    const modules = globSync(['content/prose/generated/*/*.ts', 'content/generated/wild.ts'], { cwd: root });
+    expect(modules.length).toBeGreaterThan(1);
+    for (const file of modules) {
+      const source = readFileSync(join(root, file), 'utf8');
+      expect(
+        secrets.some((secret) => source.includes(secret)),
+        file,
+      ).toBe(!file.includes('/public/'));
+    }
   });
 });
 

@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseDocument, visit } from 'yaml';
 
 export interface Leak {
   /** The bundle's path below `distDir`. */
@@ -13,15 +14,25 @@ export interface Leak {
 
 /** Suites, shared ones too, solutions, mutants, the keys for work that people review, and what a pass unlocks. */
 const secretPath =
-  /^content\/((katas|families)\/[^/]+\/((suite|solutions|mutants|levels|keys|samples)\/.*|suite|solutions|mutants|wild|[^/]+-key)|spotting\/.*)\.(ts|js|json|py|go)$/;
+  /^content\/((katas|families)\/[^/]+\/((suite|solutions|mutants|levels|keys|samples)\/.*|suite|solutions|mutants|wild|[^/]+-key)|spotting\/.*)\.(ts|js|json|yaml|py|go)$/;
 /** A sentence that also appears here is no secret. Suites' tests quote the simulator and the kit, which worlds use. */
-const publicPath = /^(app|contract|domain|grader(?!.*(\.test\.|\/testing\/))|content(?!\/(generated|testing)\/))\//;
+const publicPath =
+  /^(app|contract|domain|grader(?!.*(\.test\.|\/testing\/))|content(?!\/(generated|prose\/generated|testing)\/))\//;
 const leastLength = 24;
 
 /** Quoted strings, and the parts of templates between their expressions, of 24 characters or more. */
 export function longStrings(source: string): string[] {
   const parts = source.match(/'[^'\\\n]{24,}'|"[^"\\\n]{24,}"|[`}][^`$\\{}]{24,}(?=[`$])/g) ?? [];
   return parts.map((part) => part.replace(/^['"`}]|['"]$/g, '').trim()).filter((part) => part.length >= leastLength);
+}
+
+/** YAML folds its texts and seldom quotes them, so this spells them as strings, cut where a bundler might escape. */
+function readSource(file: string): string {
+  const source = readFileSync(file, 'utf8');
+  if (!file.endsWith('.yaml')) return source;
+  const pieces: string[] = [];
+  visit(parseDocument(source), { Scalar: (_, { value }) => void pieces.push(...String(value).split(/["\\\n]/)) });
+  return pieces.map((piece) => `"${piece}"`).join('\n');
 }
 
 /**
@@ -34,9 +45,9 @@ export function canaries(root: string): string[] {
   );
   const told = files
     .filter((file) => publicPath.test(file) && !secretPath.test(file))
-    .map((file) => readFileSync(join(root, file), 'utf8'))
+    .map((file) => readSource(join(root, file)))
     .join('\n');
-  const secrets = files.filter((file) => secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8'));
+  const secrets = files.filter((file) => secretPath.test(file)).map((file) => readSource(join(root, file)));
   const candidates = [...new Set(secrets.flatMap(longStrings))];
   const known = new Set(searchFor(candidates)(told));
   // The editor's checker carries the signatures of Python's standard library, and a solution may share one by chance.

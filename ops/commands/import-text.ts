@@ -1,15 +1,17 @@
 /** Stores the text of a publisher's page, so that quotations can be checked against it. */
 import { exitWith, runCommand } from '#contract/command/failure.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { ensure, prismaClient } from '../build/products.ts';
+import { ensureGenerated } from '../build/products.ts';
 import { stopSignal } from '../server/stop-signal.ts';
 import { withPrisma } from '../server/with-prisma.ts';
-import { parseArguments } from './import-text/arguments.ts';
-import { list, remove, show, store, undo } from './import-text/commands.ts';
 import { readReport } from './import-text/read-report.ts';
 import { openTerminal } from './import-text/terminal.ts';
 
 async function main(): Promise<void> {
+  await ensureGenerated((line) => console.error(line));
+  // Imported late, because they need the generated incidents and client.
+  const { parseArguments } = await import('./import-text/arguments.ts');
+  const { list, remove, show, store, undo } = await import('./import-text/commands.ts');
   const command = parseArguments(process.argv.slice(2));
   switch (command.kind) {
     case 'list':
@@ -31,7 +33,6 @@ async function printFromDatabase(
 ): Promise<void> {
   const settings = (await import('../server/settings.ts')).readSettings();
   const signal = stopSignal();
-  await ensure(prismaClient, (line) => console.error(line), signal);
   const { withDatabase } = await import('../server/database/reach-database.ts');
   await withDatabase(settings, (url) => withPrisma(url, async (database) => console.log(await work(database, signal))));
 }

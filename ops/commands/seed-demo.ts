@@ -9,7 +9,7 @@ import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { ensure, prismaClient } from '../build/products.ts';
+import { ensureGenerated } from '../build/products.ts';
 import { withDatabase, withExistingDatabase } from '../server/database/reach-database.ts';
 import { readSettings } from '../server/settings.ts';
 import { stopSignal } from '../server/stop-signal.ts';
@@ -26,7 +26,7 @@ interface Flags {
 async function main(): Promise<void> {
   const flags = readFlags();
   const settings = readSettings();
-  await ensure(prismaClient, (line) => console.error(line), stopSignal());
+  await ensureGenerated((line) => console.error(line), stopSignal());
   await (flags.remove ? withExistingDatabase : withDatabase)(settings, (url) =>
     withPrisma(url, async (database) => (flags.remove ? remove(database) : seed(database, flags, settings.publicUrl))),
   );

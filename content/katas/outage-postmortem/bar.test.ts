@@ -1,15 +1,15 @@
 /** The bar for accepting one's own analysis, against every possible set of claims. */
 import { expect, test } from 'vitest';
+import { analysisRubric } from './analysis-key.ts';
 import { choices } from './choices.ts';
 import { countClaims, judgeClaim, meetsBar } from './claims.ts';
 import { incidents } from './incidents/incidents.ts';
 import { questions } from './questions.ts';
-import { rubrics } from './rubric-key.ts';
 import { goodResolverAnalysis } from './samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from './samples/good-github-2018-10-21.ts';
 import { wrongClaims } from './testing/some-analysis.ts';
 
-const keysOf = (incident: string) => rubrics.analysis!(incident)!.keys!;
+const keysOf = (incident: string) => analysisRubric(incident)!.keys!;
 const github = keysOf(goodGithubAnalysis.incident);
 
 test.each([

@@ -1,20 +1,16 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { countSentences, countWords } from '#content/prose/prose.ts';
 import { testContentOf } from '#content/testing/content-contract.ts';
 import { choices } from './choices.ts';
 import { leastWordsPerAnswer } from './findings.ts';
-import { incidentSchema, type Incident } from './incident.ts';
+import type { Incident } from './incident.ts';
 import { findIncident, incidents } from './incidents/incidents.ts';
-import { keySchema } from './keys/key.ts';
 import { keyOf, keys } from './keys/keys.ts';
 import { questions } from './questions.ts';
 import { revealing } from './testing/revealing.ts';
 
 await testContentOf('outage-postmortem');
 
-const filesIn = (folder: string) => readdirSync(join(import.meta.dirname, folder)).sort();
 const keyFor = (slug: string) => {
   const key = keyOf(slug);
   if (!key) throw new Error(`${slug} has no key`);
@@ -25,8 +21,6 @@ test('every incident and every key is listed once, in the same order', () => {
   const slugs = incidents.map(({ slug }) => slug);
   expect(new Set(slugs).size).toBe(slugs.length);
   expect(keys.map(({ incident }) => incident)).toEqual(slugs);
-  expect(filesIn('incidents')).toEqual([...slugs.map((slug) => `${slug}.ts`), 'incidents.ts'].sort());
-  expect(filesIn('keys')).toEqual([...slugs.map((slug) => `${slug}.ts`), 'key.ts', 'keys.ts'].sort());
 });
 
 test('an unknown slug has neither an incident nor a key', () => {
@@ -63,10 +57,8 @@ describe.each(incidents)('$slug', (incident: Incident) => {
   const publishers = sources.filter(({ copy }) => copy !== 'retelling');
   const retold = sources.some(({ copy }) => copy === 'retelling');
 
-  test('the incident is well-formed, and so is its key', () => {
-    expect(incidentSchema.parse(incident)).toEqual(incident);
-    expect(keySchema.parse(key)).toEqual(key);
-    // The slug contains the date, and a wrong one would send readers to another outage.
+  test('the incident’s slug ends in the day on which it began', () => {
+    // A wrong date would send readers to another outage.
     const day = /\d{4}(-\d\d)*$/.exec(slug)?.[0];
     expect(slug === 'etcd-2022-04' || incident.began === day).toBe(true);
   });

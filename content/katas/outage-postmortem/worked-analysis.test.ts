@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { countWords } from '#content/prose/prose.ts';
 import { leastWordsPerAnswer } from './findings.ts';
 import { incidents } from './incidents/incidents.ts';
-import { why, workedAnswers } from './worked-analysis.ts';
-import { workedReport } from './worked-report.ts';
+import { why, workedAnswers, workedReport } from './worked-analysis.ts';
 
 test('the worked analysis answers for no incident that a learner can choose', () => {
   const urls = incidents.map(({ url }) => url);

@@ -1,5 +1,4 @@
 /** Checks every story against the rules that a test can enforce without understanding it. */
-import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { conceptIds, type ConceptId } from '#content/concepts/concept.ts';
 import { findStory, questionFor, stories } from './stories.ts';
@@ -41,9 +40,7 @@ test('every story has a unique id and text', () => {
   expect(new Set(stories.map(({ text }) => text)).size).toBe(stories.length);
 });
 
-test('each concept has one file of stories, and every file is listed', () => {
-  const files = readdirSync(import.meta.dirname).filter((file) => !/^stor(y|ies)\.|\.test\./.test(file));
-  expect(files.sort()).toEqual(conceptIds.map((id) => `${id}.ts`).sort());
+test('each concept is the main one of some story', () => {
   for (const id of conceptIds) expect(stories.map(({ concepts }) => concepts[0])).toContain(id);
 });
 

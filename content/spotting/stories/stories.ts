@@ -2,41 +2,11 @@
  * All stories, and the part of each that may be shown before it is answered. Server only: importing this imports
  * every answer.
  */
-import { blastRadiusStories } from './blast-radius.ts';
-import { consensusStories } from './consensus.ts';
-import { failureDetectorStories } from './failure-detectors.ts';
-import { failureModelStories } from './failure-models.ts';
-import { fallacyStories } from './fallacies.ts';
-import { happensBeforeStories } from './happens-before.ts';
-import { idempotencyStories } from './idempotency.ts';
-import { leaderElectionStories } from './leader-election.ts';
-import { overloadStories } from './overload.ts';
-import { partitionStories } from './partitions.ts';
-import { physicalClockStories } from './physical-clocks.ts';
-import { quorumStories } from './quorums.ts';
-import { replicationStories } from './replication.ts';
+import { stories as written } from '#content/prose/generated/keys/stories.ts';
 import type { SpottingStory } from './story.ts';
-import { timingModelStories } from './timing-models.ts';
-import { vectorClockStories } from './vector-clocks.ts';
 
 /** Grouped by main concept, in glossary order. Don't ask them in this order. */
-export const stories: readonly SpottingStory[] = [
-  ...fallacyStories,
-  ...failureModelStories,
-  ...timingModelStories,
-  ...happensBeforeStories,
-  ...vectorClockStories,
-  ...physicalClockStories,
-  ...failureDetectorStories,
-  ...consensusStories,
-  ...leaderElectionStories,
-  ...quorumStories,
-  ...partitionStories,
-  ...replicationStories,
-  ...idempotencyStories,
-  ...overloadStories,
-  ...blastRadiusStories,
-];
+export const stories: readonly SpottingStory[] = written;
 
 const byId = new Map(stories.map((story) => [story.id, story]));
 

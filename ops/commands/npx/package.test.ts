@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { prismaClient, ruleWords, site } from '#ops/build/products.ts';
+import { prismaClient, ruleWords, site, texts } from '#ops/build/products.ts';
 import { root } from '#ops/build/root.ts';
 
 const require = createRequire(import.meta.url);
@@ -66,7 +66,7 @@ describe('the package', () => {
   });
 
   it('the package holds all of the site’s sources', () => {
-    const inputs = [prismaClient, ruleWords, site()].flatMap((product) => product.inputs);
+    const inputs = [prismaClient, ruleWords, texts, site()].flatMap((product) => product.inputs);
     // npm packs a lockfile only if a field such as `browser` names it.
     const packed = [...manifest.files, manifest.browser, 'package.json', 'node_modules'];
     expect(inputs.filter((input) => !packed.includes(input.split('/')[0]))).toEqual([]);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ownIncidentsMax } from '#content/course/own-incident-fields.ts';
 import { isPersonalIncident, personalIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
-import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
+import { workedReport } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { readGradesUnder } from '#domain/grade/read-grades.ts';

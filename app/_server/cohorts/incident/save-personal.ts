@@ -3,7 +3,7 @@ import { ownIncidentsMax, type PersonalFields } from '#content/course/own-incide
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { isPersonalIncident, ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { hasLink, linkedOf, resemblesLink, type Linked } from '#content/katas/outage-postmortem/report-link.ts';
-import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
+import { workedReport } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';

@@ -1,5 +1,5 @@
 /** Explains the terms that one of the six questions uses. */
-import { eightFallacies } from '#content/concepts/fallacies.ts';
+import { eightFallacies } from '#content/katas/outage-postmortem/choices.ts';
 import type { Question } from '#content/katas/outage-postmortem/questions.ts';
 
 export function QuestionTerms({ question: { id, terms } }: { question: Question }) {

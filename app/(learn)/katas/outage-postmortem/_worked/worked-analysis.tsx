@@ -1,8 +1,7 @@
 'use client';
 /** A short analysis of a real outage, one question at a time. Without scripts, and on paper, it shows all six. */
 import { questions, type Question } from '#content/katas/outage-postmortem/questions.ts';
-import { workedAnswers, workedStory } from '#content/katas/outage-postmortem/worked-analysis.ts';
-import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
+import { workedAnswers, workedReport, workedStory } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
 import { ClaimMade } from '#ui/prose/claim-made.tsx';
 import { ConceptList } from '#ui/prose/concept-list.tsx';
