@@ -9,6 +9,7 @@
 import { runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from '../build/build-python.ts';
 import { ensureGenerated } from '../build/products.ts';
+import { watchTexts } from '../build/watch-texts.ts';
 import { renewAddedGo } from '../server/installation/added-go.ts';
 import { requireReachable, startInstallation } from '../server/installation/installation.ts';
 import { createSetUpLink } from '../server/installation/set-up-link.ts';
@@ -22,6 +23,7 @@ await runCommand(async () => {
   const parts = ['web', 'worker'] as const;
   await requireReachable(settings, parts);
   await ensureGenerated(log);
+  watchTexts(log, stopping);
   await ensurePython(log);
   await renewAddedGo(settings, log, { signal: stopping });
   const installation = await startInstallation({ settings, mode: 'development', parts, log });
