@@ -1,7 +1,8 @@
 // @slow
 import type { Locator, Page } from '@playwright/test';
-import { guidedRules } from '#content/kata-files/markers.ts';
+import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { guidedRules } from '#content/kata-text/prompt-outline.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -34,7 +35,7 @@ test('a kata prints whole, and a broken rule leads to its sentence and its hint'
   const workbench = new Workbench(page);
   const { prompt, verdict } = workbench;
   const marked = prompt.locator('[data-linked]');
-  const guided = guidedRules(await readKataTexts(kata));
+  const guided = guidedRules((await readShippedMaterial(kata)).textsIn('typescript'));
   const recorded = async () =>
     (await database.hintUse.findMany({ where: { attempt: { accountId: account.id } } })).map(({ hint }) => hint);
 

@@ -94,7 +94,7 @@ test.each([
   ['mutants.json', 'waiting.length > 0', 'waiting', 'a part is there 3 times, not once'],
   ['mutants.json', 'waiting.length > 0', '', 'must not start with an empty text'],
   ['mutants.json', '[["waiting.length > 0", "false"]]', '["waiting.length > 0", "false"]', 'edits.0 must be a pair'],
-  ['hints.md', /## /g, '# ', 'hints.md has no hint.'],
+  ['hints.md', /## /g, '### ', 'hints.md has no hint.'],
   ['prompt.md', /[^]*/, '\n', 'prompt.md is empty.'],
 ])('in %s, changing %s to %j is explained', (path, part, replacement, sentence) => {
   const changed = new Map(files).set(path, files.get(path)!.replace(part, replacement));

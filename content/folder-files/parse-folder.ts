@@ -11,10 +11,15 @@ import {
   tooLarge,
   tooManyPrograms,
 } from '#contract/folder/files.ts';
+import type { TextFile } from '#contract/folder/pictures.ts';
 import { withOr } from '#contract/text/lists.ts';
-import { type FolderSteps, folderSteps, problemsOfSteps } from '../kata-files/folder-steps.ts';
-import { FolderError, type FolderFiles, hintsMax } from './layout.ts';
+import type { FolderSteps } from '../kata-files/folder-steps.ts';
+import type { KataText } from '../kata-text/parse-text.ts';
+import { parsedText } from '../kata-text/parsed-text.ts';
+import type { Section } from '../kata-text/sections.ts';
+import { FolderError, type FolderFiles } from './layout.ts';
 import { parseJson } from './parse-json.ts';
+import { parseHints, parseSteps } from './parse-lesson.ts';
 import { type Mutant, parseMutants, type Program } from './parse-mutants.ts';
 
 /** All that the judge needs. */
@@ -25,16 +30,15 @@ export interface JudgedParts extends FolderSteps {
 }
 
 export interface WholeKata extends JudgedParts {
-  prompt: string;
+  prompt: KataText;
   /** Sorted by file. */
   solutions: Program[];
   /** The author's own, in the order of the languages. */
   starters: Program[];
   cheats: Program[];
   mutants: Mutant[];
-  /** Each starts with its heading. */
-  hints: string[];
-  opening?: string;
+  hints: Section[];
+  opening: KataText;
 }
 
 /** Throws a `FolderError`. */
@@ -44,7 +48,9 @@ export const parseDescription = (files: FolderFiles): Description =>
 /** Ignores the other files, so that an author can grade before those are written. Throws a `FolderError`. */
 export function parseJudgedParts(files: FolderFiles): JudgedParts {
   const description = parseDescription(files);
-  return { description, suite: textOf(files, 'suite.ts'), ...stepsIn(files, description) };
+  const suite = textOf(files, 'suite.ts');
+  const { steps, checks } = stepsIn(files, description);
+  return { description, suite, steps, checks };
 }
 
 /** Throws a `FolderError`. */
@@ -71,10 +77,16 @@ export const parseWithoutMutants = (files: FolderFiles): Omit<WholeKata, 'mutant
   ...parseJudgedParts(files),
   solutions: solutionsIn(files),
   starters: parseStarters(files),
-  prompt: textOf(files, 'prompt.md'),
-  hints: hintsIn(textOf(files, 'hints.md')),
-  opening: textOf(files, 'opening.md').trim() || undefined,
+  prompt: markdownIn(files, 'prompt.md'),
+  hints: parseHints(markdownIn(files, 'hints.md')).hints,
+  opening: markdownIn(files, 'opening.md'),
 });
+
+/** The mistakes in hints.md and steps.md that do not make the folder unfit. Throws a `FolderError` for the others. */
+export const lessonWarnings = (files: FolderFiles): string[] => [
+  ...parseHints(markdownIn(files, 'hints.md')).warnings,
+  ...stepsIn(files, parseDescription(files)).warnings,
+];
 
 /** Without a byte order mark, and with Unix line ends, so that edits match. A missing optional file is empty. */
 function textOf(files: FolderFiles, path: string): string {
@@ -105,18 +117,11 @@ const programAt = (files: FolderFiles, path: string): Program => ({
   source: textOf(files, path),
 });
 
-function stepsIn(files: FolderFiles, description: Description): FolderSteps {
-  const markdown = textOf(files, 'steps.md');
-  const hints = markdown === '' ? [] : hintsIn(textOf(files, 'hints.md'));
-  const problems = problemsOfSteps(markdown, description, hints.length);
-  if (problems.length > 0) throw new FolderError(...problems);
-  return folderSteps(markdown, description);
+function markdownIn(files: FolderFiles, path: TextFile): KataText {
+  // This refuses a file that is missing or too large.
+  textOf(files, path);
+  return parsedText(files, path);
 }
 
-function hintsIn(markdown: string): string[] {
-  const hints = markdown.split(/^(?=## )/m).filter((section) => section.startsWith('## '));
-  if (hints.length === 0 && markdown.trim() !== '')
-    throw new FolderError('hints.md has no hint. Start each one with a heading, as in "## Count per node".');
-  if (hints.length > hintsMax) throw new FolderError(`hints.md has ${hints.length} hints. Keep at most ${hintsMax}.`);
-  return hints.map((hint) => hint.trim());
-}
+const stepsIn = (files: FolderFiles, description: Description) =>
+  parseSteps(markdownIn(files, 'steps.md'), () => markdownIn(files, 'hints.md'), description);

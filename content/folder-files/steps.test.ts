@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderMaterial, textsIn } from '../kata-files/material.ts';
+import { folderMaterial } from '../kata-files/material.ts';
 import { FolderError } from './layout.ts';
 import { parseFolder } from './parse-folder.ts';
 import { readFolder } from './read-folder.ts';
@@ -16,18 +16,18 @@ const steps = [
 const withSteps = (text: string) => parseFolder(new Map(counter).set('steps.md', text));
 
 test('steps.md yields the lesson in each language’s words, and checks with their rules worst first', () => {
-  const kata = withSteps(steps);
+  const kata = withSteps(steps.replace('Tell the others', 'Tell with `send`'));
   expect(kata.checks).toEqual([
     { step: 1, stage: 'calm', nodes: 1, requests: 'add+add,read', rules: ['all-counted', 'answered'] },
   ]);
-  const worded = textsIn('go', folderMaterial(kata)).steps;
+  const worded = folderMaterial(kata).textsIn('go').steps;
   expect(worded).toHaveLength(6);
-  expect(worded[1]).toEqual({ title: 'Tell the others', stage: 'calm', hint: 1, text: 'Call `Send`.' });
+  expect(worded[1]).toMatchObject({ title: 'Tell with `Send`', stage: 'calm', hint: 1 });
 });
 
 test('a file from Windows reads the same, and a blank one gives no lesson', () => {
   const bare = steps.replace('# Steps\n\n', '');
-  expect(withSteps(`\uFEFF${bare.replaceAll('\n', '\r\n')}`)).toEqual(withSteps(steps));
+  expect(withSteps(`\uFEFF${bare.replaceAll('\n', '\r\n')}`)).toEqual(withSteps(bare));
   expect(withSteps(' \n')).toEqual({ ...parseFolder(counter), steps: [], checks: undefined });
 });
 
@@ -60,7 +60,7 @@ test.each([
   ['Call `send`.', '', 'step 1 ("Count alone"): it has no text.'],
   ['Call `send`.', 'x'.repeat(1_001), 'its text has 1,001 characters.'],
   ['# Steps\n', '## More\n'.repeat(15), 'steps.md has 21 steps. Keep at most 20.'],
-  [/## /g, '# ', 'steps.md has no step.'],
+  [/## /g, '### ', 'steps.md has no step.'],
 ])('in steps.md, a mistake about %s is explained (%#)', (part, replacement, sentence) => {
   const parsing = () => withSteps(steps.replace(part, replacement));
   expect(parsing).toThrow(FolderError);

@@ -3,7 +3,9 @@ import type { Description } from '#contract/folder/description.ts';
 import { allStages, goalStages } from '#contract/folder/stages.ts';
 import { checkRequestsMax, type FolderCheck, roundsOf } from '#contract/folder/steps.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import { type LessonStep, lessonSteps, type WrittenStep, writtenSteps } from './steps.ts';
+import { sourceIn } from '../kata-text/parse-text.ts';
+import { type LessonStep, lessonSteps, type WrittenStep } from '../kata-text/steps.ts';
+import { isComment } from '../kata-text/tree.ts';
 
 const stepsMax = 20;
 const titleUnitsMax = 60;
@@ -13,9 +15,7 @@ const checkSettings = ['nodes', 'requests', 'scene', 'rules'];
 const knownSettings = ['stage', 'hint', ...checkSettings];
 
 /** Sentences that name the file, and may quote its author. */
-export function problemsOfSteps(markdown: string, description: Description, hints: number): string[] {
-  if (markdown.trim() === '') return [];
-  const steps = writtenSteps(markdown);
+export function problemsOfSteps(steps: readonly WrittenStep[], description: Description, hints: number): string[] {
   if (steps.length === 0) return ['steps.md has no step. Start each one with a heading, as in "## Count on one node".'];
   if (steps.length > stepsMax) return [`steps.md has ${grouped(steps.length)} steps. Keep at most ${stepsMax}.`];
   const stages = allStages(description).map(({ id }) => id);
@@ -44,12 +44,20 @@ export interface FolderSteps {
   checks: FolderCheck[] | undefined;
 }
 
-/** `markdown` must have no problems. */
-export function folderSteps(markdown: string, description: Description): FolderSteps {
-  const written = writtenSteps(markdown);
+/** The steps must have no problems. */
+export function folderSteps(written: readonly WrittenStep[], description: Description): FolderSteps {
   const checks = written.flatMap((step, index) => (hasCheck(step) ? checkOf(step, index + 1, description) : []));
   return { steps: lessonSteps(written), checks: written.length > 0 ? checks : undefined };
 }
+
+/** Drops the settings that can go wrong when another step or a hint is commented out, and that a step can do without. */
+export const withoutLooseSettings = (steps: readonly WrittenStep[], hints: number): WrittenStep[] =>
+  steps.map((step, index) => {
+    const isLast = step.settings.get('stage') !== steps[index + 1]?.settings.get('stage');
+    const isLoose = (name: string, value: string): boolean =>
+      name === 'hint' ? !isWithin(value, 1, hints) : isLast && checkSettings.includes(name);
+    return { ...step, settings: new Map([...step.settings].filter((setting) => !isLoose(...setting))) };
+  });
 
 const hasCheck = ({ settings }: WrittenStep): boolean => checkSettings.some((name) => settings.has(name));
 
@@ -79,9 +87,11 @@ const listOf = (names: readonly string[]): string => names.join(', ');
 const isWithin = (text: string, least: number, most: number): boolean =>
   /^\d{1,2}$/.test(text) && Number(text) >= least && Number(text) <= most;
 
-function problemOfWords({ title, text }: WrittenStep): string | undefined {
+function problemOfWords({ title, section, settings }: WrittenStep): string | undefined {
   if (title === '' || title.length > titleUnitsMax) return `its title must have 1 to ${titleUnitsMax} characters.`;
-  if (text === '') return 'it has no text. Say what to write, and why.';
+  const nodes = section.nodes.slice(settings.size > 0 ? 1 : 0);
+  const text = nodes.flatMap((node) => (isComment(node) ? [] : sourceIn(section.text.source, node))).join('');
+  if (nodes.length === 0) return 'it has no text. Say what to write, and why.';
   if (text.length <= textUnitsMax) return undefined;
   return `its text has ${grouped(text.length)} characters. Keep at most ${grouped(textUnitsMax)}, or make two steps.`;
 }

@@ -4,14 +4,12 @@ import { type Language, languages } from '#contract/language/languages.ts';
 import { contractOf, finePrintOf, signaturesOf, starterOf } from '../families/folder/contracts/index.ts';
 import type { RuleWords } from './read-rules.ts';
 
-/** `written` is the author's prompt.md. It gets a title if it lacks one, and the fine print follows its own. */
+/** All that a task says, as one string. A page shows the author's part and ours from trees of their own. */
 export function folderPrompt(description: Description, written: string): string {
   const text = written.trim();
   const title = text.startsWith('# ') ? [] : [`# ${description.title}`];
   return [...title, text, finePrintOf(description)].join('\n\n');
 }
-
-export const withoutTitle = (markdown: string): string => markdown.trim().replace(/^# .*\s*/, '');
 
 /** They come from its kata.json, because its suite runs only in the sandbox. */
 export const folderRules = ({ rules }: Description): RuleWords[] =>

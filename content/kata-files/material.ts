@@ -1,27 +1,36 @@
 /** All that the site reads of a kata besides its definition, but never a suite, solution or mutant. Server only. */
-import type { Description } from '#contract/folder/description.ts';
+import type { PictureList } from '#contract/folder/pictures.ts';
 import { allStages } from '#contract/folder/stages.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { spellCodeSpans, translate, type Vocabulary } from '#contract/language/vocabulary.ts';
 import { goalPrefix } from '#contract/verdict/stages.ts';
+import type { Setting } from '../kata-text/page-html.ts';
+import type { KataText } from '../kata-text/parse-text.ts';
+import { parsedText } from '../kata-text/parsed-text.ts';
+import { openingSections } from '../kata-text/prompt-outline.ts';
+import { type Section, sectionSource } from '../kata-text/sections.ts';
+import type { LessonStep } from '../kata-text/steps.ts';
 import type { Opening } from '../opening/opening.ts';
 import { visibleText, visibleTitle } from '../words/visible-text.ts';
-import { folderCode, folderPrompt, folderRules, type OwnStarter, withoutTitle } from './folder-texts.ts';
+import { findDescription } from './find-description.ts';
+import { folderCode, folderPrompt, folderRules, type OwnStarter } from './folder-texts.ts';
 import {
   folderOf,
   oncePerKata,
   readKataTexts,
   readOpening,
-  readOpeningText,
+  readHints,
+  readMarkdown,
+  readOurFiles,
   readSteps,
   type KataTexts,
 } from './read-kata.ts';
 import { readRules, type RuleWords } from './read-rules.ts';
 import { readStages, type StageNames } from './read-stages.ts';
-import { readFolderVocabulary, readVocabulary } from './read-vocabulary.ts';
-import type { LessonStep } from './steps.ts';
+import { readFinePrintPhrases, readFolderVocabulary, readVocabulary } from './read-vocabulary.ts';
+import { type AuthorsTexts, plainSetting, wordAuthorsTexts, type Worded, wordOurTexts } from './worded.ts';
 
-export type { KataTexts, LessonStep, RuleWords, StageNames };
+export type { KataTexts, LessonStep, RuleWords, StageNames, Worded };
 
 type Use = 'texts' | 'verdicts';
 
@@ -30,7 +39,8 @@ export interface Material {
   /** Null if it has no opening with pictures. */
   opening: Opening | null;
   /** A folder's opening.md, without its title. Empty if it has none. */
-  openingText: string;
+  openingText: readonly Section[];
+  pictures: Setting['pictures'];
   /** Worst first, in the suite's own words. */
   rules: readonly RuleWords[];
   /** In the order in which a learner builds them. `stagesIn` makes their titles plain text. */
@@ -38,84 +48,78 @@ export interface Material {
   /** Each stage's, in order. Empty if the kata has none. */
   steps: readonly LessonStep[];
   vocabulary(language: Language, use: Use): Vocabulary;
+  /** The prompt, the hints and the steps in one language's words. */
+  textsIn(language: Language): Worded;
 }
 
 /** Throws for a slug outside the catalogue. */
 export const readShippedMaterial = oncePerKata(async (slug): Promise<Material> => {
-  const [texts, opening, openingText, rules, stages, steps] = await Promise.all([
+  const [texts, opening, rules, stages, steps] = await Promise.all([
     readKataTexts(slug),
     readOpening(slug),
-    readOpeningText(slug),
     readRules(),
     readStages(),
     readSteps(slug),
   ]);
-  const vocabulary = onceEach((language, use) => readVocabulary(folderOf(slug), language, use));
-  return { texts, opening, openingText, rules: rules[slug] ?? [], stages: stages.get(slug) ?? [], steps, vocabulary };
+  const vocabulary = onceEach((language: Language, use: Use) => readVocabulary(folderOf(slug), language, use));
+  const shared = { texts, opening, rules: rules[slug] ?? [], stages: stages.get(slug) ?? [], steps, vocabulary };
+  const description = findDescription(slug);
+  if (description) {
+    const files = await readMarkdown(slug);
+    const [prompt, opening] = [parsedText(files, 'prompt.md'), parsedText(files, 'opening.md')];
+    const written = { description, prompt, opening, hints: await readHints(slug), steps };
+    return { ...shared, ...authorsTexts(written, { kata: slug, list: {} }) };
+  }
+  const files = await readOurFiles(slug);
+  const textsIn = onceEach((language: Language) => wordOurTexts(files, vocabulary(language, 'texts')));
+  return { ...shared, openingText: [], pictures: plainSetting.pictures, textsIn };
 });
 
-interface Written {
-  description: Description;
-  prompt: string;
-  hints: string[];
+interface Written extends AuthorsTexts {
+  opening: KataText;
   starters?: readonly OwnStarter[];
-  opening?: string;
-  steps?: readonly LessonStep[];
 }
 
-/** For a folder that is not in the catalogue. Its texts lose the characters that could hide or reorder words. */
-export const folderMaterial = ({
-  description,
-  prompt,
-  hints,
-  starters,
-  opening = '',
-  steps = [],
-}: Written): Material => ({
-  texts: {
-    // An escape left open would swallow our fine print, so the author's part is cleaned first. kata.json allows none.
-    prompt: visibleText(folderPrompt(description, visibleText(prompt))),
-    hints: hints.map(visibleText),
-    ...folderCode(description, starters),
-  },
-  opening: null,
-  openingText: visibleText(withoutTitle(opening)),
-  rules: folderRules(description).map((rule) => ({ ...reworded(rule, visibleTitle), isAuthored: true })),
-  stages: allStages(description).map(({ id, title }) => ({ id, title: visibleTitle(title) })),
-  steps: steps.map((step) => stepReworded(step, visibleText)),
-  vocabulary: onceEach((language, use) => readFolderVocabulary(description, language, use)),
+const authorsTexts = (
+  written: Written,
+  pictures: Setting['pictures'],
+): Pick<Material, 'openingText' | 'pictures' | 'textsIn'> => ({
+  openingText: openingSections(written.opening),
+  pictures,
+  textsIn: onceEach((language: Language) => {
+    const spelling = readFolderVocabulary(written.description, language, 'texts');
+    return wordAuthorsTexts(written, { spelling, pictures }, readFinePrintPhrases(language));
+  }),
 });
 
-/** A vocabulary comes from up to three tables on disk. */
-function onceEach(read: Material['vocabulary']): Material['vocabulary'] {
-  const known = new Map<string, Vocabulary>();
-  return (language, use) => {
-    const key = `${language} ${use}`;
-    if (!known.has(key)) known.set(key, read(language, use));
-    return known.get(key)!;
+/** For a folder that is not in the catalogue. `kata` is its slug on this site. */
+export function folderMaterial(written: Written, kata = '', list: PictureList = {}): Material {
+  const { description, prompt, hints, starters, steps } = written;
+  return {
+    ...authorsTexts(written, { kata, list }),
+    texts: {
+      // Attempts store a hash of this string, so it keeps the filter that it had when they began.
+      prompt: visibleText(folderPrompt(description, visibleText(prompt.source))),
+      hints: hints.map(sectionSource),
+      ...folderCode(description, starters),
+    },
+    opening: null,
+    rules: folderRules(description).map((rule) => ({ ...reworded(rule, visibleTitle), isAuthored: true })),
+    stages: allStages(description).map(({ id, title }) => ({ id, title: visibleTitle(title) })),
+    steps,
+    vocabulary: onceEach((language: Language, use: Use) => readFolderVocabulary(description, language, use)),
   };
 }
 
-export type Worded = Pick<KataTexts, 'prompt' | 'hints'> & Pick<Material, 'steps'>;
-const worded = new WeakMap<Vocabulary, Worded>();
-
-/** The prompt, the hints and the steps in one language's words. */
-export function textsIn(language: Language, material: Material): Worded {
-  const vocabulary = material.vocabulary(language, 'texts');
-  const { prompt, hints } = material.texts;
-  const say = (text: string): string => translate(text, vocabulary);
-  if (!worded.has(vocabulary)) {
-    const steps = material.steps.map((step) => stepReworded(step, say));
-    worded.set(vocabulary, { prompt: say(prompt), hints: hints.map(say), steps });
-  }
-  return worded.get(vocabulary)!;
+/** A vocabulary comes from up to three tables on disk, and a language's texts from the parser. */
+function onceEach<Keys extends string[], Made>(make: (...keys: Keys) => Made): (...keys: Keys) => Made {
+  const known = new Map<string, Made>();
+  return (...keys) => {
+    const key = keys.join(' ');
+    if (!known.has(key)) known.set(key, make(...keys));
+    return known.get(key)!;
+  };
 }
-
-const stepReworded = (step: LessonStep, say: (text: string) => string): LessonStep => ({
-  ...step,
-  title: say(step.title),
-  text: say(step.text),
-});
 
 const reworded = (rule: RuleWords, say: (text: string) => string): RuleWords => ({
   ...rule,

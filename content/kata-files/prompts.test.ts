@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue, folderKatas } from '../catalogue.ts';
+import { parseOurText } from '../kata-text/parse-text.ts';
+import { guidedRules } from '../kata-text/prompt-outline.ts';
+import { plainText } from '../kata-text/tree.ts';
 import { countWords } from '../prose/prose.ts';
 import { promptFaults } from '../testing/prompt-faults.ts';
-import { rulesIn } from './markers.ts';
-import { parseMarkdown, plainText } from './prompt-outline.ts';
+import { readShippedMaterial } from './material.ts';
 import { readKataTexts } from './read-kata.ts';
 import { readRules } from './read-rules.ts';
 
@@ -15,20 +17,20 @@ const inHouseStyle = catalogue.filter(({ inFolder }) => !inFolder);
 describe.each(inHouseStyle)('the prompt of $slug', ({ slug, limitMinutes }) => {
   test('the prompt is short, ties each promise to a rule, and each rule has a sentence and a hint', async () => {
     const rules = ((await readRules())[slug] ?? []).map(({ id }) => id);
-    expect(promptFaults(await readKataTexts(slug), rules)).toEqual([]);
+    expect(promptFaults((await readShippedMaterial(slug)).textsIn('typescript'), rules)).toEqual([]);
   });
 
   test('the prompt takes less than a quarter of the time limit to read', async () => {
     const { prompt } = await readKataTexts(slug);
-    expect(countWords(plainText(parseMarkdown(prompt))) / wordsPerMinute).toBeLessThan(limitMinutes / 4);
+    expect(countWords(plainText(parseOurText(prompt).tree)) / wordsPerMinute).toBeLessThan(limitMinutes / 4);
   });
 });
 
 test.each(folderKatas)('the texts of $slug state each of its rules, and name no other', async ({ slug }) => {
-  const { prompt, hints } = await readKataTexts(slug);
+  const texts = (await readShippedMaterial(slug)).textsIn('typescript');
   const rules = new Set((await readRules())[slug]!.map(({ id }) => id));
-  expect(new Set(rulesIn(prompt))).toEqual(rules);
-  expect(hints.flatMap(rulesIn).filter((rule) => !rules.has(rule))).toEqual([]);
+  expect(new Set(guidedRules(texts).map(({ rule }) => rule))).toEqual(rules);
+  expect(texts.hints.flatMap((hint) => hint.rules).filter((rule) => !rules.has(rule))).toEqual([]);
 });
 
 test('the payments prompt names the version of the draft whose sections it cites', async () => {

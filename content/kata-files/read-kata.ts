@@ -3,15 +3,21 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Language, fileNameIn, languageTraits } from '#contract/language/languages.ts';
 import { findKata } from '../catalogue.ts';
+import { hintSections } from '../kata-text/hints.ts';
+import { parseOurText } from '../kata-text/parse-text.ts';
+import { parsedText, textFiles } from '../kata-text/parsed-text.ts';
+import { type Section, sectionSource } from '../kata-text/sections.ts';
+import { type LessonStep, lessonSteps, settingsIn, writtenSteps } from '../kata-text/steps.ts';
 import { type Opening, openingSchema } from '../opening/opening.ts';
 import { findDescription } from './find-description.ts';
-import { folderCode, folderPrompt, withoutTitle } from './folder-texts.ts';
-import { type LessonStep, lessonSteps, withSettings, writtenSteps } from './steps.ts';
+import { folderCode, folderPrompt } from './folder-texts.ts';
+import { type OurFiles, ourSteps } from './worded.ts';
 
+/** A kata's texts as they were written. Pages show the trees in `Worded` instead of `prompt` and `hints`. */
 export interface KataTexts {
   /** Markdown. Empty if the kata isn't written yet. */
   prompt: string;
-  /** Markdown, vaguest first. Each starts with its `## ` heading. */
+  /** Markdown, vaguest first. Each starts with its heading. */
   hints: string[];
   /** The text of api.d.ts or api.pyi. A prose kata has none. */
   contracts: Partial<Record<Language, string>>;
@@ -39,7 +45,8 @@ export const readKataTexts = oncePerKata(async (slug): Promise<KataTexts> => {
   if (!kata) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
   const folder = folderOf(kata.slug);
   const read = (file: string): Promise<string> => readOrEmpty(join(folder, file));
-  const [prompt, hints] = await Promise.all([read('prompt.md'), read('hints.md').then(hintsOf)]);
+  const prompt = (await readMarkdown(slug)).get('prompt.md')!;
+  const hints = (await readHints(slug)).map(sectionSource);
   const description = findDescription(slug);
   if (description) {
     const written = (description.ownStarter ? kata.languages : []).map(async (language) => ({
@@ -67,29 +74,36 @@ export const readOpening = oncePerKata(async (slug): Promise<Opening | null> => 
   return json ? openingSchema.parse(JSON.parse(json)) : null;
 });
 
-/** A folder's opening.md, without a title. Empty if it has none, or is not in the catalogue. */
-export const readOpeningText = oncePerKata(async (slug): Promise<string> => {
-  const text = findKata(slug) ? await readOrEmpty(join(folderOf(slug), 'opening.md')) : '';
-  return withoutTitle(text);
+/** Each of the `textFiles`. One is empty if it is missing, or the kata is not in the catalogue. */
+export const readMarkdown = oncePerKata(async (slug): Promise<ReadonlyMap<string, string>> => {
+  const read = async (file: string) =>
+    [file, findKata(slug) ? await readOrEmpty(join(folderOf(slug), file)) : ''] as const;
+  return new Map(await Promise.all(textFiles.map(read)));
 });
 
-/** Empty if it has none, or is not in the catalogue. A first line such as `<!-- family: payments -->` shares texts. */
-export const readSteps = oncePerKata(async (slug): Promise<LessonStep[]> => {
-  const own = findKata(slug) ? await readOrEmpty(join(folderOf(slug), 'steps.md')) : '';
-  const family = withSettings(own).settings.get('family');
-  const shared = family ? await readFile(join(folderOf(slug), '../../families', family, 'steps.md'), 'utf8') : '';
-  return lessonSteps(writtenSteps(own), writtenSteps(shared));
+/** In steps.md, a first line such as `<!-- family: payments -->` shares texts. */
+export const readOurFiles = oncePerKata(async (slug): Promise<OurFiles> => {
+  const files = await readMarkdown(slug);
+  const steps = files.get('steps.md')!;
+  const family = settingsIn(parseOurText(steps.split('\n', 1)[0]!).tree.children[0]).get('family');
+  const familySteps = family ? await readFile(join(folderOf(slug), '../../families', family, 'steps.md'), 'utf8') : '';
+  return { prompt: files.get('prompt.md')!, hints: files.get('hints.md')!, steps, familySteps };
 });
+
+export const readHints = oncePerKata(async (slug): Promise<Section[]> => {
+  const files = await readMarkdown(slug);
+  return hintSections(findDescription(slug) ? parsedText(files, 'hints.md') : parseOurText(files.get('hints.md')!));
+});
+
+/** Empty if it has none, or is not in the catalogue. */
+export const readSteps = oncePerKata(async (slug): Promise<LessonStep[]> =>
+  findDescription(slug)
+    ? lessonSteps(writtenSteps(parsedText(await readMarkdown(slug), 'steps.md')))
+    : ourSteps(await readOurFiles(slug)),
+);
 
 export const folderOf = (slug: string): string =>
   join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
-
-/** One hint per `## ` heading. */
-const hintsOf = (markdown: string): string[] =>
-  markdown
-    .split(/^(?=## )/m)
-    .map((hint) => hint.trim())
-    .filter((hint) => hint.startsWith('## '));
 
 async function readOrEmpty(path: string): Promise<string> {
   try {

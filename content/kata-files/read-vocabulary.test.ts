@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
 import { bespokeKatas, folderKatas } from '../catalogue.ts';
-import { promptFaults } from '../testing/prompt-faults.ts';
+import { guidedRules } from '../kata-text/prompt-outline.ts';
+import { sectionSource } from '../kata-text/sections.ts';
+import { promptFaults, sectionsText } from '../testing/prompt-faults.ts';
 import { furtherLanguagesOf } from '../testing/solutions.ts';
-import { findDescription } from './find-description.ts';
-import { rulesIn } from './markers.ts';
-import { findRule, folderMaterial, readShippedMaterial, textsIn } from './material.ts';
+import { findRule, readShippedMaterial, type Worded } from './material.ts';
 import { readTable } from './read-vocabulary.ts';
 
 /** Names in camelCase, error codes, and JavaScript's own words. */
@@ -17,14 +17,18 @@ const shared: Partial<Record<Language, string[]>> = { go: ['`true`', '`false`', 
 /** DynamoDB's time to live is an attribute, which is data and keeps its spelling in every language. */
 const attribute = '`expiresAt`';
 
+const sourceIn = ({ prompt, hints, steps }: Worded): string =>
+  [prompt.short[0]!.text.source, ...[...hints, ...steps.flatMap(({ sections }) => sections)].map(sectionSource)].join(
+    '\n',
+  );
+
 describe.each(
   bespokeKatas.flatMap((kata) => furtherLanguagesOf(kata).map((language) => ({ slug: kata.slug, language }))),
 )('$slug in $language', async ({ slug, language }) => {
   const folder = join(import.meta.dirname, '../katas', slug);
   const material = await readShippedMaterial(slug);
   const { texts, rules } = material;
-  const worded = textsIn(language, material);
-  const stepTexts = ({ steps }: Pick<typeof worded, 'steps'>) => steps.flatMap(({ title, text }) => [title, text]);
+  const worded = material.textsIn(language);
   const withoutStartersFields = (text: string) =>
     text.replaceAll(/`(\w\.\w+)`/g, (code, field: string) => (texts.starters[language]!.includes(field) ? '' : code));
   const javaScriptIn = (text: string) =>
@@ -35,7 +39,7 @@ describe.each(
     );
 
   test('the prompt, the hints and the steps use no JavaScript terms', () => {
-    expect(javaScriptIn([worded.prompt, ...worded.hints, ...stepTexts(worded)].join('\n'))).toEqual([]);
+    expect(javaScriptIn(sourceIn(worded).replaceAll(/<!--.*?-->/g, ''))).toEqual([]);
   });
 
   test('the rules use no JavaScript terms', () => {
@@ -49,7 +53,7 @@ describe.each(
   test('the prompt keeps its markers and its budget of words', () => {
     expect(
       promptFaults(
-        { ...texts, ...worded },
+        worded,
         rules.map(({ id }) => id),
       ),
     ).toEqual([]);
@@ -65,24 +69,26 @@ describe.each(
 
   test('every phrase that the vocabulary rewords occurs in the prompt, a hint or a step', () => {
     for (const phrase of Object.keys(readTable(folder, language).texts))
-      expect([texts.prompt, ...texts.hints, ...stepTexts(material)].join('\n')).toContain(phrase);
+      expect(sourceIn(material.textsIn('typescript'))).toContain(phrase);
   });
 
   test('TypeScript’s texts stay as they are written', () => {
-    expect(textsIn('typescript', material)).toEqual({
-      prompt: texts.prompt,
-      hints: texts.hints,
-      steps: material.steps,
-    });
+    const { prompt, hints, steps } = material.textsIn('typescript');
+    expect([prompt.short[0]!.text.source, hints.map(sectionSource), steps]).toEqual([
+      texts.prompt,
+      texts.hints,
+      material.steps,
+    ]);
   });
 });
 
-test.each(folderKatas)('the fine print of $slug loses its JavaScript terms, and no marker', (kata) => {
-  const material = folderMaterial({ description: findDescription(kata.slug)!, prompt: '', hints: [] });
+test.each(folderKatas)('the fine print of $slug loses its JavaScript terms, and no marker', async (kata) => {
+  const material = await readShippedMaterial(kata.slug);
   for (const language of furtherLanguagesOf(kata)) {
-    const worded = textsIn(language, material).prompt;
-    expect(rulesIn(worded)).toEqual(rulesIn(material.texts.prompt));
-    // The rules' titles are the author's.
-    expect(worded.slice(worded.lastIndexOf('<!-- rules:')).match(javaScript), language).toBeNull();
+    const worded = material.textsIn(language);
+    expect(guidedRules(worded)).toEqual(guidedRules(material.textsIn('typescript')));
+    // The first fold has the rules' titles, which are the author's.
+    const [, ...ours] = worded.prompt.folds.filter(({ text }) => text.file === null);
+    expect(sectionsText(ours).match(javaScript), language).toBeNull();
   }
 });

@@ -59,6 +59,10 @@ export function readFolderVocabulary(
   return { ...table.names, ...table[use], ...names };
 }
 
+/** The phrases of a folder's fine print that a language says differently. */
+export const readFinePrintPhrases = (language: Language): Vocabulary =>
+  readTable(join(/* turbopackIgnore: true */ process.cwd(), 'content', 'families', 'folder'), language).texts;
+
 function wordingOf(read: (use: Use) => Vocabulary): Wording | undefined {
   const sentences = read('verdicts');
   return Object.keys(sentences).length === 0 ? undefined : { sentences, spelling: read('viewer') };

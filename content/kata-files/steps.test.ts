@@ -8,18 +8,25 @@ import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
 import { bespokeKatas, judgedKatas } from '../catalogue.ts';
+import { parseOurText } from '../kata-text/parse-text.ts';
+import { lessonSteps, writtenSteps } from '../kata-text/steps.ts';
 import { countWords } from '../prose/prose.ts';
+import { sectionsText } from '../testing/prompt-faults.ts';
 import { solutionsOf } from '../testing/solutions.ts';
-import { readShippedMaterial, textsIn } from './material.ts';
-import { parseMarkdown, plainText } from './prompt-outline.ts';
-import { lessonSteps, writtenSteps } from './steps.ts';
+import { readShippedMaterial } from './material.ts';
 
 test('a step takes its family’s text and settings, and adds its own', () => {
-  const family = writtenSteps('## Claim\n\n<!-- stage: retries; hint: 2 -->\n\nShared.\n\n## Unused\n\nNo.');
-  const own = writtenSteps(
-    '<!-- family: x -->\n\n## Claim\n\n<!-- hint: 3 -->\n\nOwn.\n\n## Last\n<!-- stage: end -->\nAll.',
+  const family = writtenSteps(
+    parseOurText('## Claim\n\n<!-- stage: retries; hint: 2 -->\n\nShared.\n\n## Unused\n\nNo.'),
   );
-  expect(lessonSteps(own, family)).toEqual([
+  const own = writtenSteps(
+    parseOurText('<!-- family: x -->\n\n## Claim\n\n<!-- hint: 3 -->\n\nOwn.\n\n## Last\n<!-- stage: end -->\nAll.'),
+  );
+  const steps = lessonSteps(own, family).map(({ sections, ...step }) => ({
+    ...step,
+    text: sectionsText(sections).trim(),
+  }));
+  expect(steps).toEqual([
     { title: 'Claim', stage: 'retries', hint: 3, text: 'Shared.\n\nOwn.' },
     { title: 'Last', stage: 'end', hint: null, text: 'All.' },
   ]);
@@ -34,8 +41,8 @@ describe.each(judgedKatas)('the lesson of $slug', ({ slug, languages }) => {
   });
 
   test.each(languages)('a step takes about 60 words in %s', async (language) => {
-    const { steps } = textsIn(language, await readShippedMaterial(slug));
-    const counts = steps.map(({ text }) => countWords(plainText(parseMarkdown(text))));
+    const { steps } = (await readShippedMaterial(slug)).textsIn(language);
+    const counts = steps.map(({ sections }) => countWords(sectionsText(sections)));
     expect(Math.min(...counts)).toBeGreaterThan(25);
     expect(Math.max(...counts)).toBeLessThanOrEqual(85);
   });
@@ -43,7 +50,8 @@ describe.each(judgedKatas)('the lesson of $slug', ({ slug, languages }) => {
   test.each(languages)('the prompt counts the stages that a verdict counts in %s', async (language) => {
     const material = await readShippedMaterial(slug);
     const count = ['four', 'five', 'six', 'seven'][material.stages.length - 4];
-    expect(textsIn(language, material).prompt).toMatch(new RegExp(`in ${count} \\**stages`));
+    const { short, folds } = material.textsIn(language).prompt;
+    expect(sectionsText([...short, ...folds])).toContain(`in ${count} stages`);
   });
 });
 

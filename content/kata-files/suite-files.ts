@@ -5,6 +5,8 @@ import type { Description } from '#contract/folder/description.ts';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { pythonModuleOf } from '../kata-definition/kata.ts';
+import { parseAuthorsText } from '../kata-text/parse-text.ts';
+import { writtenSteps } from '../kata-text/steps.ts';
 import { findDescription } from './find-description.ts';
 import { folderSteps } from './folder-steps.ts';
 import { judgedFolder } from './judged-folder.ts';
@@ -38,7 +40,8 @@ export const suiteFiles = (): JudgedKata[] =>
 /** A test holds our own folders to all that `kata check` asks. */
 function folderKataIn(home: string, description: Description): JudgedKata {
   const read = (file: string): string => (existsSync(join(home, file)) ? readFileSync(join(home, file), 'utf8') : '');
-  return judgedFolder(description, read('suite.ts'), folderSteps(read('steps.md'), description).checks);
+  const steps = writtenSteps(parseAuthorsText('steps.md', read('steps.md')));
+  return judgedFolder(description, read('suite.ts'), folderSteps(steps, description).checks);
 }
 
 /** `home` holds api.go and the folder go. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { wordOurTexts } from '../kata-files/worded.ts';
 import { promptFaults } from './prompt-faults.ts';
 
 const prompt = `# Count
@@ -33,11 +34,12 @@ One and one make two.
 
 - Shapiro, 2011.
 `;
-const hints = ['## Start\n\n<!-- rules: adds merges -->\n\nThink.'];
+const worded = (prompt: string, hints = '## Start\n\n<!-- rules: adds merges -->\n\nThink.') =>
+  wordOurTexts({ prompt, hints, steps: '', familySteps: '' }, {});
 const rules = ['adds', 'merges'];
 
 test('a prompt in the right form has no faults', () => {
-  expect(promptFaults({ prompt, hints }, rules)).toEqual([]);
+  expect(promptFaults(worded(prompt), rules)).toEqual([]);
 });
 
 test.each([
@@ -77,11 +79,11 @@ test.each([
     'The short part has 351 words without its example, and may have 350.',
   ],
 ])('the check finds fault with a prompt that has %s', (_name, before, after, fault) => {
-  expect(promptFaults({ prompt: prompt.replace(before, after), hints }, rules)).toContain(fault);
+  expect(promptFaults(worded(prompt.replace(before, after)), rules)).toContain(fault);
 });
 
 test('every rule needs a hint, and a hint names only rules', () => {
-  expect(promptFaults({ prompt, hints: ['## Start\n\n<!-- rules: adds sums -->'] }, rules)).toEqual([
+  expect(promptFaults(worded(prompt, '## Start\n\n<!-- rules: adds sums -->'), rules)).toEqual([
     'A marker names sums, which is not a rule of this kata.',
     'No hint helps with merges.',
   ]);

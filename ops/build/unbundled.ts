@@ -17,6 +17,8 @@ const libraries = [
   '@prisma/client/runtime/query_compiler_fast_bg.postgresql.wasm-base64.mjs',
   '@prometheus-io/client',
   'bowser',
+  'hast-util-raw',
+  'katex',
   'next-auth/jwt',
   'pg',
   'rate-limiter-flexible',

@@ -14,6 +14,10 @@ const judge = [
   'libpg-query',
   'prettier',
   'pyodide',
+  // A folder's steps.md says what the judge checks.
+  'remark-gfm',
+  'remark-parse',
+  'unified',
 ];
 
 /** A learner's first verdict does not wait for the compiler that checks a suite's types. */

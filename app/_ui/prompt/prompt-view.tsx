@@ -2,12 +2,12 @@
 import { ChevronRight } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { smallIcon } from '../signs/icon.ts';
-import { WithCode } from '../text/with-code.tsx';
+import { AuthorText, WithCode } from '../text/with-code.tsx';
 
-/** In the titles, backticks mark code. A section or a fold may have none. */
+/** In a string, backticks mark code. A section or a fold may have none. */
 export interface PromptParts {
   title: string;
-  short: readonly { title: string; body: ReactNode }[];
+  short: readonly { title: ReactNode; isRightToLeft: boolean; body: ReactNode }[];
   folds: readonly { title: string; inside: string; body: ReactNode }[];
 }
 
@@ -28,8 +28,8 @@ export function PromptView({ parts, wide = false, lead, children }: PromptViewPr
   return (
     <div className={wide ? 'prompt prompt-wide' : 'prompt'}>
       {!wide && (
-        <h2 className="prompt-title">
-          <WithCode>{title}</WithCode>
+        <h2 className="prompt-title" dir="auto">
+          <AuthorText>{title}</AuthorText>
         </h2>
       )}
       {lead && (
@@ -40,9 +40,7 @@ export function PromptView({ parts, wide = false, lead, children }: PromptViewPr
       )}
       {short.map((section, index) => (
         <section key={index} className="prompt-part">
-          <Heading>
-            <WithCode>{section.title || 'Overview'}</WithCode>
-          </Heading>
+          <Heading dir={section.isRightToLeft ? 'rtl' : undefined}>{section.title ?? 'Overview'}</Heading>
           <div className={prose}>{section.body}</div>
         </section>
       ))}
@@ -52,9 +50,9 @@ export function PromptView({ parts, wide = false, lead, children }: PromptViewPr
             {folds.map((fold, index) => (
               <section key={index} className="prompt-part">
                 <h3>
-                  <WithCode>{fold.title || 'In general'}</WithCode>{' '}
+                  <AuthorText>{fold.title || 'In general'}</AuthorText>{' '}
                   <span className="ml-1 text-13 font-normal text-ink-3">
-                    <WithCode>{fold.inside}</WithCode>
+                    <AuthorText>{fold.inside}</AuthorText>
                   </span>
                 </h3>
                 <div className="prose prose-close">{fold.body}</div>

@@ -1,12 +1,14 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { guidedRules } from '#content/kata-files/markers.ts';
+import { hintSections } from '#content/kata-text/hints.ts';
+import { parseOurText } from '#content/kata-text/parse-text.ts';
+import { guidedRules, outlineOf } from '#content/kata-text/prompt-outline.ts';
 import { placeOf } from './place.ts';
 import { RuleGuideProvider, RuleLinks } from './rule-links.tsx';
 
 const rules = guidedRules({
-  prompt: 'Count. <!-- rules: counts merges -->\n\nSum. <!-- rules: sums -->',
-  hints: ['## A\n\n<!-- rules: counts -->', '## B\n\n<!-- rules: merges counts -->'],
+  prompt: outlineOf(parseOurText('Count. <!-- rules: counts merges -->\n\nSum. <!-- rules: sums -->')),
+  hints: hintSections(parseOurText('## A\n\n<!-- rules: counts -->\n## B\n\n<!-- rules: merges counts -->')),
 });
 
 function addressesOf(rule: string, guide: { kata: string; rules: typeof rules } | null = { kata: 'counter', rules }) {

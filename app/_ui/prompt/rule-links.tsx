@@ -1,7 +1,7 @@
 'use client';
 /** Links from a broken rule to its sentence in the prompt and to its hint. The kata's page follows them in place. */
 import { createContext, use, type ReactNode } from 'react';
-import type { RuleGuide } from '#content/kata-files/markers.ts';
+import type { RuleGuide } from '#content/kata-text/prompt-outline.ts';
 import { anchorOf, type PromptPlace } from './place.ts';
 
 const Guide = createContext<RuleGuide | null>(null);

@@ -8,10 +8,10 @@ import ReactMarkdown, { type Components } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
 import { isConceptId, type ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
+import { fitsMarkdownBudget } from '#content/kata-text/markdown-budget.ts';
 import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { untranslated } from '../text/untranslated.tsx';
-import { fitsMarkdownBudget } from './markdown-budget.ts';
 
 /** The parts of a Markdown tree node that are used here. */
 interface Node {
@@ -73,7 +73,7 @@ export function ProseText({ text }: { text: string }) {
   );
 }
 
-export const AsTyped = ({ text }: { text: string }) => (
+const AsTyped = ({ text }: { text: string }) => (
   <>
     <p className="font-sans text-13 text-ink-3">This text is too complex to format, so it appears as typed.</p>
     <p className="as-typed">{text}</p>

@@ -12,5 +12,9 @@ export const untranslated: Components = {
       {children}
     </code>
   ),
-  blockquote: ({ children }) => <blockquote translate="no">{children}</blockquote>,
+  blockquote: ({ children, dir }) => (
+    <blockquote dir={dir} translate="no">
+      {children}
+    </blockquote>
+  ),
 };

@@ -1,7 +1,7 @@
 // @slow
 import { describe, expect, test } from 'vitest';
-import { readShippedMaterial, textsIn } from '#content/kata-files/material.ts';
-import { outlineOf } from '#content/kata-files/prompt-outline.ts';
+import { readShippedMaterial } from '#content/kata-files/material.ts';
+import { sectionSource } from '#content/kata-text/sections.ts';
 import { builtBySteps, expectToFollowSteps, sharesOfSteps } from '#content/testing/follows-steps.ts';
 import { expectToFallShort, type StepMistake } from '#content/testing/step-mistakes.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -62,7 +62,7 @@ describe('a usual mistake falls short at its own step', timeout, () => {
 test.each([table, redis, dynamodb])('the short prompt of %s names the downstream key', async (kata) => {
   const material = await readShippedMaterial(kata);
   for (const language of Object.keys(material.texts.contracts) as Language[]) {
-    const [task] = outlineOf(textsIn(language, material).prompt).short;
-    expect(task!.text, language).toMatch(/the request’s key as its downstream (key|`idempotency(K|_k)ey`)/);
+    const [task] = material.textsIn(language).prompt.short;
+    expect(sectionSource(task!), language).toMatch(/the request’s key as its downstream (key|`idempotency(K|_k)ey`)/);
   }
 });

@@ -1,7 +1,7 @@
 /** Computes everything on the home page from one read of the learner's work. */
 import { ofKata } from '#content/find-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { readShippedMaterial, textsIn } from '#content/kata-files/material.ts';
+import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
 import { isFluent } from '#content/standing/fluent.ts';
 import type { Earner } from '#content/standing/marks.ts';
@@ -83,6 +83,6 @@ async function firstViolation(actor: Actor, id: string): Promise<Violation | nul
 /** Null if the kata has other steps now. A cohort's own kata would cost statements, so its step goes by its number. */
 async function stepTitleOf({ kata, language, steps }: SubmissionItem): Promise<string | null> {
   if (!steps || isOwnKata(kata)) return null;
-  const today = textsIn(language, await readShippedMaterial(kata)).steps;
+  const today = (await readShippedMaterial(kata)).textsIn(language).steps;
   return today.length === steps.of ? today[steps.passed]!.title : null;
 }

@@ -1,25 +1,21 @@
 /** Renders a page of the manual from its Markdown. Server only. */
 import type { ReactElement } from 'react';
-import ReactMarkdown, { type Components, type ExtraProps } from 'react-markdown';
+import ReactMarkdown, { type Components } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
 import { picturesIn, readPicture, type Guide } from '#server/entrances/help/manual.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { htmlText } from '#content/kata-text/allowed-html.ts';
 import { untranslated } from '#ui/text/untranslated.tsx';
 import { anchorOf, downloadTarget, linkTarget } from './addresses.ts';
-
-type Element = NonNullable<ExtraProps['node']>;
-
-const textOf = ({ children }: Element): string =>
-  children.map((child) => (child.type === 'element' ? textOf(child) : child.value)).join('');
 
 const components: Components = {
   ...untranslated,
   h2: ({ node, children }) => (
-    <h2 id={anchorOf(textOf(node!))} className="text-17">
+    <h2 id={anchorOf(htmlText(node!))} className="text-17">
       {children}
     </h2>
   ),
-  h3: ({ node, children }) => <h3 id={anchorOf(textOf(node!))}>{children}</h3>,
+  h3: ({ node, children }) => <h3 id={anchorOf(htmlText(node!))}>{children}</h3>,
   // On a phone a wide table scrolls, so that no name breaks in the middle.
   table: ({ children }) => (
     <div tabIndex={0} className="overflow-x-auto">

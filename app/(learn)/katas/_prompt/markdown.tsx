@@ -1,64 +1,43 @@
-/**
- * Renders a kata's Markdown (prompts, hints, contracts) on the server. It drops raw HTML, markers included, colours code
- * with classes, and puts headings below the page's own.
- */
-import { Children, cloneElement, isValidElement, type ReactElement, type ReactNode } from 'react';
-import ReactMarkdown, { type Components } from 'react-markdown';
-import rehypeHighlight from 'rehype-highlight';
-import remarkGfm from 'remark-gfm';
-import { AsTyped } from '#ui/prose/prose-text.tsx';
-import { untranslated } from '#ui/text/untranslated.tsx';
-import { remarkRuleAnchors } from './rule-anchors.ts';
+/** Renders a kata's texts on the server, so that their markers and comments never reach a browser. */
+import type { ReactElement } from 'react';
+import { remembered } from '#content/course/remembered.ts';
+import type { LessonStep } from '#content/kata-files/material.ts';
+import { plainSetting } from '#content/kata-files/worded.ts';
+import { pageHtml, type Setting } from '#content/kata-text/page-html.ts';
+import { parseOurText } from '#content/kata-text/parse-text.ts';
+import { bodyPiece, type Piece, wholePiece } from '#content/kata-text/pieces.ts';
+import { type Section, wholeText } from '#content/kata-text/sections.ts';
 import { textMemo } from './text-memo.ts';
-import { isCheapToParse, remarkCheapColours, untrustedComponents } from './untrusted.tsx';
+import { toElements } from './to-elements.tsx';
 
-// Next refuses to bundle it for a server component, so Node loads it.
-const { renderToStaticMarkup } = await import(/* turbopackIgnore: true */ 'react-dom/server');
+const renderPieces = (pieces: readonly Piece[], setting: Setting): ReactElement[] =>
+  pageHtml(pieces, setting).roots.map((root, index) => toElements(root, pieces[index]!.section, index));
 
-const components: Components = {
-  ...untranslated,
-  h2: ({ children }) => <h3>{children}</h3>,
-  h3: ({ children }) => <h4>{children}</h4>,
-};
-
-interface MarkdownProps {
-  text: string;
-  /** The rules whose links lead into this text. */
-  anchors?: readonly string[];
-  /** Set for a cohort's own kata. The text must have been through `visibleText`. */
-  untrusted?: boolean;
+/** Colouring and typesetting a kata's texts costs more than the rest of its page, so each is done once per language. */
+export function oncePerSetting<Texts extends object, Made>(make: (texts: Texts, setting: Setting) => Made) {
+  const madeFor = remembered((_texts: Texts) => new WeakMap<object, Made>());
+  return (texts: Texts, setting: Setting): Made => {
+    const made = madeFor(texts);
+    if (!made.has(setting.spelling)) made.set(setting.spelling, make(texts, setting));
+    return made.get(setting.spelling)!;
+  };
 }
 
-/** Parsing and colouring a kata's texts costs more than the rest of its page, so each is done once. */
+/** Each with its heading, as hints have one. */
+export const renderSections = oncePerSetting((sections: readonly Section[], setting) =>
+  renderPieces(sections.map(wholePiece), setting),
+);
+
+export const renderSteps = oncePerSetting((steps: readonly LessonStep[], setting) => {
+  const bodies = renderPieces(
+    steps.flatMap(({ sections }) => sections.map(bodyPiece)),
+    setting,
+  );
+  return steps.map(({ title, hint, sections }) => ({ title, hint, body: bodies.splice(0, sections.length) }));
+});
+
 const rendered = textMemo<ReactElement>();
 
-export const Markdown = ({ text, anchors = [], untrusted = false }: MarkdownProps): ReactElement =>
-  rendered(`${untrusted} ${anchors.join()} ${text}`, () => render(text, anchors, untrusted));
-
-function render(text: string, anchors: readonly string[], untrusted: boolean): ReactElement {
-  if (untrusted && !isCheapToParse(text)) return <AsTyped text={text} />;
-  const whole = ReactMarkdown({
-    children: text,
-    remarkPlugins: [remarkGfm, remarkRuleAnchors(anchors), ...(untrusted ? [remarkCheapColours] : [])],
-    rehypePlugins: [rehypeHighlight],
-    components: untrusted ? { ...components, ...untrustedComponents } : components,
-    skipHtml: true,
-  }) as Block;
-  // The line breaks between blocks show nothing.
-  const blocks = Children.toArray(whole.props.children).filter((block) => block !== '\n');
-  return <>{blocks.map((block) => (isValidElement<Block['props']>(block) ? flattened(block) : block))}</>;
-}
-
-type Block = ReactElement<{ children?: ReactNode; dangerouslySetInnerHTML?: { __html: string } }>;
-
-/**
- * Replaces a block's content with its HTML. For each page, React would otherwise send, parse and render every word of
- * code as an element.
- */
-function flattened(block: Block): Block {
-  const plain = typeof block.type === 'function' ? (block.type as (props: object) => Block)(block.props) : block;
-  const { children } = plain.props;
-  if (children === undefined || typeof children === 'string') return cloneElement(plain, { key: block.key });
-  const dangerouslySetInnerHTML = { __html: renderToStaticMarkup(children) };
-  return cloneElement(plain, { key: block.key, children: undefined, dangerouslySetInnerHTML });
-}
+/** For a text of our own. */
+export const Markdown = ({ text }: { text: string }): ReactElement =>
+  rendered(text, () => renderSections([wholeText(parseOurText(text))], plainSetting)[0]!);

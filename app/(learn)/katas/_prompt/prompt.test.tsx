@@ -1,19 +1,19 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
-import { guidedRules } from '#content/kata-files/markers.ts';
-import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
+import { readShippedMaterial } from '#content/kata-files/material.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { plainSetting } from '#content/kata-files/worded.ts';
+import { parseOurText } from '#content/kata-text/parse-text.ts';
+import { guidedRules, outlineOf } from '#content/kata-text/prompt-outline.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
 import { renderTexts } from '../[slug]/_workbench/props/render-texts.tsx';
-import { Markdown } from './markdown.tsx';
+import { Markdown, renderSections } from './markdown.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { promptParts } from './prompt.tsx';
 
-const shownOf = (texts: KataTexts) => ({
-  kind: 'shown' as const,
-  ...texts,
-  inWordsOf: () => ({ ...texts, steps: [] }),
-});
+const raft = await readShippedMaterial('raft-election');
+const shownRaft = { kind: 'shown' as const, ...raft.texts, inWordsOf: raft.textsIn };
 
 const prompt = `# Title
 
@@ -34,7 +34,7 @@ In short. <!-- rules: both short -->
 
 <!-- rules: table -->
 `;
-const markup = renderToStaticMarkup(<PromptView parts={promptParts(prompt)} />);
+const markup = renderToStaticMarkup(<PromptView parts={promptParts(outlineOf(parseOurText(prompt)), plainSetting)} />);
 
 test('the task keeps its rules in detail in one closed fold', () => {
   const [before, fold] = markup.split(/<details[^>]*>/);
@@ -53,11 +53,11 @@ test('a rule links to its first mention in the fine print, or else in the short 
 });
 
 test.each(catalogue)('$slug shows no marker, and has one anchor for each link', async ({ slug }) => {
-  const texts = await readKataTexts(slug);
-  const hints = texts.hints.map((hint) => <Markdown key={hint} text={hint} />);
+  const texts = (await readShippedMaterial(slug)).textsIn('typescript');
+  const hints = renderSections(texts.hints, texts);
   const shown = renderToStaticMarkup(
     <>
-      <PromptView parts={promptParts(texts.prompt)} />
+      <PromptView parts={promptParts(texts.prompt, texts)} />
       {hints}
     </>,
   );
@@ -70,7 +70,7 @@ test.each(catalogue)('$slug shows no marker, and has one anchor for each link', 
 test('a page carries texts only for the language families in use', async () => {
   const kata = findKata('raft-election')!;
   const texts = await readKataTexts('raft-election');
-  const carried = (...languages: unknown[]) => renderTexts(kata, shownOf(texts), { languages, fromMemory: false });
+  const carried = (...languages: unknown[]) => renderTexts(kata, shownRaft, { languages, fromMemory: false });
   expect(Object.keys(carried('javascript', 'no language'))).toEqual(['typescript', 'javascript']);
   expect(Object.keys(carried('typescript', 'python'))).toEqual(['typescript', 'javascript', 'python']);
   expect(Object.keys(carried('typescript', 'python', 'go'))).toEqual(kata.languages);
@@ -96,7 +96,7 @@ test('a from-memory page uses the bare signatures as its starter, even once the 
   ).toEqual({
     python: { rendered: null, listing: expect.anything(), contract: 'x: int', starters },
   });
-  expect(renderTexts(kata, shownOf(texts), needs).python?.starters).toEqual(starters);
+  expect(renderTexts(kata, shownRaft, needs).python?.starters).toEqual(starters);
 });
 
 test('code keeps its colours, and a browser’s translator leaves it and quotations alone', () => {

@@ -24,12 +24,13 @@ export default async function ChoosePage() {
   const kata = publicKatas.find(slug);
   if (!kata) notFound();
   const actor = await requireActor();
-  const [{ texts }, choice, grades] = await Promise.all([
+  const [material, choice, grades] = await Promise.all([
     readMaterial(database(), kata),
     selectIncidents(actor),
     listOwnGrades(actor, slug),
   ]);
-  const task = promptParts(texts.prompt);
+  const texts = material.textsIn('typescript');
+  const task = promptParts(texts.prompt, texts);
   return (
     <>
       <TopBar person={actor} />

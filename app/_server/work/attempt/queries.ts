@@ -3,8 +3,8 @@
  * as if it did not exist.
  */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
-import { textsIn, type KataTexts, type Worded } from '#content/kata-files/material.ts';
+import type { KataTexts, Worded } from '#content/kata-files/material.ts';
+import { guidedRules, type RuleGuide } from '#content/kata-text/prompt-outline.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -73,7 +73,7 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
   // An exam's page must not even carry hints that are off. Each exam has a hiding, so others need no statement.
   const attempts = hidings.length > 0 ? await readKataAttempts(actor.id, kata) : [];
   const off = attempts.some(({ endedAt, hintsOff }) => endedAt === null && hintsOff) && { hints: [] };
-  return { kind: 'shown', ...texts, ...off, inWordsOf: (language) => ({ ...textsIn(language, material), ...off }) };
+  return { kind: 'shown', ...texts, ...off, inWordsOf: (language) => ({ ...material.textsIn(language), ...off }) };
 }
 
 /**
@@ -95,5 +95,5 @@ export async function selectPracticeWork(actor: Actor, slug: string): Promise<Wo
 export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleGuide | null> {
   if (!(await selectKata(actor, kata))) return null;
   const texts = await selectKataTexts(actor, kata);
-  return texts.kind === 'shown' ? { kata, rules: guidedRules(texts) } : null;
+  return texts.kind === 'shown' ? { kata, rules: guidedRules(texts.inWordsOf('typescript')) } : null;
 }

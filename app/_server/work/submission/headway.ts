@@ -1,6 +1,5 @@
 /** What a verdict means after the one before it: what the edit changed, and in practice where the lesson stands. */
 import { addsNoCode, startsOver } from '#content/attempt/beyond-starter.ts';
-import { textsIn } from '#content/kata-files/material.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { baselineSchema, type Change, changesSince } from '#contract/verdict/change.ts';
@@ -100,7 +99,7 @@ async function lessonAfter(earlier: Earlier, row: Row, verdict: Verdict): Promis
   const material = await readVerdictMaterial(row.kata, verdict.version);
   if (!material) return {};
   const language = languageSchema.parse(row.language);
-  const titles = textsIn(language, material).steps.map(({ title }) => title);
+  const titles = material.textsIn(language).steps.map(({ title }) => title);
   const starter = material.texts.starters[language] ?? '';
   const source = decodeText(earlier.ownSource!);
   const passedBefore = earlier.kind === 'passed' ? titles.length : (stepsPassed(earlier)?.passed ?? 0);

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { folderKatas } from '#content/catalogue.ts';
 import { findDescription } from '#content/kata-files/find-description.ts';
-import { commentsIn, rulesIn } from '#content/kata-files/markers.ts';
-import { blocksIn, outlineOf, parseMarkdown } from '#content/kata-files/prompt-outline.ts';
+import { blocksIn, commentsIn, rulesIn } from '#content/kata-text/markers.ts';
+import { parseOurText } from '#content/kata-text/parse-text.ts';
+import { outlineOf } from '#content/kata-text/prompt-outline.ts';
 import { readFolderWording } from '#content/kata-files/read-vocabulary.ts';
 import { typeProblems } from '#content/testing/type-problems.ts';
 import { fileNameIn, languages } from '#contract/language/languages.ts';
@@ -75,7 +76,8 @@ test('the fine print states each scene and budget exactly, and a scene’s title
     'all nodes together may send at most 24.5 messages per request. This is the goal “Quiet”.',
   );
   expect(finePrint).toContain('each node may send at most 2,000 bytes.');
-  expect(commentsIn(finePrint)).toHaveLength(blocksIn(parseMarkdown(finePrint)).length);
+  const { tree } = parseOurText(finePrint);
+  expect(commentsIn([tree])).toHaveLength(blocksIn(tree).length);
 });
 
 test('Go’s package is never a keyword or a standard package', () => {
@@ -84,11 +86,11 @@ test('Go’s package is never a keyword or a standard package', () => {
 });
 
 test('the fine print states each rule, and a rule’s title can add no marker to it', () => {
-  const finePrint = finePrintOf(awkward);
-  const blocks = blocksIn(parseMarkdown(finePrint));
+  const finePrint = parseOurText(finePrintOf(awkward));
+  const blocks = blocksIn(finePrint.tree);
   expect(outlineOf(finePrint)).toMatchObject({ short: [], folds: { length: 4 } });
-  expect(rulesIn(finePrint)).toEqual(['echoed']);
-  expect(commentsIn(finePrint)).toHaveLength(blocks.length);
+  expect(rulesIn([finePrint.tree])).toEqual(['echoed']);
+  expect(commentsIn([finePrint.tree])).toHaveLength(blocks.length);
   expect(blocks.filter(({ marker }) => marker === null)).toEqual([]);
 });
 

@@ -15,7 +15,7 @@ import { Link } from '#ui/controls/link.tsx';
 import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText } from '#ui/text/with-code.tsx';
 import { LastAttempt, LastExam, OpenPractice } from './last-attempt.tsx';
 import { useSavedStart } from './use-saved-start.ts';
 import type { RenderedTexts, WorkbenchProps } from './props/workbench-props.ts';
@@ -53,7 +53,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
     <StartLayout
       person={page.person}
       kataLine={page.kataLine}
-      title={<WithCode>{texts?.prompt.title || kata.title}</WithCode>}
+      title={<AuthorText>{texts?.prompt.title || kata.title}</AuthorText>}
       notes={
         <>
           {page.teaches && !onward?.solutions && (

@@ -30,7 +30,7 @@ import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { asksAbout, readAsked } from '../../[slug]/_workbench/props/asked.ts';
 import { pageAttemptOf, workOf } from '../../[slug]/_workbench/props/page-attempt-of.ts';
 import { KataLine } from '../../_prompt/kata-line.tsx';
-import { Markdown } from '../../_prompt/markdown.tsx';
+import { renderSections } from '../../_prompt/markdown.tsx';
 import { promptParts } from '../../_prompt/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
 import { PersonalReport } from '../_choose/personal-report.tsx';
@@ -59,7 +59,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const kata = publicKatas.find(slug);
   const shown = await selectOptionalShown(actor, incident);
   if (!kata || shown === null) notFound();
-  const [{ texts }, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, grades] =
+  const [material, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, grades] =
     await Promise.all([
       readMaterial(database(), kata),
       selectOpenAttempt(actor, slug),
@@ -89,6 +89,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   // A repeater's analyses from before the opening earn nothing, so the same incident is worth doing again.
   const sinceMs = Math.max(...grades.map(({ clock, opens }) => (clock === 'needless' ? 0 : (opens?.atMs ?? 0))));
   const recent = writings.filter(({ createdAt }) => createdAt.getTime() >= sinceMs);
+  const texts = material.textsIn('typescript');
   return (
     <AnalysisDesk
       account={actor.id}
@@ -120,10 +121,8 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       stored={stored}
       facts={<Facts shown={shown} editable={about || here?.state.kind !== 'open'} />}
       sources={shown.kind === 'published' && <IncidentSources incident={shown.incident} />}
-      prompt={promptParts(texts.prompt)}
-      hints={texts.hints.map((hint, index) => (
-        <Markdown key={index} text={hint} />
-      ))}
+      prompt={promptParts(texts.prompt, texts)}
+      hints={renderSections(texts.hints, texts)}
     />
   );
 }

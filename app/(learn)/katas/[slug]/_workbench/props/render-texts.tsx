@@ -1,6 +1,6 @@
 /** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
 import type { ReactNode } from 'react';
-import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
+import { Markdown, renderSections, renderSteps } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
 import { textMemo } from '#app/(learn)/katas/_prompt/text-memo.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -29,9 +29,7 @@ export function renderTexts(kata: Kata, seen: SeenTexts, needs: Needs): TextsByL
     const listing = listingOf(first, contract);
     const worded = shown?.inWordsOf(first);
     return {
-      rendered: !worded
-        ? null
-        : render(inPractice ? worded : { ...worded, steps: [] }, listing, kata.own !== undefined),
+      rendered: worded ? render(worded, listing, inPractice) : null,
       listing,
       contract,
       starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
@@ -57,9 +55,9 @@ const listingOf = (language: Language, contract: string): ReactNode =>
     return <Markdown text={`${fence}${languageTraits[language].grammar}\n${code}\n${fence}`} />;
   });
 
-const render = ({ prompt, hints, steps }: Worded, contract: ReactNode, untrusted: boolean): RenderedTexts => ({
-  prompt: promptParts(prompt, untrusted),
+const render = (worded: Worded, contract: ReactNode, inPractice = false): RenderedTexts => ({
+  prompt: promptParts(worded.prompt, worded),
   contract,
-  hints: hints.map((hint, index) => <Markdown key={index} text={hint} untrusted={untrusted} />),
-  steps: steps.map(({ title, hint, text }) => ({ title, hint, body: <Markdown text={text} untrusted={untrusted} /> })),
+  hints: renderSections(worded.hints, worded),
+  steps: inPractice ? renderSteps(worded.steps, worded) : [],
 });

@@ -1,7 +1,7 @@
 /** In practice, the task: one step, with its hint. */
 import type { ReactNode } from 'react';
 import { anchorOf } from '#ui/prompt/place.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { AuthorText } from '#ui/text/with-code.tsx';
 import { Meter, stepOutcomes } from '#ui/verdict/stage-row.tsx';
 import type { RenderedStep } from '../props/workbench-props.ts';
 import type { LessonPlace } from './use-lesson.ts';
@@ -20,8 +20,8 @@ export function StepView({ steps, current, broken, hints }: StepViewProps) {
         {step ? `Step ${current + 1} of ${steps.length}` : `All ${steps.length} steps`}
       </p>
       <Meter outcomes={broken === null ? outcomes : outcomes.with(broken, 'broken')} />
-      <h2 className="prompt-title pt-2">
-        <WithCode>{step?.title ?? 'Your code passes'}</WithCode>
+      <h2 className="prompt-title pt-2" dir="auto">
+        <AuthorText>{step?.title ?? 'Your code passes'}</AuthorText>
       </h2>
       <div className="prose prose-close mt-3">
         {step?.body ?? <p>No step is left. To take them again, choose Start over in the Editor menu.</p>}
@@ -37,7 +37,7 @@ function BrokenAgain({ number, title, body }: RenderedStep & { number: number })
   return (
     <section className="prompt-part border-t border-line pt-4">
       <h3 className="text-shu">
-        Step {number} no longer passes: <WithCode>{title}</WithCode>
+        Step {number} no longer passes: <AuthorText>{title}</AuthorText>
       </h3>
       <p className="mb-3 text-13 text-ink-2">Mend it, but keep what later steps have changed. It said:</p>
       <div className="prose prose-close">{body}</div>

@@ -1,6 +1,7 @@
 /** The help that a learner had: opened hints and granted minutes. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import { visibleText } from '#content/words/visible-text.ts';
+import { titleText } from '#content/kata-text/sections.ts';
+import { visibleText, visibleTitle } from '#content/words/visible-text.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { database } from '#server/database.ts';
@@ -48,10 +49,12 @@ async function readHintNames(
 ): Promise<(kata: string, hint: number) => string> {
   const helped = katas.all.filter(({ slug }) => attempts.some(({ kata, hints }) => kata === slug && hints.length > 0));
   const texts = new Map(
-    await Promise.all(helped.map(async (kata) => [kata.slug, (await readMaterial(database(), kata)).texts] as const)),
+    await Promise.all(
+      helped.map(async (kata) => [kata.slug, (await readMaterial(database(), kata)).textsIn('typescript')] as const),
+    ),
   );
   return (kata, hint) => {
-    const heading = texts.get(kata)?.hints[hint - 1]?.split('\n', 1)[0];
-    return heading === undefined ? `Hint ${hint}` : `Hint ${hint}: ${heading.replace(/^## /, '')}`;
+    const section = texts.get(kata)?.hints[hint - 1];
+    return section === undefined ? `Hint ${hint}` : `Hint ${hint}: ${visibleTitle(titleText(section))}`;
   };
 }

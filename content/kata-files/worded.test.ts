@@ -1,21 +1,38 @@
 import { expect, test } from 'vitest';
+import { parseAuthorsText } from '../kata-text/parse-text.ts';
+import { foldTitle, guidedRules } from '../kata-text/prompt-outline.ts';
+import { type Section, titleText } from '../kata-text/sections.ts';
+import { sectionsText } from '../testing/prompt-faults.ts';
 import { findDescription } from './find-description.ts';
-import { folderPrompt } from './folder-texts.ts';
-import { rulesIn } from './markers.ts';
-import { outlineOf } from './prompt-outline.ts';
+import { plainSetting, wordAuthorsTexts } from './worded.ts';
 
 const description = findDescription('quorum-register')!;
-const outline = (written: string) => outlineOf(folderPrompt(description, written));
+const worded = (written: string) =>
+  wordAuthorsTexts(
+    { description, prompt: parseAuthorsText('prompt.md', written), hints: [], steps: [] },
+    plainSetting,
+    {},
+  );
+
+function outline(written: string) {
+  const { title, short, folds } = worded(written).prompt;
+  const text = (section: Section) => sectionsText([section]);
+  return {
+    title,
+    short: short.map((section) => ({ title: titleText(section), text: text(section) })),
+    folds: folds.map((fold) => ({ ...foldTitle(fold), text: text(fold) })),
+  };
+}
 const generated = outline('# Title').folds;
 
 test('a prompt without headings or markers gets a title, and a place for each rule', () => {
   const written = '\uFEFFKeep one value.\n\n### Notes\n\nAnswer soon.\n';
   expect(outline(written)).toEqual({
     title: description.title,
-    short: [{ title: '', text: written.trim() }],
+    short: [{ title: '', text: 'Keep one value.\nNotes\nAnswer soon.' }],
     folds: generated,
   });
-  expect(rulesIn(folderPrompt(description, written))).toEqual(Object.keys(description.rules));
+  expect(guidedRules(worded(written)).map(({ rule }) => rule)).toEqual(Object.keys(description.rules));
 });
 
 test('a prompt keeps its text under any headings', () => {

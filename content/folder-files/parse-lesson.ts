@@ -1,0 +1,56 @@
+/** Reads a folder's hints and steps, which depend on each other. It trusts neither. Pure. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Description } from '#contract/folder/description.ts';
+import { type FolderSteps, folderSteps, problemsOfSteps, withoutLooseSettings } from '../kata-files/folder-steps.ts';
+import { hintSections } from '../kata-text/hints.ts';
+import type { KataText } from '../kata-text/parse-text.ts';
+import { isBlank, releasedStarts, type Section } from '../kata-text/sections.ts';
+import { writtenSteps } from '../kata-text/steps.ts';
+import { firstLine } from '../kata-text/tree.ts';
+import { FolderError, hintsMax } from './layout.ts';
+
+/**
+ * Released versions cut these files by a pattern. If the tree cuts one differently, its mistakes may be new to its
+ * author, so they are only `warnings`, and we keep as much of the file as we can.
+ */
+interface Lenient {
+  warnings: string[];
+}
+
+/** The lines on which the sections begin. */
+export const startLines = (sections: readonly Section[]): number[] =>
+  sections.map(({ heading }) => firstLine(heading!));
+
+const isCutAsReleased = ({ source }: KataText, sections: readonly Section[]): boolean =>
+  isDeepStrictEqual(startLines(sections), releasedStarts(source));
+
+const isEmpty = ({ tree }: KataText): boolean => isBlank({ nodes: tree.children });
+
+/** Throws a `FolderError`. */
+export function parseHints(text: KataText): Lenient & { hints: Section[] } {
+  const hints = hintSections(text);
+  if (hints.length === 0 && !isEmpty(text) && isCutAsReleased(text, hints))
+    throw new FolderError('hints.md has no hint. Start each one with a heading, as in "## Count per node".');
+  if (hints.length <= hintsMax) return { hints, warnings: [] };
+  const problem = `hints.md has ${hints.length} hints. Keep at most ${hintsMax}.`;
+  const released = hintSections(text, releasedStarts(text.source));
+  if (released.length === 0 || released.length > hintsMax) throw new FolderError(problem);
+  return { hints: released, warnings: [`${problem} Until then, only a line that starts with "## " begins one.`] };
+}
+
+/** Throws a `FolderError`. */
+export function parseSteps(text: KataText, hintsText: () => KataText, description: Description): Lenient & FolderSteps {
+  if (isEmpty(text)) return { ...folderSteps([], description), warnings: [] };
+  const { hints } = parseHints(hintsText());
+  const written = writtenSteps(text);
+  const problems = problemsOfSteps(written, description, hints.length);
+  if (problems.length === 0) return { ...folderSteps(written, description), warnings: [] };
+
+  const sections = written.map(({ section }) => section);
+  if (isCutAsReleased(text, sections) && isCutAsReleased(hintsText(), hints)) throw new FolderError(...problems);
+  const usable = [written, writtenSteps(text, releasedStarts(text.source))]
+    .map((steps) => withoutLooseSettings(steps, hints.length))
+    .find((steps) => problemsOfSteps(steps, description, hints.length).length === 0);
+  const warnings = usable ? problems : [...problems, 'Learners get no steps until you mend that.'];
+  return { ...folderSteps(usable ?? [], description), warnings };
+}

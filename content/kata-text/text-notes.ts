@@ -1,0 +1,158 @@
+/** Finds what learners will not read as its author meant it, in one of a folder's texts. Pure. */
+import type { Nodes as HtmlNodes } from 'hast';
+import type { Heading, Nodes } from 'mdast';
+import type { PictureList, TextFile } from '#contract/folder/pictures.ts';
+import { commentsIn, markerOf, rulesOf } from './markers.ts';
+import { pageHtml } from './page-html.ts';
+import { type KataText, sourceIn } from './parse-text.ts';
+import { bodyPiece, wholePiece } from './pieces.ts';
+import { findTitle, outlineOf } from './prompt-outline.ts';
+import type { Section } from './sections.ts';
+import { shownSections } from './shown-sections.ts';
+import { descendants, excerpt, firstLine, isComment, plainText, type TextNote } from './tree.ts';
+
+interface Folder {
+  /** The ids in kata.json. */
+  rules: readonly string[];
+  pictures: PictureList;
+}
+
+/** By line. */
+export function textNotes(file: TextFile, text: KataText, { rules, pictures }: Folder): TextNote[] {
+  const sections = shownSections(file, text);
+  const pieces = sections.map(file === 'steps.md' ? bodyPiece : wholePiece);
+  const page = pageHtml(pieces, { spelling: {}, pictures: { kata: '', list: pictures } });
+  const nodes = [text.tree, ...text.footnotes.values()].flatMap((node) => descendants(node));
+  return [
+    ...text.notes,
+    ...page.notes,
+    ...page.roots.flatMap((root) => leftoverMarkup(root)),
+    ...nodes.flatMap((node) => noteOn(node, text) ?? []),
+    ...plainTitles(file, text, sections).flatMap(titleNote),
+    ...unshownStart(file, text, sections),
+    ...markerNotes(text, file === 'steps.md' ? sections : [], rules),
+  ].sort((one, other) => one.line - other.line);
+}
+
+/** Markup that has stayed in the prose, by mistake or because it is another program's. */
+const leftovers: [pattern: RegExp, advice: string][] = [
+  [/<!--|(?<![-\w])-->\s*$/, 'Put a comment on lines of its own, and close it once.'],
+  [
+    /\$\$|\\[a-zA-Z]{2,20}\{|\$[^$]{0,80}(?:\\[a-zA-Z]{2}|[_^]\{)/,
+    'Write a formula between two $ signs, without a space next to them, or in a block of code marked `math`.',
+  ],
+  [/(?<![\w\]])\[[^[\]]{1,100}\]\[[^[\]]{0,100}\]|\[\^\w{1,40}\]/, 'Define this reference anywhere in the file.'],
+  [/\]\([^()]{1,200}\)/, 'Write a space in an address as %20, and leave a blank line between HTML and Markdown.'],
+  [
+    /\*\*[^\s*][^*]{0,200}\*\*|`[^`\n]{1,200}`|(?:^|\n) {0,3}(?:#{1,6} ?\p{L}|```|\|[ :]*---)/u,
+    'Check its spaces, and leave a blank line between HTML and Markdown.',
+  ],
+  [
+    /\{%|@\{|\{\{[^{}]{1,100}\}\}|^\[![A-Z]+\]|(?:^|\n)(?::::|!!! )/,
+    'This site reads only Markdown, with GitHub’s tables and footnotes.',
+  ],
+];
+
+function leftoverMarkup(node: HtmlNodes, line = 1): TextNote[] {
+  const from = node.position ? firstLine(node) : line;
+  if (node.type === 'text')
+    return leftovers.flatMap(([pattern, advice]) => {
+      const found = pattern.exec(node.value);
+      if (!found) return [];
+      const at = found.index + found[0].search(/\S/);
+      const quoted = excerpt(node.value.slice(at, at + 30).split('\n', 1)[0]!);
+      const line = from + node.value.slice(0, at).split('\n').length - 1;
+      return { line, sentence: `“${quoted}” appears as typed. ${advice}` };
+    });
+  const isLiteral =
+    node.type === 'element' &&
+    (['code', 'pre', 'kbd', 'samp'].includes(node.tagName) || node.properties.className !== undefined);
+  return 'children' in node && !isLiteral ? node.children.flatMap((child) => leftoverMarkup(child, from)) : [];
+}
+
+const diagramLanguages = /^(?:mermaid|plantuml|puml|dot|graphviz|tikz)$/i;
+
+function noteOn(node: Nodes, { source }: KataText): TextNote | undefined {
+  const noted = (sentence: string, at: Nodes = node): TextNote => ({ line: firstLine(at), sentence });
+  switch (node.type) {
+    case 'root':
+      return /^---\n[\w-]+:/.test(source) ? noted('the settings between --- appear as text. Remove them.') : undefined;
+    case 'code':
+      if (diagramLanguages.test(node.lang ?? ''))
+        return noted(`the ${node.lang} diagram appears as code. Save it as a picture, and show that.`);
+      return isOpenFence(sourceIn(source, node)) ? noted('this block of code is never closed. Close it.') : undefined;
+    case 'html':
+      return node.value.lastIndexOf('<!--') > node.value.lastIndexOf('-->')
+        ? noted('this comment is never closed, so it hides what follows. Close it with -->.')
+        : undefined;
+    case 'table': {
+      const columns = node.children[0]!.children.length;
+      const long = node.children.find((row) => row.children.slice(columns).some((cell) => cell.children.length > 0));
+      return (
+        long && noted('this row has more cells than the table’s head, so its last are not shown. Write | as \\|.', long)
+      );
+    }
+    case 'text':
+      // Markdown takes the backslashes for escapes, so only the source has them.
+      return /\\\(.{1,500}\\\)|\\\[[^]{0,500}[\\^_=][^]{0,500}\\\]/.test(sourceIn(source, node).slice(0, 2_000))
+        ? noted('a formula between \\( \\) or \\[ \\] appears as plain text. Write it between $ signs.')
+        : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function isOpenFence(written: string): boolean {
+  const fence = /^(?:`{3}|~{3})/.exec(written)?.[0];
+  return fence !== undefined && (!written.includes('\n') || !written.trimEnd().endsWith(fence));
+}
+
+/** The headings that pages show as one line of plain text. */
+function plainTitles(file: TextFile, text: KataText, sections: readonly Section[]): Heading[] {
+  if (file === 'steps.md') return sections.map(({ heading }) => heading!);
+  if (file !== 'prompt.md') return [];
+  return [findTitle(text), ...outlineOf(text).folds.map(({ heading }) => heading)].filter((one) => one !== null);
+}
+
+function titleNote(heading: Heading): TextNote[] {
+  const rich = ['link', 'image', 'formula', 'footnoteReference', 'html', 'delete'];
+  if (!descendants(heading).some((node) => rich.includes(node.type) && !isComment(node))) return [];
+  const sentence = 'this title can hold only words and code. Move its link, picture, formula or HTML into the text.';
+  return [{ line: firstLine(heading), sentence }];
+}
+
+function unshownStart(file: TextFile, text: KataText, [first]: readonly Section[]): TextNote[] {
+  const title = findTitle(text);
+  if (file === 'opening.md')
+    return title
+      ? [{ line: firstLine(title), sentence: 'this title is not shown, because the page has its own.' }]
+      : [];
+  if (file === 'prompt.md') return [];
+  const { children } = text.tree;
+  const before = first ? children.slice(0, children.indexOf(first.heading!)) : children;
+  const lost = before.find((node) => node !== title && !isComment(node));
+  if (!lost) return [];
+  const what = file === 'hints.md' ? 'hint' : 'step';
+  const sentence = `“${excerpt(plainText(lost))}” is not shown, because it comes before the first ${what}. Begin each ${what} with “## ”.`;
+  return [{ line: firstLine(lost), sentence }];
+}
+
+/** One word, perhaps with a colon and a list. A longer comment is the author's note. */
+const likeMarker =
+  /^<!--\s*(?!(?:todo|note|fixme|toc|more|https?|prettier|markdownlint)\b)[a-z][a-z-]{1,20}\s*(?::[^\n]{0,200})?-->$/;
+
+/** The first comment of each of the `steps` holds its settings, which have their own check. */
+function markerNotes(text: KataText, steps: readonly Section[], rules: readonly string[]): TextNote[] {
+  const settings = new Set(steps.map(({ nodes }) => nodes[0]));
+  return commentsIn(text.tree.children.filter((node) => !settings.has(node))).flatMap(({ text: comment, line }) => {
+    const marker = markerOf(comment);
+    if (marker === null && (likeMarker.test(comment) || /^<!--\s*rules?\b.{0,200}-->$/i.test(comment)))
+      return {
+        line,
+        sentence: `${excerpt(comment)} is no marker here. One that names rules reads <!-- rules: ${rules[0]} -->.`,
+      };
+    return rulesOf(marker)
+      .filter((rule) => !rules.includes(rule))
+      .map((rule) => ({ line, sentence: `kata.json has no rule ${excerpt(rule)}. Use one of ${rules.join(', ')}.` }));
+  });
+}
