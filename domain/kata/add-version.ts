@@ -12,6 +12,7 @@ import { withAnd, withOr } from '#contract/text/lists.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { now } from '../clock.ts';
+import { moveProgress } from './move-progress.ts';
 import { decodeFiles, encodeFiles } from './stored-files.ts';
 
 export const newOwnSlug = (): string => ownPrefix + randomBytes(6).toString('hex');
@@ -48,6 +49,8 @@ export async function addVersion(
     where: { slug: kata },
     data: { version: number, listing },
   });
+  const replaced = newestOfEach.find((one) => one.contract === contract);
+  if (replaced) await moveProgress(transaction, { kata, contract }, decodeFiles(replaced.files), files);
   await transaction.submission.updateMany({
     where: { kata, state: 'done', outcome: 'internal-error', attempt: { contract } },
     data: { rejudgeAt: at, rejudgings: 0 },

@@ -22,6 +22,8 @@ export interface PageAttempt {
   /** The kata's texts have changed since this attempt started. */
   contentChanged: boolean;
   hintsOpened: readonly number[];
+  /** Only at an own kata: the version whose texts the page has. */
+  version?: number | undefined;
   draft: ServerDraft | null;
   serverNow: number;
   /** Only in an exam. */

@@ -4,8 +4,8 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied } from '#domain/decision.ts';
+import { currentHintNumber } from '#domain/kata/move-progress.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
-import { readMaterial } from '#domain/kata/read-material.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
@@ -19,6 +19,8 @@ const openHintSchema = z.object({
   attempt: z.uuid(),
   /** 1, 2, 3… in the order of hints.md. */
   hint: z.number().int().min(1).max(100),
+  /** Of an own kata: the version whose hints the page shows. */
+  version: z.number().int().min(1).optional(),
   /** Set if the page could not report the hint at once. */
   openedMsAgo: z.number().int().min(0).default(0),
 });
@@ -61,7 +63,7 @@ async function note(
   input: z.output<typeof openHintSchema>,
   at: Date,
 ): Promise<HintOpened> {
-  const { attempt: attemptId, hint, openedMsAgo } = input;
+  const { attempt: attemptId, openedMsAgo } = input;
   const openedAt = new Date(Math.max(at.getTime() - openedMsAgo, attempt.startedAt.getTime()));
   const refusal = await examRefusal(database(), actor, attempt, openedAt);
   if (refusal !== null) return refusal;
@@ -71,8 +73,8 @@ async function note(
   if (decision.kind === 'denied' && wasOpen) return refused(decision.message);
   if (!takesWork(attempt) && !wasOpen) return refused('This attempt has ended.');
   const kata = await readKata(database(), attempt);
-  if (kata === undefined || (await readMaterial(database(), kata)).texts.hints.length < hint)
-    return refused('Hint not found.');
+  const hint = kata && (await currentHintNumber(database(), kata, input));
+  if (hint === undefined) return refused('Hint not found.');
   await database().hintUse.createMany({ data: [{ attemptId, hint, openedAt }], skipDuplicates: true });
   const uses = await database().hintUse.findMany({ where: { attemptId }, orderBy: { hint: 'asc' } });
   return { kind: 'noted', hintsOpened: uses.map((use) => use.hint) };

@@ -24,6 +24,8 @@ export interface Headway {
 interface Earlier {
   isPractice: boolean;
   isLesson: boolean;
+  /** Of an own kata: the version that serves the attempt. Its verdicts count that one's steps, whichever judged them. */
+  servingVersion: number | null;
   /** The later submission's, and then the earlier one's. Only a lesson has them. */
   ownSource: Uint8Array | null;
   source: Uint8Array | null;
@@ -66,15 +68,16 @@ function isSameCode({ ownSource, source }: Earlier, { language }: Row): boolean 
  */
 async function selectEarlier(id: string, hasSteps: boolean): Promise<Earlier | undefined> {
   const [earlier] = await database().$queryRaw<Earlier[]>`
-    select "isPractice", "isLesson", case when "isLesson" then own.source end as "ownSource",
+    select "isPractice", "isLesson", "servingVersion", case when "isLesson" then own.source end as "ownSource",
       case when "isLesson" then previous.source end as source, previous.id,
       v.kind, v.suite, v.schedules, v.stages, v.steps #- '{within,shortfall}' as steps,
       case when not "isLesson" or v.steps #> '{within,shortfall}' is null
         then jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' end as lead
     from "Submission" as own
     cross join lateral (
-      select mode = 'practice' as "isPractice", ${hasSteps} and mode = 'practice' as "isLesson"
-      from "Attempt" where id = own."attemptId") as attempt
+      select mode = 'practice' as "isPractice", ${hasSteps} and mode = 'practice' as "isLesson",
+        (select max(number) from "KataVersion" where kata = a.kata and contract = a.contract) as "servingVersion"
+      from "Attempt" a where id = own."attemptId") as attempt
     left join lateral (
       select id, source, verdict from "Submission"
       where "attemptId" = own."attemptId" and language = own.language and outcome in ('passed', 'failed', 'crashed')
@@ -96,7 +99,7 @@ interface LessonAfter {
 
 /** Only for an `earlier` that `isLesson`. */
 async function lessonAfter(earlier: Earlier, row: Row, verdict: Verdict): Promise<LessonAfter> {
-  const material = await readVerdictMaterial(row.kata, verdict.version);
+  const material = await readVerdictMaterial(row.kata, earlier.servingVersion ?? verdict.version);
   if (!material) return {};
   const language = languageSchema.parse(row.language);
   const titles = material.textsIn(language).steps.map(({ title }) => title);

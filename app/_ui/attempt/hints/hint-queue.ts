@@ -5,6 +5,8 @@ import type { DraftStorage } from '#ui/draft/local-copy.ts';
 const openedSchema = z.object({
   /** 1, 2, 3… */
   hint: z.number().int().positive(),
+  /** Of an own kata: the version that gave the hint this number. */
+  version: z.number().int().positive().optional(),
   /** By this browser's clock, and only ever compared with that clock. */
   openedAt: z.number(),
 });

@@ -15,7 +15,11 @@ export interface HintNotes {
 const retryMs = 15_000;
 
 /** `attempt` is null if none is open. Hints queued by earlier attempts are sent either way. */
-export function useHintNotes(account: string, attempt: Pick<PageAttempt, 'id' | 'hintsOpened'> | null, note: NoteHint) {
+export function useHintNotes(
+  account: string,
+  attempt: Pick<PageAttempt, 'id' | 'hintsOpened' | 'version'> | null,
+  note: NoteHint,
+) {
   const [waiting, setWaiting] = useState<readonly number[]>([]);
   const latest = useRef(note);
   useEffect(() => {
@@ -49,10 +53,11 @@ export function useHintNotes(account: string, attempt: Pick<PageAttempt, 'id' | 
     opened: [...new Set([...attempt.hintsOpened, ...waiting])],
     open(hint) {
       const owner = { account, attempt: attempt.id };
-      const kept = queueHint(localStorage, owner, { hint, openedAt: Date.now() });
+      const { version } = attempt;
+      const kept = queueHint(localStorage, owner, { hint, version, openedAt: Date.now() });
       setWaiting((before) => [...before, hint]);
       if (kept) send();
-      else void latest.current({ attempt: attempt.id, hint, openedMsAgo: 0 }).catch(() => undefined);
+      else void latest.current({ attempt: attempt.id, hint, version, openedMsAgo: 0 }).catch(() => undefined);
     },
   };
   return notes;

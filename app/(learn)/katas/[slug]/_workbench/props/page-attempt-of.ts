@@ -17,6 +17,7 @@ export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
     limitSeconds,
     contentChanged,
     hintsOpened,
+    version: kata.own?.version,
     startedAt: attempt.startedAt.getTime(),
     deadlineAt: attempt.deadlineAt?.getTime() ?? null,
     minutesGranted: attempt.minutesGranted.map(({ minutes, by }) => ({ minutes, by })),

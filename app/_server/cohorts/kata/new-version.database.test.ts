@@ -1,0 +1,89 @@
+/** What learners have opened and reached, when their kata gets a version with other hints and steps. */
+import { expect, it } from 'vitest';
+import { hint, lessonFolder, step, submissionAtStep } from '#domain/kata/testing/lesson-folder.ts';
+import { addOwnKata, addOwnVersion } from '#domain/kata/testing/own-kata.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { database } from '#server/database.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
+import { noteHint } from '#server/work/attempt/open-hint.ts';
+import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
+import { someEditor } from '../assignment/testing/editor.ts';
+
+withServerDatabase();
+
+const folder = (hints: string, steps = 'a b') =>
+  lessonFolder(
+    hints.split(' ').map(hint),
+    steps.split(' ').map((title) => step(title)),
+  );
+
+async function somePractice() {
+  const { cohort, instructor: actor } = await someEditor();
+  const kata = await addOwnKata(database(), cohort, folder('a b c'));
+  const attempt = await someAttempt(database(), actor.id, { kata, contract: 1 });
+  return {
+    actor,
+    kata,
+    attempt,
+    upload: (files: ReturnType<typeof folder>) => addOwnVersion(database(), kata, files),
+    open: (number: number, version?: number) => noteHint(actor, { attempt: attempt.id, hint: number, version }),
+    async opened() {
+      const uses = await database().hintUse.findMany({ where: { attemptId: attempt.id }, orderBy: { hint: 'asc' } });
+      return uses.map((use) => use.hint);
+    },
+  };
+}
+
+it('an opened hint moves with its title, and a withdrawn one still counts but never becomes another', async () => {
+  const { upload, open, opened } = await somePractice();
+  await open(1);
+  await open(2);
+  await upload(folder('x a b c'));
+  expect(await opened()).toEqual([2, 3]);
+  await upload(folder('b c'));
+  expect(await opened()).toEqual([1, 4]);
+  await upload(folder('b c w x y z'));
+  expect(await opened()).toEqual([1, 8]);
+});
+
+it('a page that was loaded before a new version records the hint that it showed', async () => {
+  const { upload, open } = await somePractice();
+  await upload(folder('c a'));
+  expect(await open(3, 1)).toEqual({ kind: 'noted', hintsOpened: [1] });
+  expect(await open(2, 1)).toEqual({ kind: 'noted', hintsOpened: [1, 3] });
+  expect(await open(4, 1)).toMatchObject({ message: 'Hint not found.' });
+  expect(await open(3, 99)).toMatchObject({ message: 'Hint not found.' });
+});
+
+it('an attempt that keeps its version keeps its numbers', async () => {
+  const { upload, open, opened } = await somePractice();
+  await open(1);
+  const next = new Map(folder('x a b c'));
+  next.set('kata.json', next.get('kata.json')!.replace('"settleMs": 500', '"settleMs": 400'));
+  expect(await upload(next)).toMatchObject({ changesContract: true });
+  expect(await opened()).toEqual([1]);
+});
+
+it('a learner stays at their step, and their earlier verdicts name the right one', async () => {
+  const { actor, kata, attempt, upload } = await somePractice();
+  const atB = await database().submission.create({ data: submissionAtStep(attempt, 1, 3) });
+  await database().submission.create({ data: submissionAtStep(attempt, 3, 3) });
+  const places = async () =>
+    (await listSubmissions(actor, { owner: actor.id, kata, limit: 9 })).map(({ steps }) => steps);
+
+  await upload(folder('a b c', 'x a b'));
+  expect(await places()).toEqual([
+    { passed: 4, of: 6 },
+    { passed: 2, of: 6 },
+  ]);
+  expect((await selectOptionalSubmission(actor, atB.id))?.state).toMatchObject({
+    verdict: { version: 1 },
+    lesson: { passed: 2, titles: ['x', 'a', 'b', 'Pass calm', 'Pass loss', 'Pass restarts'] },
+  });
+
+  await upload(folder('a b c', 'b'));
+  expect(await places()).toEqual([
+    { passed: 2, of: 4 },
+    { passed: 0, of: 4 },
+  ]);
+});
