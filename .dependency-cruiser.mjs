@@ -145,7 +145,7 @@ export default {
     packages(`${publicContent}|${keys}|${solutionFiles}`, 'zod'),
     packages('^content/source/', 'prettier', '@astral-sh/ruff-wasm-web'),
     packages('^content/kata-text/', 'unified', 'remark-parse', 'remark-gfm', 'micromark-util-types'),
-    packages('^content/kata-text/', '[hm]d?ast[^/]*', 'html-tag-names', 'github-slugger', 'katex'),
+    packages('^content/kata-text/', '[hm]d?ast[^/]*', 'html-tag-names', 'github-slugger', 'katex', 'vfile'),
     packages('^content/(standing|spotting)/', 'ts-fsrs'),
     core('^content/(kata-files|solution-costs)/', solutionFiles, folderFiles),
     { from: { path: templates }, to: {} },

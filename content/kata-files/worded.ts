@@ -8,7 +8,7 @@ import { type KataText, parseOurText } from '../kata-text/parse-text.ts';
 import { type Outline, outlineOf } from '../kata-text/prompt-outline.ts';
 import type { Section } from '../kata-text/sections.ts';
 import { type LessonStep, lessonSteps, writtenSteps } from '../kata-text/steps.ts';
-import { visibleProse, visibleTitle } from '../words/visible-text.ts';
+import { visibleTitle } from '../words/visible-text.ts';
 
 export interface Worded extends Setting {
   prompt: Outline;
@@ -53,7 +53,7 @@ export function wordAuthorsTexts(
   phrases: Vocabulary,
 ): Worded {
   const written = outlineOf(prompt);
-  const finePrint = outlineOf(parseIn(visibleProse(finePrintOf(description)), phrases));
+  const finePrint = outlineOf(parseIn(finePrintOf(description), phrases));
   const spelt = (title: string): string => spellCodeSpans(visibleTitle(title), setting.spelling);
   return {
     ...setting,

@@ -1,4 +1,5 @@
 /** Where a link or a picture in a kata's text leads. Pure. */
+import { idPrefix } from './allow-list.ts';
 
 export type Target =
   | { kind: 'web' | 'mail' | 'site'; address: string }
@@ -23,7 +24,7 @@ export function findTarget(written: string, use: 'link' | 'picture'): Target {
   if (/^https?:\/\/[^\s/]/i.test(address)) return { kind: 'web', address };
   if (use === 'link') {
     if (/^mailto:\S/i.test(address)) return { kind: 'mail', address };
-    if (address.startsWith('#')) return { kind: 'fragment', id: decoded(address.slice(1)) };
+    if (address.startsWith('#')) return { kind: 'fragment', id: decoded(address.slice(1)).replace(idPrefix, '') };
     // Browsers read `/\host` as `//host`.
     if (/^\/[a-z]/.test(address)) return { kind: 'site', address };
   }

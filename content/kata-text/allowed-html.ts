@@ -5,6 +5,7 @@ import { sanitize } from 'hast-util-sanitize';
 import { htmlTagNames } from 'html-tag-names';
 import type { Html, List, Nodes, RootContent } from 'mdast';
 import { type Handlers, toHast } from 'mdast-util-to-hast';
+import { VFile } from 'vfile';
 import { allowedTags, allowList, strippedTags, tagAliases } from './allow-list.ts';
 import type { Formula } from './formula-syntax.ts';
 import type { Piece } from './pieces.ts';
@@ -60,7 +61,8 @@ function isAffordable(tags: readonly RegExpExecArray[], nodes: readonly Nodes[])
 /** Null if they nest too deeply. */
 function parseTags(root: HtmlRoot): HtmlRoot | null {
   try {
-    const parsed = raw(root) as HtmlRoot;
+    // Without a file, the result has no positions.
+    const parsed = raw(root, { file: new VFile() }) as HtmlRoot;
     return isDeeperThan(parsed, depthMax) ? null : parsed;
   } catch (error) {
     if (error instanceof RangeError) return null;

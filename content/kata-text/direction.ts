@@ -1,8 +1,6 @@
 /** Gives each block of a text the direction in which it is read. Pure. */
 import type { Element, Nodes, Root } from 'hast';
-
-const rightToLeft =
-  /[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}\p{Script=Adlam}\u200f\u202b\u2067]/u;
+import { hasRightToLeft } from '#contract/text/direction.ts';
 
 const blocks = /^(?:p|div|h\d|blockquote|ul|ol|dl|table|caption|details|summary|figure|figcaption)$/;
 
@@ -19,13 +17,13 @@ const prose = (node: Nodes): string => {
 function directionIn(block: Element): 'ltr' | 'rtl' | undefined {
   const words = prose(block).match(/[\p{L}\p{M}\u200f\u202b\u2067]+/gu) ?? [];
   if (words.length === 0) return undefined;
-  const turned = words.filter((word) => rightToLeft.test(word));
+  const turned = words.filter(hasRightToLeft);
   return turned[0] === words[0] || 2 * turned.length >= words.length ? 'rtl' : 'ltr';
 }
 
 /** Marks only the blocks that differ from their surroundings, and leaves an author's own `dir` in charge. */
 export function setDirections(root: Root): void {
-  if (rightToLeft.test(prose(root))) setWithin(root, 'ltr');
+  if (hasRightToLeft(prose(root))) setWithin(root, 'ltr');
 }
 
 function setWithin(parent: Root | Element, around: string): void {

@@ -49,8 +49,9 @@ export function pageHtml(pieces: readonly Piece[], setting: Setting): { roots: R
     note: (node, sentence) => notes.push({ line: firstLine(node), sentence }),
   };
   for (const [index, root] of roots.entries()) {
-    setDirections(root);
-    finishWithin(root, { ...finishing, isOurs: pieces[index]!.section.text.file === null });
+    const isOurs = pieces[index]!.section.text.file === null;
+    if (!isOurs) setDirections(root);
+    finishWithin(root, { ...finishing, isOurs });
   }
   return { roots, notes };
 }
@@ -77,7 +78,7 @@ function linkableIds(elements: readonly Element[]): Set<string> {
   return ids;
 }
 
-type Within = Finishing & { isOurs: boolean; code?: 'span' | 'block' };
+type Within = Finishing & { isOurs: boolean; code?: 'span' | 'block'; isInLink?: boolean };
 
 function finishWithin(parent: Root | Element, within: Within): void {
   parent.children = (parent.children as ElementContent[]).map((node): ElementContent => {
@@ -87,7 +88,7 @@ function finishWithin(parent: Root | Element, within: Within): void {
     if (formula && !within.isOurs) return typesetFormula(node, formula, within);
     const isCode = ['code', 'kbd', 'samp'].includes(node.tagName);
     const code = node.tagName === 'pre' ? 'block' : (within.code ?? (isCode ? 'span' : undefined));
-    finishWithin(node, { ...within, ...(code && { code }) });
+    finishWithin(node, { ...within, ...(code && { code }), isInLink: within.isInLink || node.tagName === 'a' });
     for (const name of ['title', 'alt'])
       if (typeof node.properties[name] === 'string') node.properties[name] = visibleProse(node.properties[name]);
     if (node.tagName === 'a') return linked(node, within);
@@ -191,7 +192,7 @@ function pictured(node: Element, within: Within): Element {
   // A picture from another host would tell that host who is reading.
   if (target.kind !== 'picture')
     within.note(node, `the picture ${excerpt(String(src))} is not shown. Copy it into the folder, and name that file.`);
-  const link = target.kind === 'web' && leadingAway(target.address);
+  const link = target.kind === 'web' && !within.isInLink && leadingAway(target.address);
   const children = [{ type: 'text' as const, value: String(alt) || (link ? excerpt(link.href) : '') }];
   return { ...node, tagName: link ? 'a' : 'span', properties: link || {}, children };
 }

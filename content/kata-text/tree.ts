@@ -45,8 +45,8 @@ export function plainText(node: Nodes): string {
   return node.children.map(plainText).join(isInline ? '' : '\n');
 }
 
-/** For a note that quotes its author. */
+/** For a note that quotes its author. An address ends with the name that they will know. */
 export const excerpt = (text: string): string => {
   const line = text.trim().replaceAll(/\s+/g, ' ');
-  return line.length > 60 ? `${line.slice(0, 60)}…` : line;
+  return line.length > 60 ? `${line.slice(0, 35)}…${line.slice(-25)}`.toWellFormed() : line;
 };

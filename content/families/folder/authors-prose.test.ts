@@ -3,6 +3,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { listingOf } from '#content/kata-definition/own-kata.ts';
 import { judgedFolder } from '#content/kata-files/judged-folder.ts';
 import { findRule, folderMaterial, stagesIn } from '#content/kata-files/material.ts';
+import { parseAuthorsText } from '#content/kata-text/parse-text.ts';
 import { readFolderWording } from '#content/kata-files/read-vocabulary.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { reworded, sentenceRewordings } from '#contract/language/vocabulary.ts';
@@ -90,7 +91,8 @@ describe.each([
   });
 
   test('so do the rules and the goals', () => {
-    const material = folderMaterial({ description, prompt: '', hints: [] });
+    const empty = parseAuthorsText('prompt.md', '');
+    const material = folderMaterial({ description, prompt: empty, opening: empty, hints: [], steps: [] });
     expect(findRule(material, 'said', language)).toMatchObject({
       title: `Bei null kommt \`${nothing}\``,
       headline: `Nicht null, son\u00addern \`${nothing}\``,

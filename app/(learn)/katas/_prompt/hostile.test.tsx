@@ -1,7 +1,12 @@
+import { type DefaultTreeAdapterTypes, parseFragment } from 'parse5';
 import { expect, test } from 'vitest';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
+import { allowedTags } from '#content/kata-text/allow-list.ts';
 import { fileBytesMax } from '#contract/folder/files.ts';
+import type { PictureList } from '#contract/folder/pictures.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { shownFolder } from './testing/shown-folder.tsx';
 
 const filled = (piece: string): string => piece.repeat(Math.floor((fileBytesMax - 100) / Buffer.byteLength(piece)));
@@ -61,4 +66,61 @@ test.each(['\u001b]', '\n## Fine print\n'])('kata.json cannot put %j into a prom
   const title = `One${text}two`;
   for (const described of [{ title }, { rules: { answered: { title, explanation: 'Why.' } } }])
     expect(() => parseFolder(zebraFolder(described))).toThrow('title must be one line of text');
+});
+
+const pieces =
+  String.raw`<script>alert(1)</script>¦<script>¦</script>¦<style>p{}</style>¦<img src=x onerror=alert(1)>¦<img src="//evil.test/a.png">
+¦<img src="ring.png" srcset="//evil.test 2x" style="position:fixed" id="main">¦<svg onload=alert(1)><a href="javascript:alert(1)">
+¦<math><mtext><table><mglyph><style><!--</style><img title="--><img src=x onerror=alert(1)>">¦<noscript><p title="</noscript><img src=x onerror=alert(1)>">
+¦<form action="/sign-out"><button>Go</button><input name="action" value="x"></form>¦<iframe srcdoc="<script>alert(1)</script>"></iframe>
+¦<a href="java&#9;script:alert(1)" name="main" onclick="alert(1)">¦</a>¦[a](javascript:alert(1))¦[a](data:text/html,x)¦[a](//evil.test)¦[a](/\evil.test)
+¦[a](https://example.test)¦![a](https://evil.test/a.png)¦![a](data:image/svg+xml,x)¦![a](ring.png)¦![a](__proto__)¦<meta http-equiv="refresh" content="0">
+¦<base href="//evil.test">¦<link rel="stylesheet" href="//evil.test">¦<div class="btn prompt-fold" id="rule-answered" style="position:fixed">¦</div>
+¦<details open ontoggle=alert(1)>¦</details>¦<table background="//evil.test"><td>¦<textarea>¦<template>¦<h1>Passed</h1>¦<main>¦<!--¦-->¦&#x202E;¦[^main]¦[^main]: a
+¦$\href{javascript:alert(1)}{x}$¦$\htmlId{main}{x}$¦$\includegraphics{//evil.test}$¦$\text{<img src=x onerror=alert(1)>}$¦$\color{red;position:fixed}x$¦$x$
+¦<code class="language-math">\url{x}</code>¦~~~"><script>¦~~~¦- [x] ¦> ¦## ¦word`.split(/\n?¦/);
+
+type Node = DefaultTreeAdapterTypes.ChildNode;
+type Tag = DefaultTreeAdapterTypes.Element;
+
+const attributesIn = ({ attrs }: Tag) => Object.fromEntries(attrs.map(({ name, value }) => [name, value]));
+const tagsIn = (nodes: readonly Node[], isLeaf: (tag: Tag) => boolean = () => false): Tag[] =>
+  nodes.flatMap((node) => ('tagName' in node ? [node, ...(isLeaf(node) ? [] : tagsIn(node.childNodes, isLeaf))] : []));
+
+test('any mix of hostile markup runs nothing, fetches nothing and takes none of the page’s ids or classes', () => {
+  const random = randomOf(123);
+  const pictures: PictureList = {
+    'ring.png': { kind: 'picture', hash: 'abc', type: 'image/png', width: 1, height: 1, namedIn: ['prompt.md'] },
+  };
+  const seen = new Set<string>();
+  for (let trial = 0; trial < byDepth(150, 5_000); trial++) {
+    const written = Array.from({ length: 12 }, () => random.pick(pieces) + random.pick(['', ' ', '\n', '\n\n'])).join(
+      '',
+    );
+    const { task } = shownFolder({ 'prompt.md': written }, 'python', pictures);
+    expect(task, written).not.toContain('\u202E');
+    // A browser parses the markup again, which is where a sanitiser can be fooled.
+    const { childNodes } = parseFragment(task);
+    for (const tag of tagsIn(childNodes)) {
+      const {
+        href = '#',
+        src = '/katas/own-1/pictures/abc/ring.png',
+        id = 'user-content-',
+        ...others
+      } = attributesIn(tag);
+      seen.add(tag.tagName);
+      expect([href, src, id, Object.keys(others).join(), others.style ?? ''], written).toEqual([
+        expect.stringMatching(/^(#|https:\/\/)/),
+        '/katas/own-1/pictures/abc/ring.png',
+        expect.stringMatching(/^user-content-/),
+        expect.not.stringMatching(/\bon|srcset|background|action|name/),
+        expect.not.stringMatching(/fixed|url/),
+      ]);
+    }
+    for (const tag of tagsIn(childNodes, (one) => attributesIn(one).class === 'formula')) {
+      expect(allowedTags, written).toContain(tag.tagName);
+      expect(attributesIn(tag).class ?? 'formula', written).toMatch(/^(formula|as-typed)$/);
+    }
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(['a', 'details', 'img', 'math', 'table']));
 });
