@@ -177,7 +177,13 @@ async function faultsInExam(
   const seat = { kata: examKata, examCohortId, assignment: examKata, sitting: 1, sessionId: session!['jti'] as string };
   const sitting = await someAttempt(database, account.id, { ...clock, ...seat });
   const site = installation.url;
-  const seated = { site, keys, kata: examKata, examples: [...(await workIn(database, sitting)), ...earlier] };
+  const pictures = earlier.filter(([pattern]) => pattern.includes('/pictures/'));
+  const seated = {
+    site,
+    keys,
+    kata: examKata,
+    examples: [...pictures, ...(await workIn(database, sitting)), ...earlier],
+  };
   const askings: Record<ExamRole, Asking> = {
     seated,
     straying: { site, keys, examples: earlier },

@@ -5,7 +5,9 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { zipSync } from 'fflate';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
+import { svg } from '#content/folder-files/testing/pictures.ts';
 import { addresses } from '#contract/access/addresses.ts';
+import { pictureAddress } from '#contract/folder/pictures.ts';
 import { addOwnKata, addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
@@ -58,6 +60,14 @@ const mutants = {
 const small: FolderFiles = new Map(
   [...zebraFolder({}, { 'mutants.json': JSON.stringify(mutants) })].filter(([path]) => !path.endsWith('.js')),
 );
+
+const scripted = svg(undefined, '<script>document.documentElement.id = "ran"</script>');
+const pictured: FolderFiles = new Map([
+  ...small,
+  ['prompt.md', `![A herd](img/herd.svg)\n\n${small.get('prompt.md')}`],
+  ['img/Herd.svg', scripted.toString()],
+  ['step.md', ''],
+]);
 
 /** Writes the folder as Windows saves it, beside a repository and packages. */
 function saved(folder: string, files: FolderFiles): string {
@@ -126,9 +136,10 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
     };
     await (await choose('Upload a ZIP file')).setFiles(damaged);
     await expect(desk.getByRole('main').getByRole('alert')).toContainText(/Nothing was uploaded.*damaged/);
-    await (await choose('Upload a folder')).setFiles(saved(info.outputPath('my kata'), small));
+    await (await choose('Upload a folder')).setFiles(saved(info.outputPath('my kata'), pictured));
     await expect(desk.getByRole('heading', { level: 1 })).toHaveText('Zebra census');
     await expect(desk.getByText('Fit to set')).toBeVisible(patiently);
+    await expect(desk.getByRole('main')).toContainText(/Read: .* 1 picture, .*Ignored: step\.md\./);
     await expect(desk.getByRole('main')).toContainText('The solution gossip.ts passes with 3 seeds.');
     await expect(desk.getByRole('main')).toContainText(/s of CPU time, and its memory peaks at \d+ of the 256 MiB/);
     await expect(desk.getByRole('main')).toContainText('Passed with at least one seed: harmless-zebra.');
@@ -136,6 +147,11 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
   });
 
   const { slug } = await database.ownKata.findFirstOrThrow({ where: { cohortId: cohort } });
+  const herd = pictureAddress(
+    slug,
+    'herd.svg',
+    await database.picture.findFirstOrThrow({ where: { cohortId: cohort } }),
+  );
 
   await test.step('the instructor sets it as an exam', async () => {
     await desk.getByRole('link', { name: 'Set it' }).click();
@@ -168,6 +184,7 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
       ([path, text]) => secretWord.test(text) || (text.includes(slug) && !path.includes(slug)),
     );
     expect(leaks.map(([path]) => path)).toEqual([]);
+    expect((await page.request.get(herd)).status()).toBe(404);
   });
 
   await test.step('the learner fails once, and then passes in Python', async () => {
@@ -183,6 +200,14 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
     await exam.type(solution);
     await exam.submit();
     await exam.expectVerdict('passed');
+  });
+
+  await test.step('the task’s picture runs no script, even in a tab of its own', async () => {
+    const tab = await laptop.newPage();
+    // The harness’s own `goto` waits for a page’s scripts.
+    expect((await tab.mainFrame().goto(herd))!.status()).toBe(200);
+    expect(await tab.evaluate(() => [document.documentElement.id, window.origin])).toEqual(['', 'null']);
+    await tab.close();
   });
 
   await test.step('the kata closes after the finish, and the gradebook has the points', async () => {

@@ -3,6 +3,17 @@
 /** Texts by their paths within the folder, such as `solutions/gossip.ts`. */
 export type FolderFiles = ReadonlyMap<string, string>;
 
+/** A file that has not been read yet. */
+export interface FolderEntry {
+  /** Check it first. `read` returns no more. */
+  bytes: number;
+  /** A string is a text that is already decoded. Throws a `FolderError`. */
+  read: () => Buffer | string;
+}
+
+/** A folder's files on a disk, in an archive or in a request, by their paths as the author spelt them. */
+export type FolderEntries = ReadonlyMap<string, FolderEntry>;
+
 export const mutantsMax = 50;
 export const editsMax = 20;
 export const hintsMax = 7;

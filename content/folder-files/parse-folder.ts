@@ -12,6 +12,7 @@ import {
   tooManyPrograms,
 } from '#contract/folder/files.ts';
 import type { TextFile } from '#contract/folder/pictures.ts';
+import type { JudgedPart } from '#contract/folder/task.ts';
 import { withOr } from '#contract/text/lists.ts';
 import type { FolderSteps } from '../kata-files/folder-steps.ts';
 import type { KataText } from '../kata-text/parse-text.ts';
@@ -39,6 +40,8 @@ export interface WholeKata extends JudgedParts {
   mutants: Mutant[];
   hints: Section[];
   opening: KataText;
+  /** Released versions did not read these parts of this folder, so the check only warns of what they get wrong. */
+  warnsOnly?: readonly JudgedPart[];
 }
 
 /** Throws a `FolderError`. */

@@ -30,7 +30,7 @@ export const sourceLimit = { ...usualLimit, bytes: 400 * kibibyte } as const sat
 /** A list of 1 MB, or 2,000 rows of eight values and the invitations that they replace. */
 export const rosterLimit = { ...workLimit, values: 22_000 } as const satisfies BodyLimit;
 
-/** A kata's 35 files of 64 KiB, with their paths. */
+/** A kata's 35 files of 64 KiB, with their paths. Its pictures fit too, unless JSON escapes most of the texts. */
 export const pushLimit = { ...usualLimit, bytes: 14 * mebibyte } as const satisfies BodyLimit;
 
 export const reportLimit = { kind: 'file', bytes: 50 * mebibyte } as const satisfies BodyLimit;

@@ -1,13 +1,26 @@
 /** What the API takes and says about the katas that instructors upload. */
 import { z } from 'zod';
 import { reportLineSchema } from '../folder/task.ts';
+import { pathUnitsMax } from '../folder/upload.ts';
 import { slugSchema } from './submissions.ts';
+
+const pathSchema = z.string().max(pathUnitsMax);
+
+export const otherFilesSchema = z.record(pathSchema, z.int().min(0));
 
 export const kataFolderSchema = z.strictObject({
   files: z
-    .record(z.string().max(300), z.string())
+    .record(pathSchema, z.string())
     .describe('Each file’s text by its path within the folder, such as `kata.json` or `solutions/gossip.ts`.'),
+  pictures: z
+    .record(pathSchema, z.base64())
+    .optional()
+    .describe('The pictures that the texts name, in Base64, by their paths.'),
+  otherFiles: otherFilesSchema
+    .optional()
+    .describe('The size in bytes of each file that is not sent, by its path, so that the report can name it.'),
 });
+export type KataFolder = z.infer<typeof kataFolderSchema>;
 
 const namesSchema = z.object({
   slug: slugSchema.describe('The site’s own, which is random and never changes.'),

@@ -33,3 +33,12 @@ export function tooManyPrograms(paths: readonly string[]): string | undefined {
   }
   return undefined;
 }
+
+/** Names go into reports and downloads, so each must be safe to unpack on any system. */
+const plainProgram = /^\w+\/[\p{L}\p{M}\p{N} _.,+()-]{1,100}$/u;
+
+/** Undefined unless a site would refuse this program's name. */
+export const oddName = (path: string): string | undefined =>
+  plainProgram.test(path)
+    ? undefined
+    : `Rename ${JSON.stringify(path.slice(0, 120))}. Use at most 100 letters, digits, spaces, dots and hyphens.`;

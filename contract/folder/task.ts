@@ -14,6 +14,19 @@ export const reportLineSchema = z.object({
 });
 export type ReportLine = z.infer<typeof reportLineSchema>;
 
+/** The optional parts of a kata that the check judges. */
+export const judgedParts = ['steps', 'mutants', 'cheats'] as const;
+export type JudgedPart = (typeof judgedParts)[number];
+
+/** What reading a folder has found out about its files, which the check no longer has. */
+export const fileRemarksSchema = z.object({
+  /** What was ignored, and the near misses. */
+  lines: z.array(reportLineSchema).default([]),
+  /** As in `WholeKata`. */
+  warnsOnly: z.array(z.enum(judgedParts)).default([]),
+});
+export type FileRemarks = z.infer<typeof fileRemarksSchema>;
+
 /** A mutant that passed the check with some seed, or that few executions hit. Only the kata's staff may see it. */
 export const weakSpotSchema = z.object({ mutant: z.string(), kind: z.enum(['missed', 'rare']) });
 export type WeakSpot = z.infer<typeof weakSpotSchema>;

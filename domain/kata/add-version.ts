@@ -13,6 +13,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { now } from '../clock.ts';
 import { moveProgress } from './move-progress.ts';
+import type { Version } from './read-version.ts';
 import { decodeFiles, encodeFiles } from './stored-files.ts';
 
 export const newOwnSlug = (): string => ownPrefix + randomBytes(6).toString('hex');
@@ -25,7 +26,7 @@ export type AddedVersion =
 export async function addVersion(
   transaction: Prisma.TransactionClient,
   kata: string,
-  files: FolderFiles,
+  { files, pictures }: Pick<Version, 'files' | 'pictures'>,
   weakSpots: readonly WeakSpot[] = [],
 ): Promise<AddedVersion> {
   const terms = termsIn(files);
@@ -43,7 +44,7 @@ export async function addVersion(
   const contract = contractToJoin(newestOfEach, terms) ?? number;
   const at = now();
   await transaction.kataVersion.create({
-    data: { kata, number, contract, files: encodeFiles(files), weakSpots, createdAt: at },
+    data: { kata, number, contract, files: encodeFiles(files), pictures, weakSpots, createdAt: at },
   });
   await transaction.ownKata.update({
     where: { slug: kata },

@@ -1,10 +1,11 @@
 /** Takes a cohort's own katas along to its copy. Checks no policy. */
-import type { Prisma } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
 import { newOwnSlug } from './add-version.ts';
+import { hashesIn } from './stored-pictures.ts';
 
 /**
- * Copies those that are fit and not withdrawn, each with its newest version as version 1. A suite's failure stays
+ * Copies those that are fit and not withdrawn, each with its newest version and its pictures. A suite's failure stays
  * behind, because it may quote a learner's program. Solutions start hidden, as the new learners have the kata
  * still ahead. Returns the new slugs by the old.
  */
@@ -22,13 +23,18 @@ export async function copyOwnKatas(
   for (const [slug, copy] of slugs)
     await transaction.$executeRaw`
       with source as (
-        select k.*, v.files, v."weakSpots", v."solutionCosts"
+        select k.*, v.files, v.pictures, v."weakSpots", v."solutionCosts"
         from "OwnKata" k join "KataVersion" v on v.kata = k.slug and v.number = k.version
         where k.slug = ${slug}
+      ), copied as (
+        insert into "Picture" ("cohortId", hash, type, bytes)
+        select ${to}::uuid, hash, type, bytes from "Picture"
+        where "cohortId" = ${from}::uuid and hash in (select ${hashesIn(Prisma.sql`pictures`)} from source)
+        on conflict do nothing
       ), katas as (
         insert into "OwnKata" (slug, "cohortId", name, version, listing, "showsSolutions", "createdAt")
         select ${copy}, ${to}::uuid, name, 1, listing, false, ${at}::timestamptz from source)
-      insert into "KataVersion" (kata, number, contract, files, "weakSpots", "solutionCosts", "createdAt")
-      select ${copy}, 1, 1, files, "weakSpots", "solutionCosts", ${at}::timestamptz from source`;
+      insert into "KataVersion" (kata, number, contract, files, pictures, "weakSpots", "solutionCosts", "createdAt")
+      select ${copy}, 1, 1, files, pictures, "weakSpots", "solutionCosts", ${at}::timestamptz from source`;
   return slugs;
 }

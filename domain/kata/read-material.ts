@@ -7,7 +7,9 @@ import type { Reading } from '../bulk-sql.ts';
 import { readKata, type AttemptedKata } from './own-rows.ts';
 import { oncePerVersion } from './read-version.ts';
 
-const readOwnMaterial = oncePerVersion((files, kata) => folderMaterial(parseWithoutMutants(files), kata));
+const readOwnMaterial = oncePerVersion((files, { kata, pictures }) =>
+  folderMaterial(parseWithoutMutants(files), kata, pictures),
+);
 
 /** `version` is a verdict's, and replaces the kata's own. After the first time, this costs no statement. */
 export const readMaterial = (reading: Reading, { slug, own }: Kata, version?: number | null): Promise<Material> =>

@@ -1,25 +1,34 @@
 /** Reads the files of an own kata's version, with its suite and solutions. Checks no policy. */
 import type { FolderFiles } from '#content/folder-files/layout.ts';
+import type { PictureList } from '#contract/folder/pictures.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { decodeFiles } from './stored-files.ts';
 
+export interface Version {
+  kata: string;
+  number: number;
+  files: FolderFiles;
+  pictures: PictureList;
+}
+
 /** Throws if there is no such version. */
-export async function readVersionFiles(reading: Reading, kata: string, number: number): Promise<FolderFiles> {
-  const [row] = await reading.$queryRaw<{ files: Uint8Array }[]>`
-    select files from "KataVersion" where kata = ${kata} and number = ${number}::int`;
+export async function readVersion(reading: Reading, kata: string, number: number): Promise<Version> {
+  const [row] = await reading.$queryRaw<{ files: Uint8Array; pictures: PictureList }[]>`
+    select files, pictures from "KataVersion" where kata = ${kata} and number = ${number}::int`;
   if (row === undefined) throw new Error(`The kata ${kata} has no version ${number}.`);
-  return decodeFiles(row.files);
+  return { kata, number, files: decodeFiles(row.files), pictures: row.pictures };
 }
 
 /** Per process and reader. A version takes about 50 kB, and at most about 1 MB. */
 const versionsMax = 100;
 
 /** Reads a version's files once, and keeps what `make` returns. Versions never change, so that cannot go stale. */
-export function oncePerVersion<Made>(make: (files: FolderFiles, kata: string, number: number) => Made) {
+export function oncePerVersion<Made>(make: (files: FolderFiles, version: Version) => Made) {
   const known = new Map<string, Made>();
+  const makeFrom = (version: Version): Made => make(version.files, version);
   return async (reading: Reading, kata: string, number: number): Promise<Made> => {
     const key = `${kata} ${number}`;
-    const made = known.get(key) ?? make(await readVersionFiles(reading, kata, number), kata, number);
+    const made = known.get(key) ?? makeFrom(await readVersion(reading, kata, number));
     // A map keeps its order, so the first key is the one that was used longest ago.
     known.delete(key);
     known.set(key, made);

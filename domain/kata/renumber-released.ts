@@ -7,7 +7,7 @@ import { outline, releasedHintMoves, releasedSteps } from '#content/folder-files
 import { stepMoves } from '#content/folder-files/renumber.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { moveHints, moveSteps } from './move-progress.ts';
-import { readVersionFiles } from './read-version.ts';
+import { readVersion } from './read-version.ts';
 
 /** The mark goes in the same transaction, so of several machines one does the work, and a crash leaves it undone. */
 export const renumberReleased = (database: PrismaClient, kata: string): Promise<void> =>
@@ -33,11 +33,11 @@ interface Contract {
 
 /** A verdict names the version that counted its steps. A hint's use names none, and pages took it for the newest's. */
 async function renumberContract(transaction: Prisma.TransactionClient, kata: string, { contract, versions }: Contract) {
-  const serving = await readVersionFiles(transaction, kata, versions.at(-1)!);
+  const { files: serving } = await readVersion(transaction, kata, versions.at(-1)!);
   await moveHints(transaction, { kata, contract }, releasedHintMoves(serving));
   const { steps } = outline(serving);
   for (const version of versions) {
-    const counted = releasedSteps(await readVersionFiles(transaction, kata, version));
+    const counted = releasedSteps((await readVersion(transaction, kata, version)).files);
     await moveSteps(transaction, { kata, contract, version }, stepMoves(counted, steps));
   }
 }

@@ -21,7 +21,15 @@ const judge = [
 ];
 
 /** A learner's first verdict does not wait for the compiler that checks a suite's types. */
-const author = [...judge, 'typescript'];
+const author = [
+  ...judge,
+  'hast-util-raw',
+  'hast-util-sanitize',
+  'html-tag-names',
+  'image-size',
+  'mdast-util-to-hast',
+  'typescript',
+];
 
 const serverClients = ['@redis/client', 'etcd3', 'node-zookeeper-client'];
 

@@ -29,9 +29,10 @@ const addWork = (email: string) => String.raw`
   select gen_random_uuid(), "accountId", id, kata, 'typescript', decode(repeat('00ff0a5c2e0a', 100000), 'hex'), '{"kind": "passed"}' from attempt;
   ${addingJob}`;
 
-/** An exam with a resit's window, a running sitting and a trial. */
+/** An exam with a resit's window, a running sitting and a trial, in a cohort with a picture of the largest size. */
 const addExam = `
   insert into "Cohort" (id, name, "joinCode") values (gen_random_uuid(), 'Autumn', 'code');
+  insert into "Picture" select id, 'hash', 'image/png', decode(repeat('00ff0a5c', 524288), 'hex') from "Cohort";
   insert into "Assignment" ("cohortId", kata, opens, due, "examMinutes", "roomCode")
   select id, 'logical-clocks', '2026-03-01T10:00', '2026-03-01T11:00', 30, 'HERON' from "Cohort";
   insert into "ExamWindow" (id, "cohortId", kata, "accountId", opens, closes, sitting)

@@ -60,4 +60,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270105070000_solution_costs':
     'Keeps what an uploaded kata’s solutions cost, which a pass shows beside its own costs.',
   '20270105120000_released_numbers': 'Marks the uploaded katas whose hints and steps the start may have to renumber.',
+  '20270105120100_pictures': 'Adds the pictures in uploaded katas’ texts.',
 };

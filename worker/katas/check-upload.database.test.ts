@@ -27,9 +27,9 @@ test('the counter is fit, and becomes the newest version @full', async () => {
   const { lines, steps, ...task } = await checked(kata, zebraFolder(), { judge });
   expect(task).toMatchObject({ outcome: 'fit', files: null, stepsDone: steps, tries: 1 });
   // A slow machine may add a note on what verdicts cost.
-  expect(lines.slice(0, steps).map(({ mark }) => mark)).toEqual(Array(steps).fill('good'));
-  expect(lines[1]!.text).toMatch(/^The solution gossip\.ts passes with 3 seeds\./);
-  expect(lines[1]!.details).toEqual([expect.stringMatching(/ s of CPU time, .* \d+ of the 256 MiB/)]);
+  expect(lines.slice(0, steps + 1).map(({ mark }) => mark)).toEqual(Array(steps + 1).fill('good'));
+  expect(lines[2]!.text).toMatch(/^The solution gossip\.ts passes with 3 seeds\./);
+  expect(lines[2]!.details).toEqual([expect.stringMatching(/ s of CPU time, .* \d+ of the 256 MiB/)]);
   expect(await versionsOf(kata)).toBe(2);
 });
 
@@ -54,26 +54,48 @@ for (const [name, [files, message]] of Object.entries(hostile))
     const { outcome, lines } = await checked(kata, files);
     expect(outcome).toBe('unfit');
     // Most of these suites have type errors too.
-    expect(lines.filter(({ mark }) => mark !== 'note')).toMatchObject([
+    expect(lines.slice(1).filter(({ mark }) => mark !== 'note')).toMatchObject([
       { mark: 'bad', text: expect.stringMatching(message), repeat: { file: 'solutions/acknowledged.js', seed: 1 } },
     ]);
     expect(await judged(await sent((await learner()).attempt))).toMatchObject({ kind: 'passed', version: 1 });
   });
 
-test('the report opens with the suite’s type errors, which leave an upload fit', async () => {
+test('the report has the suite’s type errors, which leave an upload fit', async () => {
   const { kata } = await ownCourse();
   const { outcome, lines } = await checked(kata, withOneSolution(withRule('requests[0]?.amuont;')));
   expect(outcome).toBe('fit');
-  expect(lines[0]).toMatchObject({
+  expect(lines[1]).toMatchObject({
     mark: 'note',
     text: expect.stringContaining('suite.ts has a type error'),
     details: [expect.stringMatching(/^Line 12: Property 'amuont' does not exist/)],
   });
 });
 
+test('the report begins with what was read and ignored, and the pictures pass from the upload to its version', async () => {
+  const { kata } = await ownCourse();
+  const { id, reaches } = await queued(kata, withOneSolution(zebraFolder()));
+  const pictures = { 'ring.png': { kind: 'picture', hash: 'a', namedIn: ['prompt.md'] } };
+  const remarks = { lines: [{ mark: 'note', text: 'Ignored: notes.txt.' }] };
+  await database().kataTask.update({ where: { id }, data: { pictures, remarks } });
+  taskWorker();
+  const { lines, ...task } = await reaches('done');
+  expect(lines.slice(0, 2).map(({ text }) => text)).toEqual([
+    'Read: the task, the opening, 1 hint, 1 picture and 1 solution.',
+    'Ignored: notes.txt.',
+  ]);
+  expect([task.files, task.pictures]).toEqual([null, {}]);
+  expect(await database().kataVersion.findFirst({ where: { kata, number: 2 } })).toMatchObject({ pictures });
+});
+
 test('a check ends when it has used its CPU time', async () => {
   const { kata } = await ownCourse();
-  const { outcome, lines } = await checked(kata, zebraFolder(), {}, { check: checkUpload(-1), regrade: regradeKata() });
+  const { outcome, lines, files } = await checked(
+    kata,
+    zebraFolder(),
+    {},
+    { check: checkUpload(-1), regrade: regradeKata() },
+  );
+  expect(files, 'An unfit upload stays, for its preview').not.toBeNull();
   expect([outcome, lines.at(-1)!.text]).toEqual(['unfit', expect.stringContaining('minutes of CPU time')]);
 });
 
@@ -114,7 +136,7 @@ test('the report notes a new contract, and the programs in Go that a worker leav
   const files = zebraFolder({ nodes: { min: 2, max: 3 } }, { 'solutions/gossip.go': 'package solution' });
   const { outcome, lines } = await checked(kata, withOneSolution(files));
   expect(outcome).toBe('fit');
-  expect([lines[0], lines.at(-1)]).toMatchObject([
+  expect([lines[1], lines.at(-1)]).toMatchObject([
     { mark: 'note', text: expect.stringContaining('Not checked: gossip.go.') },
     { mark: 'note', text: expect.stringContaining('keep the earlier version') },
   ]);

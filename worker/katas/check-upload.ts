@@ -9,15 +9,17 @@ import {
   weakSpotIn,
   withoutGo,
 } from '#content/folder-files/check/check-kata.ts';
+import { openingLines } from '#content/folder-files/check/opening-lines.ts';
 import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { typeNotes } from '#content/folder-files/check/type-notes.ts';
-import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
+import { FolderError } from '#content/folder-files/layout.ts';
 import { parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { solutionCostsIn } from '#content/solution-costs/solution-costs.ts';
-import type { ReportLine } from '#contract/folder/task.ts';
+import { fileRemarksSchema, type ReportLine } from '#contract/folder/task.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { addVersion } from '#domain/kata/add-version.ts';
+import type { Version } from '#domain/kata/read-version.ts';
 import { decodeFiles } from '#domain/kata/stored-files.ts';
 import { billed } from '#grader/judge.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -34,11 +36,16 @@ export const checkUpload =
   (cpuMsMax = 60 * minuteMs): TaskWork =>
   async (task, working) => {
     const files = decodeFiles(task.files!);
+    const { pictures } = task;
+    const remarks = fileRemarksSchema.parse(task.remarks);
     const lines: ReportLine[] = [];
     try {
-      const kata = judgeablePart(parseFolder(files), working, lines);
+      const whole = { ...parseFolder(files), warnsOnly: remarks.warnsOnly };
+      lines.push(...openingLines(whole, pictures, remarks));
+      const kata = judgeablePart(whole, working, lines);
       const { outcome, findings } = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
-      if (outcome === 'fit') return (transaction) => accept(transaction, task.kata, files, lines, findings);
+      if (outcome === 'fit')
+        return (transaction) => accept(transaction, task.kata, { files, pictures }, lines, findings);
     } catch (error) {
       if (!(error instanceof FolderError)) throw error;
       lines.push(...error.problems.map(problemLine));
@@ -94,7 +101,7 @@ async function judgePrograms(
     return result;
   };
 
-  lines.unshift(...(await typeNotes(kata, ofKata)));
+  lines.push(...(await typeNotes(kata, ofKata)));
   const report = await checkKata(
     kata,
     { grade, measureMemory, countHits },
@@ -117,12 +124,12 @@ const newContract = noteLine(
 async function accept(
   transaction: Prisma.TransactionClient,
   kata: string,
-  files: FolderFiles,
+  folder: Pick<Version, 'files' | 'pictures'>,
   lines: readonly ReportLine[],
   findings: readonly Finding[],
 ): Promise<Ending> {
   const weakSpots = findings.flatMap((finding) => weakSpotIn(finding) ?? []);
-  const added = await addVersion(transaction, kata, files, weakSpots);
+  const added = await addVersion(transaction, kata, folder, weakSpots);
   if (added.kind === 'refused') return { outcome: 'unfit', lines: [...lines, problemLine(added.message)] };
   const solutionCosts = solutionCostsIn(
     findings.flatMap(({ role, verdicts }) => (role === 'solution' ? verdicts : [])),

@@ -43,7 +43,7 @@ export async function ownJudgeFor({ kind, id, kata }: Work, judging: Judging): P
 }
 
 /** The description keeps the kata's name, from which learners import its contract. */
-const readJudged = oncePerVersion((files, slug) => {
+const readJudged = oncePerVersion((files, { kata: slug }) => {
   const { description, suite, checks } = parseJudgedParts(files);
   return { ...judgedFolder(description, suite, checks), slug };
 });

@@ -1,4 +1,5 @@
 /** A worker's reads and writes of `KataTask` rows. Each write names its try, so a worker that lost a task changes nothing. */
+import type { PictureList } from '#contract/folder/pictures.ts';
 import type { ReportLine, TaskOutcome } from '#contract/folder/task.ts';
 import { printable, wellFormed } from '#contract/text/sanitise.ts';
 import { tell } from '#domain/queue.ts';
@@ -10,6 +11,9 @@ export interface Task {
   kata: string;
   kind: 'check' | 'regrade';
   files: Uint8Array | null;
+  pictures: PictureList;
+  /** `FileRemarks`, or empty. */
+  remarks: unknown;
   stepsDone: number;
   /** Including this one. */
   tries: number;
@@ -58,7 +62,7 @@ export async function takeTask(database: PrismaClient, which: 'any' | 'urgent' =
       limit 1 for update of t skip locked)
     update "KataTask" set state = 'running', tries = tries + 1, "heldUntil" = ${fromNow(leaseMs)}
     where id = (select id from chosen)
-    returning id, kata, kind::text, files, "stepsDone", tries`;
+    returning id, kata, kind::text, files, pictures, remarks, "stepsDone", tries`;
   return task;
 }
 
@@ -92,8 +96,10 @@ export async function finishTask(database: PrismaClient, task: Task, conclude: C
     const held = await transaction.$executeRaw`select from "KataTask" where ${isHeld(task)} for update`;
     if (kata === undefined || held === 0) return;
     const { outcome, lines } = await conclude(transaction);
+    // A fit upload has become a version. Any other stays, so that its author can look at its texts.
+    const emptied = outcome === 'fit' ? Prisma.sql`files = null, pictures = '{}',` : Prisma.empty;
     await transaction.$executeRaw`
-      update "KataTask" set state = 'done', outcome = ${outcome}, lines = ${stored(lines)}, files = null,
+      update "KataTask" set state = 'done', outcome = ${outcome}, lines = ${stored(lines)}, ${emptied}
         "stepsDone" = steps, "heldUntil" = now() where id = ${task.id}::uuid`;
     await tell(transaction, { kind: 'cohort', id: kata.cohortId });
   };
@@ -101,7 +107,7 @@ export async function finishTask(database: PrismaClient, task: Task, conclude: C
 }
 
 /** More than a check of the largest folder has. */
-const linesMax = 100;
+const linesMax = 200;
 const detailsMax = 10;
 const unitsMax = 2500;
 

@@ -60,7 +60,7 @@ test('a task that fails three times ends as our own failure', async () => {
     await endLeases();
     lookNow();
   }
-  expect(await task.reaches('done')).toMatchObject({ outcome: 'judge-failed', tries: 3, files: null });
+  expect(await task.reaches('done')).toMatchObject({ outcome: 'judge-failed', tries: 3, files: expect.anything() });
 });
 
 test('a worker that has lost its lease writes nothing', async () => {

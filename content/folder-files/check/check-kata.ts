@@ -1,6 +1,6 @@
 /** Finds out whether a kata is fit to set, by judging its solutions, starters, mutants and cheats. */
 import { checksPart, schedulesPerCheck } from '#contract/folder/steps.ts';
-import type { WeakSpot } from '#contract/folder/task.ts';
+import type { JudgedPart, WeakSpot } from '#contract/folder/task.ts';
 import type { GradeRequest, HitCount, MemoryUse, OnSuiteReport, SuiteReport } from '#contract/judge/request.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { earnsShare } from '#contract/verdict/stages.ts';
@@ -43,8 +43,10 @@ export interface Finding {
   verdicts: Verdict[];
   /** One per verdict. */
   cpuTimesMs: number[];
-  /** The verdicts that make the kata unfit. */
+  /** The verdicts that make the kata unfit, unless it `isExcused`. */
   wrong: Verdict[];
+  /** Set if they come from a part that the kata `warnsOnly` of. */
+  isExcused?: true;
   /** One for each verdict that a session reached. */
   suiteReports: SuiteReport[];
   /** Set if a solution passes the kata, and its wrong verdict is about the checks of the steps. */
@@ -79,21 +81,34 @@ export async function checkKata(kata: WholeKata, judge: Grading, options: CheckO
     if (role === 'solution' && finding.wrong.length === 0) finding.usage = await measureUsage(kata, finding, judge);
     if (role === 'mutant' && finding.wrong.length === 0)
       finding.hitsPerVerdict = await measureHits(kata, finding, judge);
+    if (kata.warnsOnly?.some((part) => part === partToBlame(finding))) finding.isExcused = true;
     findings.push(finding);
     options.onFinding?.(finding);
     const last = finding.wrong.at(-1);
-    if (last?.kind === 'internal-error')
+    if (last?.kind === 'internal-error' && !(finding.isExcused && last.kataError))
       return { kata, findings, unbrokenRules: [], outcome: last.kataError ? 'unfit' : 'judge-failed' };
   }
   const broken = findings
     .filter(({ role }) => role !== 'starter' && role !== 'own starter')
     .flatMap(({ verdicts }) => verdicts.flatMap(brokenRules));
+  const isUnfit =
+    findings.some(({ wrong, isExcused }) => wrong.length > 0 && !isExcused) ||
+    (catchesNoMutant(findings) && !kata.warnsOnly?.includes('mutants'));
   return {
     kata,
     findings,
     unbrokenRules: Object.keys(kata.description.rules).filter((rule) => !broken.includes(rule)),
-    outcome: findings.some(({ wrong }) => wrong.length > 0) || catchesNoMutant(findings) ? 'unfit' : 'fit',
+    outcome: isUnfit ? 'unfit' : 'fit',
   };
+}
+
+/** Undefined if nothing is wrong, or if it would be wrong without any optional part too. */
+function partToBlame({ role, wrong, part }: Finding): JudgedPart | undefined {
+  const verdict = wrong.at(-1);
+  if (!verdict) return undefined;
+  if (role === 'mutant' || role === 'cheat') return `${role}s`;
+  const onlyPassesStep = role === 'starter' && hasFailed(verdict) && !earnsStage(verdict);
+  return part || onlyPassesStep ? 'steps' : undefined;
 }
 
 /** Learners can submit an author's starter again and again, until a seed misses its first bug. */

@@ -44,7 +44,7 @@ export function findingLine(finding: Finding): ReportLine {
   const [text, ...details] =
     verdict.kind === 'internal-error' ? errorLines(name, verdict) : failureLines(name, finding, verdict);
   const repeat = { file, seed: verdict.seed, ...(part && { part }) };
-  return { mark: 'bad', text: text!, details, repeat };
+  return { mark: finding.isExcused ? 'note' : 'bad', text: text!, details, repeat };
 }
 
 function programName({ role, program }: Finding): string {
@@ -194,7 +194,7 @@ export const noteLine = (text: string): ReportLine => ({ mark: 'note', text, det
 /** What follows the findings. */
 export const closingNotes = ({ kata, findings, unbrokenRules }: Report): ReportLine[] => [
   ...unjudgedNotes(programsOf(kata).length - findings.length),
-  ...searchNotes(findings),
+  ...searchNotes(kata, findings),
   ...unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`)),
   ...loneSolutionNotes(kata.description, findings),
   ...usageNotes(findings),
@@ -205,10 +205,11 @@ export const closingNotes = ({ kata, findings, unbrokenRules }: Report): ReportL
 const unjudgedNotes = (count: number): ReportLine[] =>
   count > 0 ? [noteLine(`The check ended there, and left out ${counted(count, 'more program')}.`)] : [];
 
-function searchNotes(findings: readonly Finding[]): ReportLine[] {
+function searchNotes({ warnsOnly }: Report['kata'], findings: readonly Finding[]): ReportLine[] {
   if (catchesNoMutant(findings)) {
     const advice = 'Add a mutant with a plain bug. If that passes too, the suite needs another fault, request or rule.';
-    return [{ mark: 'bad', text: 'The suite catches none of its mutants.', details: [advice] }];
+    const mark = warnsOnly?.includes('mutants') ? 'note' : 'bad';
+    return [{ mark, text: 'The suite catches none of its mutants.', details: [advice] }];
   }
   const count = findings.filter(weakSpotIn).length;
   if (count === 0) return [];

@@ -1,4 +1,4 @@
-/** A suite's type errors, which open a check's report. They only warn, because the judge ignores types. */
+/** A suite's type errors, which come before a check's verdicts. They only warn, because the judge ignores types. */
 import { join } from 'node:path';
 import type { ReportLine } from '#contract/folder/task.ts';
 import { printableLine } from '#contract/text/sanitise.ts';

@@ -1,14 +1,16 @@
 /** Gives a cohort its own kata, without the upload and the check. It is the counter, under words that nothing else has. */
-import type { FolderFiles } from '#content/folder-files/layout.ts';
+import type { FolderEntries, FolderFiles } from '#content/folder-files/layout.ts';
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { templateIn } from '#content/folder-files/template.ts';
+import { readWholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { listingOf } from '#content/kata-definition/own-kata.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { starterFiles } from '#contract/folder/files.ts';
 import { root } from '#ops/build/root.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { addVersion, newOwnSlug } from '../add-version.ts';
+import { storePictures } from '../stored-pictures.ts';
 
 /** Each of the kata's texts has this word, in some case, so a test can search a page for all of them at once. */
 export const secretWord = /zebra/i;
@@ -57,4 +59,19 @@ export async function addOwnKata(database: PrismaClient, cohortId: string, files
 }
 
 export const addOwnVersion = (database: PrismaClient, slug: string, files: FolderFiles) =>
-  database.$transaction((transaction) => addVersion(transaction, slug, files));
+  database.$transaction((transaction) => addVersion(transaction, slug, { files, pictures: {} }));
+
+/** The same with the folder's pictures. Returns their list. */
+export async function addPicturedVersion(
+  database: PrismaClient,
+  cohortId: string,
+  slug: string,
+  entries: FolderEntries,
+) {
+  const folder = readWholeFolder(entries);
+  await database.$transaction(async (transaction) => {
+    await storePictures(transaction, cohortId, folder);
+    await addVersion(transaction, slug, folder);
+  });
+  return folder.pictures;
+}

@@ -1,7 +1,9 @@
 /** What the brackets in the access table's addresses stand for. */
 import { randomUUID } from 'node:crypto';
+import { inMemory, png } from '#content/folder-files/testing/pictures.ts';
 import { levelSets } from '#content/level-sets.ts';
-import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
+import { pictureAddress, shownPictures } from '#contract/folder/pictures.ts';
+import { addOwnKata, addPicturedVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { somePlatform } from '#domain/platform/testing/some-platform.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -68,7 +70,14 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
   const { code } = await database.invitation.create({ data: { ...invitation, code: 'QX7M4KDPH2VN' } });
   const { joinCode } = await database.cohort.findUniqueOrThrow({ where: { id: cohort } });
   const ownKata = await addOwnKata(database, cohort);
+  const pictured = await addOwnKata(database, cohort, zebraFolder({ slug: 'pictured' }));
+  const withRing = inMemory([
+    ...zebraFolder({ slug: 'pictured' }, { 'prompt.md': '![](ring.png)' }),
+    ['ring.png', png()],
+  ]);
+  const [ring] = shownPictures(await addPicturedVersion(database, cohort, pictured, withRing));
   return [
+    ['/katas/[slug]/pictures/[hash]/[name]', pictureAddress(pictured, ...ring!)],
     ['cohorts/[id]/katas/[slug]', `cohorts/${cohort}/katas/${ownKata}`],
     ...(await workIn(database, await someAttempt(database, accountId))),
     ['exams/[assignment]/[account]', `exams/${examKata}/${accountId}`],

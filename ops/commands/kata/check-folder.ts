@@ -1,17 +1,20 @@
 /** `kata check FOLDER`: reads the folder, refreshes its generated files, and prints each finding as it comes. */
 import { checkKata, type Grading, programsOf, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
+import { openingLines } from '#content/folder-files/check/opening-lines.ts';
 import { uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { typeNotes } from '#content/folder-files/check/type-notes.ts';
+import { listFolder } from '#content/folder-files/list-folder.ts';
 import { parseDescription, parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import type { Program } from '#content/folder-files/parse-mutants.ts';
+import { readWholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
-import { commandLine } from '#contract/command/command-line.ts';
 import type { Description } from '#contract/folder/description.ts';
+import type { ReportLine } from '#contract/folder/task.ts';
 import { type AuthorsJudge, billed, createJudge } from '#grader/judge.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { exitCodes, UsageError } from '../grade/exit-code.ts';
 import { warn } from '../grade/explain.ts';
-import { hasKata, openFolder } from '../grade/kata-folder.ts';
+import { expectKata, orProblems } from '../grade/kata-folder.ts';
 import { painter, shown } from '../grade/paint.ts';
 import { prepareLanguage } from '../grade/prepare-language.ts';
 import { whyUnreadable } from '../grade/read-source.ts';
@@ -29,21 +32,20 @@ function print(...lines: string[]): void {
 
 /** Returns the exit code. */
 export async function checkFolder(folder: string, seeds: number): Promise<number> {
-  if (!hasKata(folder))
-    throw new UsageError(`Found no kata.json in ${folder}. To start a kata: ${commandLine('kata', 'new FOLDER')}`);
-  const opened = openFolder(folder, parseFolder);
+  expectKata(folder);
+  const read = orProblems(() => readWholeFolder(listFolder(folder)));
+  if (read.kind === 'problems') return reportProblems(read.problems);
+  const { files, pictures, remarks } = read.kata;
+  const opened = orProblems(() => parseFolder(files));
   if (opened.kind === 'problems') {
     // An author who has just changed kata.json needs its new types to mend the rest.
-    const described = openFolder(folder, parseDescription);
+    const described = orProblems(() => parseDescription(files));
     if (described.kind === 'kata') refresh(folder, described.kata);
-    print(
-      ...opened.problems.map((problem) => `${paint('red', '○')} ${problem.replaceAll('\n', '\n  ')}`),
-      '',
-      unfitLine(opened.problems.length, paint),
-    );
-    return exitCodes.notPassed;
+    printLines(remarks.lines);
+    return reportProblems(opened.problems);
   }
-  const whole = opened.kata;
+  const whole = { ...opened.kata, warnsOnly: remarks.warnsOnly };
+  printLines(openingLines(whole, pictures, remarks));
   refresh(folder, whole.description, whole.mutants);
   const kata = await withoutUnjudgeable(whole);
   const report = await judged(kata, folder, seeds);
@@ -51,6 +53,19 @@ export async function checkFolder(folder: string, seeds: number): Promise<number
   const remark = report.outcome === 'judge-failed' && whyNoJudge();
   if (remark) warn(`quorum-dojo: ${remark}`);
   return exits[report.outcome];
+}
+
+function printLines(lines: readonly ReportLine[]): void {
+  for (const line of lines) print(...paintedLines(line, '', paint));
+}
+
+function reportProblems(problems: readonly string[]): number {
+  print(
+    ...problems.map((problem) => `${paint('red', '○')} ${problem.replaceAll('\n', '\n  ')}`),
+    '',
+    unfitLine(problems.length, paint),
+  );
+  return exitCodes.notPassed;
 }
 
 /** A folder that is read-only can still be checked. */

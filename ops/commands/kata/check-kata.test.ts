@@ -165,3 +165,27 @@ test('without Go, the check names what it leaves out, unless no solution would r
   expect(said.join()).toContain('Not checked: gossip.go. Cannot grade Go: found no Go.');
   await expect(withoutUnjudgeable({ ...kata, solutions: [inGo] }, say, noGo)).rejects.toThrow(UsageError);
 });
+
+test.each([
+  ['mutants', 'a mutant that breaks another rule', { mutant: failed('answered') }],
+  ['mutants', 'a suite that catches none', { mutant: passed }],
+  [
+    'mutants',
+    'a mutant that makes the suite throw',
+    { mutant: { kind: 'internal-error', kataError: { message: 'Oh.' } } },
+  ],
+  ['steps', 'a check that a solution fails', { check: failed('answered') }],
+] as const)('%s that released versions did not read only warn of %s', async (part, _what, given) => {
+  const verdicts = { mutant: failed('never-too-high'), check: passed, ...given };
+  const grade = async ({ source, seed, part: asked }: GradeRequest) => {
+    const isSolution = kata.solutions.some((solution) => solution.source === source);
+    const ofWrong = source === kata.mutants[0]!.source ? verdicts.mutant : failed('answered');
+    return { result: { seed, ...(asked ? verdicts.check : isSolution ? passed : ofWrong) } as Verdict, cpuMs: 100 };
+  };
+  const judge = { grade, measureMemory: async () => undefined, countHits: async () => undefined };
+  const stepped = { ...kata, checks: [{ step: 1, stage: 'calm', rules: [] }] };
+  expect((await checkKata(stepped, judge, { seeds: 1 })).outcome).toBe('unfit');
+  const report = await checkKata({ ...stepped, warnsOnly: [part] }, judge, { seeds: 1 });
+  const lines = report.findings.flatMap((finding) => findingLines(finding, '', painter(false)));
+  expect([...lines, ...closingLines(report, 0, painter(false))].join('\n')).toMatch(/^[^○]*◌[^○]*Fit to set\.$/);
+});

@@ -5,7 +5,7 @@ import { closingNotes, findingLine } from '#content/folder-files/check/report-li
 import type { ReportLine } from '#contract/folder/task.ts';
 import { counted } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
-import { folderWord } from '../grade/kata-folder.ts';
+import { folderWord, namesIn } from '../grade/kata-folder.ts';
 import { type Paint, shown } from '../grade/paint.ts';
 import { gradeLine } from '../grade/read-command.ts';
 import { shellWord } from '../help/shell-word.cjs';
@@ -16,12 +16,20 @@ const signs = { good: ['green', '●'], bad: ['red', '○'], note: ['yellow', '�
 export function paintedLines({ mark, text, details, repeat }: ReportLine, folder: string, paint: Paint): string[] {
   const [colour, sign] = signs[mark];
   const flags = repeat && `--seed ${repeat.seed}${repeat.part ? ` --part ${shellWord(repeat.part)}` : ''}`;
-  const command = repeat && `${folderWord(folder)} ${shellWord(join(folder, repeat.file))} ${flags}`;
+  const command = repeat && `${folderWord(folder)} ${shellWord(pathOnDisk(folder, repeat.file))} ${flags}`;
   return [
     `${paint(colour, sign)} ${printable(text, Infinity)}`,
     ...details.map((detail) => `  ${printable(detail, Infinity)}`),
     ...(command ? [`  To repeat: ${gradeLine(shown(command))}`] : []),
   ];
+}
+
+/** A report says `cheats/a.ts`, although the folder may be named Cheats. */
+function pathOnDisk(folder: string, file: string): string {
+  const [first, ...rest] = file.split('/');
+  const names = namesIn(folder);
+  const spelt = names.includes(first!) ? first : names.find((name) => name.toLowerCase() === first);
+  return join(folder, spelt ?? first!, ...rest);
 }
 
 export const findingLines = (finding: Finding, folder: string, paint: Paint): string[] =>

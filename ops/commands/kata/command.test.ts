@@ -1,6 +1,6 @@
 // @slow
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempDisposableSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -37,14 +37,16 @@ test('a solution that passes the kata but fails a step’s check is a problem, a
   ];
   writeFileSync(join(kata.folder, 'steps.md'), steps.map((one) => `## Go\n<!-- stage: ${one} -->\nOn.\n`).join(''));
   const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
-  expect(stdout).toMatch(/^○ The solution acknowledged.js does not pass the check of step 2 in steps.md.\n.*A crowd/);
+  expect(stdout).toMatch(
+    /^● Read: .*\n○ The solution acknowledged.js does not pass the check of step 2 in steps.md.\n.*A crowd/,
+  );
   expect(stdout).toContain('○ The starter passes step 1, although it does nothing.');
   expect(status).toBe(1);
   const repeated = /To repeat: .*? -- (.*)/.exec(stdout)![1]!.split(' ');
   expect(kata.run('grade', ...repeated).stdout).toContain('A crowd.');
 });
 
-test('a type error in the suite comes first, and leaves the kata fit; `grade` repeats a cheat', () => {
+test('a type error in the suite comes before the verdicts, and leaves the kata fit; `grade` repeats a cheat', () => {
   using kata = someKata();
   for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
   kata.edit('suite.ts', /^/, "const count: number = 'none';\n");
@@ -52,7 +54,7 @@ test('a type error in the suite comes first, and leaves the kata fit; `grade` re
   mkdirSync(join(kata.folder, 'cheats'));
   writeFileSync(join(kata.folder, 'cheats/quiet.js'), solution.replace('waiting.length > 0', 'false'));
   const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
-  expect(stdout).toMatch(/^◌ suite.ts has a type error.*\n {2}Line 1: Type 'string' is not assignable/);
+  expect(stdout).toMatch(/^● Read: .*\n◌ suite.ts has a type error.*\n {2}Line 1: Type 'string' is not assignable/);
   expect(stdout).toMatch(/● The cheat quiet.js breaks all-counted with 1 seed. It earns/);
   expect(status).toBe(0);
   const repeated = /To repeat: .*? -- (.*)/.exec(stdout)![1]!.split(' ');
@@ -64,7 +66,9 @@ test('a wrong solution gets its sentence, and a command that repeats it, even in
   for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
   kata.edit('solutions/acknowledged.js', 'waiting.length > 0', 'false');
   const { status, stdout } = kata.run('kata', 'check', 'quorum-register', '--seeds', '1');
-  expect(stdout).toMatch(/^○ The solution acknowledged.js does not pass with seed 1.\n {2}all-counted.*come to \d+\./);
+  expect(stdout).toMatch(
+    /^● Read: .*\n○ The solution acknowledged.js does not pass with seed 1.\n {2}all-counted.*come to \d+\./,
+  );
   expect(stdout).toContain('● The starter earns no stage.');
   expect(stdout).toContain('◌ Nothing has broken the rule never-too-high.');
   expect(status).toBe(1);
@@ -85,7 +89,7 @@ test('a suite that throws is reported once, with its line', () => {
   );
   const { status, stdout, stderr } = kata.run('kata', 'check', 'likes');
   expect(stdout).toMatch(
-    /^○ suite.ts fails at line 15: .*Oops.*\n {2}To repeat: .*\n◌ .*left out 6 more programs\.\n\nNot fit to set/,
+    /^● Read: .*\n○ suite.ts fails at line 15: .*Oops.*\n {2}To repeat: .*\n◌ .*left out 6 more programs\.\n\nNot fit to set/,
   );
   expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
 });
@@ -112,9 +116,24 @@ test('a solution that passes gets its CPU time and its peak memory', () => {
   using kata = someKata();
   for (const file of ['mutants.json', 'solutions/acknowledged.js']) rmSync(join(kata.folder, file));
   const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
-  const figures = /^● The solution gossip.ts .*\n {2}A verdict takes ([\d.]+) s of CPU time, .* (\d+) of the 256 MiB/;
+  const figures =
+    /^● Read: .*\n● The solution gossip.ts .*\n {2}A verdict takes ([\d.]+) s of CPU time, .* (\d+) of the 256 MiB/;
   const [, seconds, peakMib] = figures.exec(stdout) ?? [];
   expect(Number(seconds)).toBeGreaterThan(0);
   expect(Number(peakMib)).toBeGreaterThan(0);
   expect(status).toBe(0);
+});
+
+test('a folder in other letter case is checked and graded, and a cheat that was never read only warns', () => {
+  using kata = someKata();
+  for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
+  cpSync(join(kata.folder, 'solutions'), join(kata.folder, 'Cheats'), { recursive: true });
+  renameSync(join(kata.folder, 'kata.json'), join(kata.folder, 'Kata.json'));
+  writeFileSync(join(kata.folder, 'step.md'), '');
+  const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
+  expect(stdout).toMatch(/^● Read: .* 1 solution and 1 cheat\.\n◌ Ignored: step\.md\.\n◌ step\.md .* steps\.md/);
+  expect(stdout).toMatch(/◌ The cheat acknowledged\.js passes[^]*Fit to set/);
+  expect(status).toBe(0);
+  const repeated = /To repeat: .*? -- (.*)/.exec(stdout)![1]!.split(' ');
+  expect(kata.run('grade', ...repeated).status).toBe(0);
 });

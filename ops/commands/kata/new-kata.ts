@@ -2,9 +2,10 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { findKata } from '#content/catalogue.ts';
+import { listFolder } from '#content/folder-files/list-folder.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
-import { readFolder } from '#content/folder-files/read-folder.ts';
 import { counterSlug, ourSlug, templateIn, templateSlugs, withSlug } from '#content/folder-files/template.ts';
+import { readWholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { fieldsSchema } from '#contract/folder/description.ts';
 import { root } from '#ops/build/root.ts';
 import { UsageError } from '../grade/exit-code.ts';
@@ -21,14 +22,15 @@ export function newKata(folder: string, from = counterSlug): string {
     );
   const named = slugOf(basename(resolve(folder)));
   const slug = findKata(named) ? ourSlug(named) : named;
-  const files = withSlug(readFolder(templateIn(root, from)), slug);
+  const original = readWholeFolder(listFolder(templateIn(root, from)));
+  const files = withSlug(original.files, slug);
   const kata = parseFolder(files);
   try {
     if (existsSync(folder) && readdirSync(folder).some((name) => !name.startsWith('.')))
       throw new Error('it is not empty. Name a new folder');
-    for (const [path, text] of files) {
+    for (const [path, content] of [...files, ...original.pictureFiles]) {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
-      writeFileSync(join(folder, path), text, { flag: 'wx' });
+      writeFileSync(join(folder, path), content, { flag: 'wx' });
     }
     writeGenerated(folder, kata.description, kata.mutants);
   } catch (error) {

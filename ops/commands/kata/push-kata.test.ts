@@ -5,7 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
+import { png } from '#content/folder-files/testing/pictures.ts';
 import { errorBody } from '#contract/api/errors.ts';
+import { openApiFile } from '#contract/api/openapi.ts';
+import releasedApi from '#contract/api/testing/openapi-987528bb4.json' with { type: 'json' };
 import { serve } from '#ops/server/front/testing/serve.ts';
 import { template } from './new-kata.ts';
 import { type Push, pushKata, readPushSite } from './push-kata.ts';
@@ -103,6 +106,18 @@ test.each<[string, Replies, number, string]>([
 ])('kata push tells its user about %s', async (_what, replies, exitCode, words) => {
   const { code, out, err } = await run(replies);
   expect([code, out + err]).toEqual([exitCode, expect.stringContaining(words)]);
+});
+
+test('kata push sends a folder’s pictures, and says so if the site is too old for them', async () => {
+  using home = mkdtempDisposableSync(join(tmpdir(), 'quorum-dojo-push-'));
+  cpSync(template, home.path, { recursive: true });
+  writeFileSync(join(home.path, 'prompt.md'), '![](ring.png)');
+  writeFileSync(join(home.path, 'ring.png'), png());
+  const current = await run({ description: [answer(200, openApiFile(''))] }, { folder: home.path });
+  expect(JSON.parse(current.uploads[0]!.body).pictures).toEqual({ 'ring.png': png().toString('base64') });
+  const older = await run({ description: [answer(200, releasedApi)] }, { folder: home.path });
+  expect(Object.keys(JSON.parse(older.uploads[0]!.body))).toEqual(['files']);
+  expect([older.code, older.err]).toEqual([0, expect.stringContaining('goes without its 1 picture')]);
 });
 
 test('kata push waits as long as the check advances', async () => {

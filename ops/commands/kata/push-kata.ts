@@ -1,11 +1,12 @@
 /** `kata push FOLDER`: uploads a kata to a site, and prints that site's check. It runs none of the folder's code. */
 import { z } from 'zod';
-import { kataReceiptSchema, ownKataSchema } from '#contract/api/own-katas.ts';
+import { listFolder } from '#content/folder-files/list-folder.ts';
+import { type KataFolder, kataReceiptSchema, ownKataSchema } from '#contract/api/own-katas.ts';
 import { operations } from '#contract/api/operations.ts';
-import { commandLine } from '#contract/command/command-line.ts';
 import type { ReportLine } from '#contract/folder/task.ts';
+import { counted } from '#contract/text/counted.ts';
 import { exitCodes, UsageError } from '../grade/exit-code.ts';
-import { hasKata, openFolder } from '../grade/kata-folder.ts';
+import { expectKata, orProblems } from '../grade/kata-folder.ts';
 import { painter } from '../grade/paint.ts';
 import { askSite, type Site, SiteRefusal } from '../submit/ask-site.ts';
 import { type Environment, isExposed, readSite } from '../submit/read-site.ts';
@@ -13,6 +14,7 @@ import { giveUp, type Terminal } from '../submit/terminal.ts';
 import { awaitCheck } from './await-check.ts';
 import { paintedLines, unfitLine } from './check-text.ts';
 import { chooseCohort } from './choose-cohort.ts';
+import { type PackedFolder, packFolder } from './pack-folder.ts';
 
 export interface Push {
   folder: string;
@@ -25,17 +27,18 @@ type Screen = Terminal & { showStatus(line: string): void };
 /** Resolves to the exit code. Only the report goes to `print`. */
 export async function pushKata({ folder, cohort }: Push, screen: Screen): Promise<number> {
   const terminal = clearingStatus(screen);
+  let remarks: readonly ReportLine[] = [];
   try {
-    if (!hasKata(folder))
-      throw new UsageError(`Found no kata.json in ${folder}. To start a kata: ${commandLine('kata', 'new FOLDER')}`);
+    expectKata(folder);
     const site = { ...terminal, ...readPushSite(terminal.env), ifAway: 'It is safe to push again.' };
-    const opened = openFolder(folder, (files) => Object.fromEntries(files));
-    if (opened.kind === 'problems') return reportProblems(opened.problems, folder, terminal);
-    await expectOwnKatas(site);
-    return await upload(site, await chooseCohort(site, cohort), opened.kata, folder, terminal);
+    const opened = orProblems(() => packFolder(listFolder(folder)));
+    if (opened.kind === 'problems') return reportProblems(opened.problems, { folder, remarks }, terminal);
+    remarks = opened.kata.folder.remarks.lines;
+    const body = await bodyFor(site, opened.kata);
+    return await upload(site, await chooseCohort(site, cohort), body, { folder, remarks }, terminal);
   } catch (error) {
     const refusal = error instanceof SiteRefusal ? error.error : undefined;
-    if (refusal?.problems) return reportProblems(refusal.problems, folder, terminal);
+    if (refusal?.problems) return reportProblems(refusal.problems, { folder, remarks }, terminal);
     // The site's own words may name the scope `read`, which is enough to list cohorts.
     return giveUp(terminal, refusal?.code === 'wrong-scope' ? new UsageError(wrongScope) : error);
   }
@@ -50,21 +53,49 @@ export function readPushSite(env: Environment): Pick<Site, 'origin' | 'token'> {
   throw new UsageError(`Others on the network could read a push to ${site.origin}. Use https:// in QUORUM_DOJO_URL.`);
 }
 
-/** An older site would blame the token, the path or the size. */
-async function expectOwnKatas(site: Site): Promise<void> {
-  const { paths } = await askSite(site, '/openapi.json', z.object({ paths: z.record(z.string(), z.unknown()) }));
+const descriptionSchema = z.object({
+  paths: z.record(z.string(), z.unknown()),
+  components: z.unknown().optional(),
+});
+const takesPictures = z.object({
+  schemas: z.object({ KataFolder: z.object({ properties: z.object({ pictures: z.object({}) }) }) }),
+});
+
+/** An older site would blame the token, the path, the size or a field. */
+async function bodyFor(site: Site, { body, folder }: PackedFolder): Promise<KataFolder> {
+  const { paths, components } = await askSite(site, '/openapi.json', descriptionSchema);
   if (!(operations.pushKata.path in paths))
     throw new UsageError(`${site.origin} runs an older release, which takes no katas. Ask its operator to upgrade.`);
+  if (takesPictures.safeParse(components).success) return body;
+  const { size } = folder.pictureFiles;
+  if (size > 0)
+    site.warn(
+      `${site.origin} runs an older release, so the kata goes without its ${counted(size, 'picture')}. Ask its operator to upgrade, and push again.`,
+    );
+  return { files: Object.fromEntries(folder.files) };
 }
 
-async function upload(site: Site, cohortId: string, files: object, folder: string, terminal: Screen): Promise<number> {
+interface Pushed {
+  folder: string;
+  /** On the folder's files. A check repeats them, so we print them only if there is none. */
+  remarks: readonly ReportLine[];
+}
+
+async function upload(
+  site: Site,
+  cohortId: string,
+  body: KataFolder,
+  { folder, remarks }: Pushed,
+  terminal: Screen,
+): Promise<number> {
   const paint = painter(terminal.colours);
-  const receipt = await askSite(site, `/cohorts/${cohortId}/katas`, kataReceiptSchema, { files });
+  const receipt = await askSite(site, `/cohorts/${cohortId}/katas`, kataReceiptSchema, body);
   // The kata's page and the API have the same path.
   const path = `/cohorts/${cohortId}/katas/${receipt.slug}`;
   const page = site.origin + path;
   if (receipt.check === null) {
     const { version } = await askSite(site, path, ownKataSchema);
+    for (const line of remarks) terminal.print(paintedLines(line, folder, paint).join('\n'));
     terminal.print(`Nothing has changed since version ${version}: ${page}`);
     return exitCodes.passed;
   }
@@ -87,13 +118,13 @@ async function upload(site: Site, cohortId: string, files: object, folder: strin
   return isUnfit ? exitCodes.notPassed : exitCodes.internalError;
 }
 
-function reportProblems(problems: readonly string[], folder: string, terminal: Terminal): number {
+function reportProblems(problems: readonly string[], { folder, remarks }: Pushed, terminal: Terminal): number {
   const paint = painter(terminal.colours);
   const lines = problems.map((problem): ReportLine => {
     const [text = '', ...details] = problem.split('\n');
     return { mark: 'bad', text, details };
   });
-  const painted = lines.flatMap((line) => paintedLines(line, folder, paint));
+  const painted = [...remarks, ...lines].flatMap((line) => paintedLines(line, folder, paint));
   terminal.print([...painted, '', unfitLine(problems.length, paint)].join('\n'));
   return exitCodes.notPassed;
 }

@@ -61,13 +61,14 @@ const quickBytesMax = 16 * 1024;
 async function sendWhole(answer: Response, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const known = knownBodies.get(answer);
   let bytes: Uint8Array = known === undefined ? await answer.bytes() : Buffer.from(known);
-  const isLarge = bytes.length >= compressedBytesMin;
-  const isCompressed = isLarge && chooseEncoding(request.headers['accept-encoding'], ['gzip']) === 'gzip';
+  const isPacked = /^image\/(?!svg)/.test(answer.headers.get('content-type') ?? '');
+  const mayShrink = bytes.length >= compressedBytesMin && !isPacked;
+  const isCompressed = mayShrink && chooseEncoding(request.headers['accept-encoding'], ['gzip']) === 'gzip';
   if (isCompressed) bytes = bytes.length <= quickBytesMax ? gzipSync(bytes) : await promisify(gzip)(bytes);
   response.setHeaders(answer.headers);
-  if (isLarge) response.appendHeader('Vary', 'Accept-Encoding');
+  if (mayShrink) response.appendHeader('Vary', 'Accept-Encoding');
   if (isCompressed) response.setHeader('Content-Encoding', 'gzip');
-  if (answer.status !== 204) response.setHeader('Content-Length', bytes.length);
+  if (answer.status !== 204 && answer.status !== 304) response.setHeader('Content-Length', bytes.length);
   response.writeHead(answer.status).end(bytes);
 }
 

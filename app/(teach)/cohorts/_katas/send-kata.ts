@@ -1,18 +1,14 @@
 /** Sends a kata from the browser: a ZIP file whole, and of a folder only the few files that count. */
 import { isForeignFolder, pickFiles } from '#contract/folder/pick-files.ts';
 import { archiveMebibytesMax, archiveTooLarge, type Uploaded } from '#contract/folder/upload.ts';
+import { folderForm } from './folder-form.ts';
 
 interface ChosenFile {
   path: string;
-  bytes: number;
   file: File;
 }
 
-export const chosenFile = (file: File, path = file.webkitRelativePath): ChosenFile => ({
-  path,
-  bytes: file.size,
-  file,
-});
+export const chosenFile = (file: File, path = file.webkitRelativePath): ChosenFile => ({ path, file });
 
 const problem = (sentence: string): Uploaded => ({ kind: 'problems', problems: [sentence] });
 
@@ -31,9 +27,7 @@ export const sendArchive = async (cohort: string, file: File): Promise<Uploaded>
 export async function sendFolder(cohort: string, chosen: readonly ChosenFile[]): Promise<Uploaded> {
   const picked = pickFiles(chosen);
   if (picked.kind === 'problems') return picked;
-  const form = new FormData();
-  for (const [path, { file }] of picked.files) form.set(path, file);
-  return post(cohort, form);
+  return post(cohort, await folderForm(new Map([...picked.files].map(([path, { file }]) => [path, file]))));
 }
 
 /** Call it while the drop's event lasts, because the browser empties the transfer afterwards. */

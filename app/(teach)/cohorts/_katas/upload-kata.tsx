@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition, type DragEvent, type ReactNode } from 'react';
 import { fileBytesMax } from '#contract/folder/files.ts';
+import { inMebibytes, pictureBytesMax } from '#contract/folder/pictures.ts';
 import { archiveEntriesMax, archiveMebibytesMax, ownKataAddress, type Uploaded } from '#contract/folder/upload.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -93,10 +94,17 @@ export function UploadKata({ cohort, current, children }: UploadKataProps) {
         </span>
       </div>
       <p className="mt-2 text-12 text-ink-3">
-        Or drop either here. Each of the kata’s files may have {fileBytesMax / 1024} KiB, and a ZIP file{' '}
-        {archiveMebibytesMax} MiB and {grouped(archiveEntriesMax)} entries.
+        Or drop either here. Each of the kata’s files may have {fileBytesMax / 1024} KiB, a picture{' '}
+        {inMebibytes(pictureBytesMax)}, and a ZIP file {archiveMebibytesMax} MiB and {grouped(archiveEntriesMax)}{' '}
+        entries.
       </p>
       <RefusalNote message={outcome?.kind === 'refused' ? outcome.message : null} className="mt-3" />
+      {outcome?.kind !== 'refused' &&
+        outcome?.notes?.map((note, index) => (
+          <p key={index} className="mt-2 text-13 whitespace-pre-wrap text-ink-2 wrap-anywhere">
+            {visibleText(note)}
+          </p>
+        ))}
       {outcome?.kind === 'problems' && (
         <div role="alert" className="note note-ochre mt-3 grid gap-1">
           <p className="font-medium">Nothing was uploaded.</p>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readCourse } from '#domain/grade/read-course.ts';
-import { readVersionFiles } from '#domain/kata/read-version.ts';
+import { readVersion } from '#domain/kata/read-version.ts';
 import { addOwnKata, addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { removeDemo } from '#ops/commands/demo/remove.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -108,7 +108,7 @@ it('a copy takes each kata’s newest version along, and leaves withdrawn and un
   ]);
   const { slug } = ownKatas[0]!;
   expect(slug).not.toBe(kata);
-  expect(await readVersionFiles(database(), slug, 1)).toEqual(newest);
+  expect((await readVersion(database(), slug, 1)).files).toEqual(newest);
   expect(await database().kataVersion.findFirst({ where: { kata: slug } })).toMatchObject({ weakSpots, solutionCosts });
   expect(ruleNotes).toMatchObject([{ kata: slug }]);
   const own = (await readCourse(database(), id)).assignments.filter(({ definition }) => definition.own);

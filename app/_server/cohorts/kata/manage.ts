@@ -7,6 +7,7 @@ import { jobChannel } from '#contract/job/queue.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
+import { removeUnlistedPictures } from '#domain/kata/stored-pictures.ts';
 import type { OwnKata, Prisma } from '#prisma/generated/client.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -55,7 +56,7 @@ export async function manageKata<Answer>(
 /** It replaces the kata's task of that kind, whose worker then stops. */
 export async function queueTask(
   transaction: Prisma.TransactionClient,
-  task: Pick<Prisma.KataTaskUncheckedCreateInput, 'kata' | 'kind' | 'files'>,
+  task: Pick<Prisma.KataTaskUncheckedCreateInput, 'kata' | 'kind' | 'files' | 'pictures' | 'remarks'>,
 ): Promise<void> {
   await transaction.kataTask.deleteMany({ where: { kata: task.kata, kind: task.kind } });
   await transaction.kataTask.create({ data: { ...task, createdAt: now() }, select: { id: true } });
@@ -96,6 +97,7 @@ export const deleteKata = (actor: Actor, named: NamedKata) =>
     await transaction.assignment.deleteMany({ where: { cohortId, kata } });
     await transaction.ruleNote.deleteMany({ where: { kata } });
     await transaction.ownKata.delete({ where: { slug: kata } });
+    await removeUnlistedPictures(transaction, cohortId);
     await log({ kind: 'kata-deleted', detail: about });
     return done('Deleted the kata.');
   });

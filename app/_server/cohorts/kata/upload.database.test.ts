@@ -39,7 +39,7 @@ async function someUploader() {
 
 it('uploads of one name at the same moment make one kata, one check and one entry in the log', async () => {
   const { cohort, instructor, upload, tasks } = await someUploader();
-  const answers = await Promise.all([upload(), upload(), upload(new Map([...folder, ['notes.txt', 'Mine.']]))]);
+  const answers = await Promise.all([upload(), upload(), upload(new Map([...folder, ['.notes', 'Mine.']]))]);
   const [task, ...more] = await tasks();
   expect([decodeFiles(task!.files!), more]).toEqual([folder, []]);
   expect(answers).toEqual(

@@ -1,6 +1,7 @@
 /** Takes a kata's folder from an instructor, and queues its check. It parses the files, and runs none of them. */
-import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
+import { type FolderEntries, FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
+import { readWholeFolder, type WholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -10,6 +11,7 @@ import { now } from '#domain/clock.ts';
 import { newOwnSlug, whyPointsWouldMove } from '#domain/kata/add-version.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { encodeFiles } from '#domain/kata/stored-files.ts';
+import { removeUnlistedPictures, storePictures, withinCohortTotal } from '#domain/kata/stored-pictures.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { refused } from '#server/refusal.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
@@ -17,24 +19,35 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
 import { isArchived, queueTask } from './manage.ts';
+import { pushedEntries } from './packing/picked-entries.ts';
 import { tidyFiles } from './packing/tidy-files.ts';
 
 /** A name that the cohort already has makes a new version of that kata. The problems may quote the author. */
 export const uploadKata = (actor: Actor, cohortId: string, files: FolderFiles): Promise<Uploaded> =>
-  uploadFrom(actor, cohortId, async () => files);
+  uploadFrom(actor, cohortId, async () => pushedEntries({ files: Object.fromEntries(files) }));
 
-/** Calls `read` only once the actor may upload. `read` may throw a `FolderError`. */
-export async function uploadFrom(actor: Actor, cohortId: string, read: () => Promise<FolderFiles>): Promise<Uploaded> {
+/** Calls `list` only once the actor may upload. `list` may throw a `FolderError`. */
+export async function uploadFrom(
+  actor: Actor,
+  cohortId: string,
+  list: () => Promise<FolderEntries>,
+): Promise<Uploaded> {
   const refusal = (await refusalToLead(actor, cohortId)) ?? (await overLimit('kataUploads', actor.id));
   if (refusal) return refusal;
+  // Without a check there is no report, yet a near miss may be why a file is missing, or why nothing has changed.
+  let warned: { notes?: string[] } = {};
   try {
-    const files = tidyFiles(await read());
+    const folder = readWholeFolder(await list());
+    const notes = folder.remarks.lines.map(({ text, details }) => [text, ...details].join('\n'));
+    if (notes.length > 0) warned = { notes };
+    const files = tidyFiles(folder.files);
     const { description, starters } = parseFolder(files);
     if (publicKatas.find(description.slug) || isOwnKata(description.slug))
       throw new FolderError(
         `kata.json: this site already uses the slug ${description.slug}. Choose another, such as "our-${description.slug}".`,
       );
     const upload = {
+      ...folder,
       cohortId,
       by: actor.id,
       name: description.slug,
@@ -42,16 +55,17 @@ export async function uploadFrom(actor: Actor, cohortId: string, read: () => Pro
       files: encodeFiles(files),
     };
     // The lock takes a cohort's uploads in turn, so two with one name make one kata.
-    return await holdCohort(cohortId, 'grades', async (transaction, isOpen) =>
+    const uploaded = await holdCohort(cohortId, 'grades', async (transaction, isOpen) =>
       isOpen ? store(transaction, upload) : isArchived,
     );
+    return uploaded.kind === 'unchanged' ? { ...uploaded, ...warned } : uploaded;
   } catch (error) {
-    if (error instanceof FolderError) return { kind: 'problems', problems: error.problems.map(visibleText) };
+    if (error instanceof FolderError) return { kind: 'problems', problems: error.problems.map(visibleText), ...warned };
     throw error;
   }
 }
 
-interface Upload {
+interface Upload extends Pick<WholeFolder, 'pictures' | 'pictureFiles' | 'remarks'> {
   cohortId: string;
   by: string;
   /** The slug in its kata.json. */
@@ -61,19 +75,22 @@ interface Upload {
 }
 
 async function store(transaction: Prisma.TransactionClient, upload: Upload): Promise<Uploaded> {
-  const { cohortId, by, name, listing, files } = upload;
+  const { cohortId, by, name, listing, files, pictureFiles, remarks } = upload;
   // The lock lets a worker finish adding a version.
   const [known] = await transaction.$queryRaw<{ slug: string; version: number | null }[]>`
     select slug, version from "OwnKata" where "cohortId" = ${cohortId}::uuid and name = ${name} for no key update`;
   const { slug, version } = known ?? { slug: newOwnSlug(), version: null };
   const check = { kata: slug, kind: 'check' } as const;
+  const pictures = await withinCohortTotal(transaction, cohortId, slug, upload);
+  const same = { files, pictures: { equals: pictures } };
 
   if (version !== null) {
-    if (await transaction.kataVersion.count({ where: { kata: slug, number: version, files } })) {
+    if (await transaction.kataVersion.count({ where: { kata: slug, number: version, ...same } })) {
       // A fit check's report is this version's own. Any other is about files that the author has given up.
       await transaction.kataTask.deleteMany({
         where: { ...check, OR: [{ outcome: null }, { NOT: { outcome: 'fit' } }] },
       });
+      await removeUnlistedPictures(transaction, cohortId);
       return { kind: 'unchanged', slug, name };
     }
     if (version >= versionsMax)
@@ -93,8 +110,11 @@ async function store(transaction: Prisma.TransactionClient, upload: Upload): Pro
   }
 
   // A repeated request must not restart the check that it began.
-  if (!(await transaction.kataTask.count({ where: { ...check, files } }))) {
-    await queueTask(transaction, { ...check, files });
+  const begun = { ...check, ...same, remarks: { equals: remarks }, outcome: null };
+  if (!(await transaction.kataTask.count({ where: begun }))) {
+    await queueTask(transaction, { ...check, files, pictures, remarks });
+    await storePictures(transaction, cohortId, { pictures, pictureFiles });
+    await removeUnlistedPictures(transaction, cohortId);
     const detail = { kata: slug, title: listing.title };
     await keepChange(transaction, { kind: 'kata-uploaded', detail, by, cohort: cohortId });
   }

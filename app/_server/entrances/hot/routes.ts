@@ -17,6 +17,7 @@ import { cohortEvents } from '#server/summaries/board/events.ts';
 import { answerHealth, answerMetrics } from '#server/summaries/installation/monitor-requests.ts';
 import { answerInstructorNotes } from '#server/work/announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '#server/work/attempt/events.ts';
+import { answerPicture } from '#server/work/attempt/pictures.ts';
 import { discussionEvents } from '#server/work/conversation/discussion.ts';
 import { answerLastRun } from '#server/work/draft/last-run.ts';
 import { answerDraftText, answerStandaloneDraft, answerDraftSave } from '#server/work/draft/requests.ts';
@@ -27,7 +28,7 @@ import { jobEvents } from '#server/work/submission/events.ts';
 import { answerSubmit, answerSubmissionList } from '#server/work/submission/requests.ts';
 
 /** A route gets only the parameters that its address names. */
-export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug' | 'nextauth', string>;
+export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug' | 'hash' | 'nextauth', string>;
 
 export type HotRoute = (request: HotRequest, params: Params, front: Front) => Promise<Response>;
 
@@ -63,6 +64,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'GET /api/auth/[...nextauth]': auth,
   'POST /api/auth/[...nextauth]': auth,
   'POST /api/exam/start': signed((session, _params, request) => answerExamStart(session, request)),
+  'GET /katas/[slug]/pictures/[hash]/[name]': signed(answerPicture),
 
   // All streams are here, so one process counts them and holds the site's one LISTEN connection.
   'GET /api/attempts/[id]/events': signed((session, { id }, request) => attemptEvents(session, id, request)),

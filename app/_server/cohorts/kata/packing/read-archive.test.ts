@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { FolderError } from '#content/folder-files/layout.ts';
+import { readTexts } from '#content/folder-files/read-folder.ts';
 import { archiveEntriesMax } from '#contract/folder/upload.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
@@ -17,7 +18,7 @@ const plain = entriesOf(folder);
 /** The folder, or the refusal's sentence. Any other error fails the test. */
 const read = (archive: Buffer) =>
   readArchive(archive)
-    .then(tidyFiles)
+    .then((entries) => tidyFiles(readTexts(entries).files))
     .catch((error: unknown) => (error instanceof FolderError ? error.message : Promise.reject(error)));
 
 const saved = (encode: (text: string) => string | Buffer): Packed[] =>
@@ -81,6 +82,7 @@ it.each<[string, Buffer, string]>([
   ['a bomb that claims to be small', withSuite({ data: bomb, claims: 100 }), 'damaged'],
   ['a file twice', zipOf([...plain, { name: './suite.ts', data: 'x' }]), 'suite.ts is in this upload twice'],
   ['two katas', zipOf([...entriesOf(folder, 'a/'), ...entriesOf(folder, 'b/')]), 'a/kata.json and b/kata.json'],
+  ['a misnamed description', zipOf([{ name: 'a/kata.json.txt', data: '' }]), 'Rename a/kata.json.txt'],
   ['no kata', zipOf([]), 'There is no kata.json'],
   ['a name that is unsafe to unpack', zipOf([...plain, { name: 'solutions/c:\n.ts', data: 'x' }]), 'Rename'],
   ['too many entries', withCount(archiveEntriesMax + 1), 'more than 20,000 entries'],

@@ -1,12 +1,13 @@
-/** Reads a kata's folder from a ZIP file, in memory. It unpacks only the format's files, and trusts no header. */
+/** Reads a kata's folder from a ZIP file, in memory. It unpacks a file only when asked, and trusts no header. */
 import { isUtf8 } from 'node:buffer';
 import { crc32, inflateRawSync } from 'node:zlib';
 import { fromBufferPromise, getFileNameLowLevel, type Entry, type ZipFile } from 'yauzl';
-import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
-import { fileBytesMax, tooLarge } from '#contract/folder/files.ts';
+import { type FolderEntries, FolderError } from '#content/folder-files/layout.ts';
+import { fileBytesMax } from '#contract/folder/files.ts';
+import { shortPath } from '#contract/folder/pick-files.ts';
 import { archiveEntriesMax } from '#contract/folder/upload.ts';
 import { grouped } from '#contract/text/counted.ts';
-import { readPicked } from './read-picked.ts';
+import { pickedEntries } from './picked-entries.ts';
 
 const damaged = 'This ZIP file is damaged or incomplete. Pack the folder again.';
 const encrypted = 'This ZIP file has a password. Pack the folder again without one.';
@@ -25,7 +26,7 @@ const hasMark = (archive: Buffer, offset: number, mark: string): boolean =>
   archive.toString('latin1', offset, offset + mark.length) === mark;
 
 /** The caller limits the archive's own size. Throws a `FolderError`. */
-export async function readArchive(archive: Buffer): Promise<FolderFiles> {
+export async function readArchive(archive: Buffer): Promise<FolderEntries> {
   if (!hasMark(archive, 0, 'PK')) {
     const [format] = otherFormats.find(([, offset, mark]) => hasMark(archive, offset, mark)) ?? [];
     const what = format ? `a ${format} file` : 'not a ZIP file';
@@ -36,7 +37,7 @@ export async function readArchive(archive: Buffer): Promise<FolderFiles> {
     const zip = await fromBufferPromise(withoutPadding(archive), { decodeStrings: false });
     const entries = await listEntries(zip, archive);
     const listed = entries.map((entry) => ({ entry, path: nameOf(entry), bytes: entry.uncompressedSize }));
-    return await readPicked(listed, ({ entry }, path) => unpack(zip, archive, entry, path));
+    return pickedEntries(listed, ({ entry }, path) => unpack(archive, entry, shortPath(path)));
   } catch (error) {
     if (error instanceof FolderError) throw error;
     // All of this works on bytes in memory, so any other error is the archive's.
@@ -87,17 +88,29 @@ const nameOf = ({ fileNameRaw: name, generalPurposeBitFlag, extraFields }: Entry
 /** The upper half of the attributes is a Unix mode. */
 const isLink = ({ externalFileAttributes }: Entry): boolean => externalFileAttributes >>> 28 === 0xa;
 
-async function unpack(zip: ZipFile, archive: Buffer, entry: Entry, path: string): Promise<Buffer> {
+function unpack(archive: Buffer, entry: Entry, path: string): Buffer {
   if (entry.isEncrypted()) throw new FolderError(encrypted);
   if (isLink(entry)) throw new FolderError(`${path} is a link. Replace it with a copy.`);
   if (!entry.canDecodeFileData())
     throw new FolderError(`${path} is compressed in an unusual way. Pack the folder again, with the method Deflate.`);
   // Deflate never doubles a file, and empty blocks would cost time without adding to the output.
-  if (entry.compressedSize > 2 * fileBytesMax) throw new FolderError(tooLarge(path));
-
-  const { fileDataStart } = await zip.readLocalFileHeaderPromise(entry, { minimal: true });
-  const packed = archive.subarray(fileDataStart, fileDataStart + entry.compressedSize);
-  const bytes = entry.compressionMethod === 0 ? packed : inflateRawSync(packed, { maxOutputLength: fileBytesMax });
-  if (bytes.length !== entry.uncompressedSize || crc32(bytes) !== entry.crc32) throw new FolderError(damaged);
+  if (entry.compressedSize > 2 * Math.max(entry.uncompressedSize, fileBytesMax)) throw new FolderError(damaged);
+  const bytes = inflated(archive, entry);
+  if (bytes?.length !== entry.uncompressedSize || crc32(bytes) !== entry.crc32) throw new FolderError(damaged);
   return bytes;
+}
+
+/** Undefined if the data is damaged, or longer than its entry claims. */
+function inflated(archive: Buffer, entry: Entry): Buffer | undefined {
+  const at = entry.relativeOffsetOfLocalHeader;
+  if (!hasMark(archive, at, 'PK\x03\x04')) return undefined;
+  try {
+    // The header ends with the lengths of the name and the extra field, which come before the data.
+    const start = at + localHeaderBytes + archive.readUInt16LE(at + 26) + archive.readUInt16LE(at + 28);
+    const packed = archive.subarray(start, start + entry.compressedSize);
+    if (entry.compressionMethod === 0) return packed;
+    return inflateRawSync(packed, { maxOutputLength: entry.uncompressedSize + 1 });
+  } catch {
+    return undefined;
+  }
 }
