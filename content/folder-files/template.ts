@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { applyEdits, modify } from 'jsonc-parser';
 import { folderKatas } from '../catalogue.ts';
+import { goPackageOf } from '../families/folder/contracts/names.ts';
 import { pythonModuleOf } from '../kata-definition/kata.ts';
 import type { FolderFiles } from './layout.ts';
 import { parseDescription } from './parse-folder.ts';
@@ -21,21 +22,25 @@ export const templateIn = (root: string, slug = counterSlug): string =>
 export const ourSlug = (taken: string): string => `our-${taken}`;
 
 /**
- * The same kata under another slug, by which TypeScript, JavaScript and Python import their contract. Go's package is
- * always `solution`. Every text is searched, because a mutant's edit or a hint may quote an import.
+ * The same kata under another slug, by which programs import their contract. Every text is searched, because a mutant's
+ * edit or a hint may quote a program.
  */
 export function withSlug(files: FolderFiles, slug: string): FolderFiles {
   const old = parseDescription(files).slug;
-  const oldModule = pythonModuleOf(old);
-  const specifier = new RegExp(String.raw`(?<=['"]\./)${old}(?=(\.js)?\\?['"])`, 'g');
-  const module = new RegExp(String.raw`(?<=(from|import) )${oldModule}\b|(?<![\w.])${oldModule}(?=\.\w)`, 'g');
-  const renamed = new Map(
-    [...files].map(([path, text]) => [path, text.replace(specifier, slug).replace(module, pythonModuleOf(slug))]),
-  );
+  const renamedIn = (text: string): string =>
+    text
+      .replace(new RegExp(String.raw`(?<=['"]\./)${old}(?=(\.js)?\\?['"])`, 'g'), slug)
+      .replace(namePattern('from |import ', pythonModuleOf(old)), pythonModuleOf(slug))
+      .replace(namePattern('"dojo/', goPackageOf(old)), goPackageOf(slug));
+  const renamed = new Map([...files].map(([path, text]) => [path, renamedIn(text)]));
   // Only our katas have a place in the learning order, so the copy continues none.
   const fields = { $schema: './generated/kata.schema.json', slug, sequelOf: undefined };
   return renamed.set('kata.json', Object.entries(fields).reduce(withField, renamed.get('kata.json')!));
 }
+
+/** Finds a module's name after `importing`, and before a member. In JSON, an escape such as \t may precede it. */
+const namePattern = (importing: string, name: string): RegExp =>
+  new RegExp(String.raw`(?<=${importing})${name}\b|(?<=^|[^\w.]|\\[nt])${name}(?=\.\w)`, 'g');
 
 /** It keeps the layout of the other fields. A new one comes first, and an undefined one goes. */
 function withField(json: string, [name, value]: [string, string | undefined]): string {

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, symlinkSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { goPackageOf } from '#content/families/folder/contracts/names.ts';
 import { programsOf } from '#content/folder-files/check/check-kata.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
@@ -39,17 +40,25 @@ test.each(templateSlugs)('a copy of %s differs only in its slug, and in no langu
       .map(([, { source }]) => source)
       .join('\n');
   expect(sources(copy)).toContain('./week-three');
-  expect(sources(copy)).not.toMatch(new RegExp(`\\./${from}|(from|import) ${pythonModuleOf(from)}`));
+  expect(sources(copy)).not.toMatch(
+    new RegExp(`\\./${from}|(from|import) ${pythonModuleOf(from)}|${goPackageOf(from)}`),
+  );
 });
 
 test('every way to import a contract is renamed, also in a mutant’s edit, and nothing else is', () => {
-  const importing = (slug: string, module: string) => ({
+  const importing = (slug: string, module: string, go: string) => ({
     'solutions/a.js': `/** @import { Environment } from "./${slug}.js" */ const counter = './counter-two';`,
     'solutions/a.py': `import ${module}\nfrom ${module} import Timer\nself.counter_kata.x: ${module}.Environment`,
-    'mutants.json': JSON.stringify([`from "./${slug}"`, `\nfrom ${module} import`]),
+    'solutions/a.go': `import "dojo/${go}"\nvar env ${go}.Env`,
+    'mutants.json': JSON.stringify([`from "./${slug}"`, `"dojo/${go}"`, `\t${go}.Env`, `\nfrom ${module} import`]),
   });
-  const files = new Map([...readFolder(template), ...Object.entries(importing('counter', 'counter_kata'))]);
-  expect(Object.fromEntries(withSlug(files, 'page-views'))).toMatchObject(importing('page-views', 'page_views'));
+  const files = new Map([
+    ...readFolder(template),
+    ...Object.entries(importing('counter', 'counter_kata', 'counterkata')),
+  ]);
+  expect(Object.fromEntries(withSlug(files, 'page-views'))).toMatchObject(
+    importing('page-views', 'page_views', 'pageviews'),
+  );
 });
 
 test('a copy never takes a slug of ours, which no site would accept', () => {
