@@ -293,7 +293,6 @@ test('kata push uploads a folder, prints the site’s check, and then finds noth
 test('an instructor downloads a copy of one of our katas', async ({ signedIn: desk, account, other, database }) => {
   await desk.goto(`/cohorts/${await makeCohort(database, account, other)}/course`);
   await desk.getByRole('button', { name: 'Download an example to start from' }).click();
-  await desk.getByRole('button', { name: 'Save settings' }).scrollIntoViewIfNeeded();
   await takeScreenshots(desk, 'own-kata-examples', expectAccessible);
   const download = desk.waitForEvent('download');
   await desk.getByRole('link', { name: 'A quorum register' }).and(desk.locator('[download]')).click();
