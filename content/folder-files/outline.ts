@@ -1,6 +1,6 @@
 /** A version's hints and steps as we number them, and as the fifth release did. Pure. */
 import { releasedStarts, type Section, titleText } from '../kata-text/sections.ts';
-import { sourceIn } from '../kata-text/parse-text.ts';
+import { lineEnds, sourceIn } from '../kata-text/parse-text.ts';
 import { isComment, withoutComments } from '../kata-text/tree.ts';
 import type { FolderFiles } from './layout.ts';
 import { parseWithoutMutants } from './parse-folder.ts';
@@ -21,7 +21,7 @@ const bodyText = ({ text, nodes }: Section): string =>
 /** That release took a step's stage from the comment below its heading, which therefore has one. */
 export function releasedSteps(files: FolderFiles): OutlinedStep[] {
   const markdown = (files.get('steps.md') ?? '').replace(/^\uFEFF/, '');
-  const lines = markdown.split(/\r\n?|\n/);
+  const lines = markdown.split(lineEnds);
   return releasedStarts(markdown).map((start, index, starts) => {
     const [heading, ...body] = lines.slice(start - 1, (starts[index + 1] ?? Infinity) - 1);
     const written = body.join('\n');

@@ -18,11 +18,17 @@ interface Lenient {
 }
 
 /** The lines on which the sections begin. */
-export const startLines = (sections: readonly Section[]): number[] =>
-  sections.map(({ heading }) => firstLine(heading!));
+const startLines = (sections: readonly Section[]): number[] => sections.map(({ heading }) => firstLine(heading!));
 
 const isCutAsReleased = ({ source }: KataText, sections: readonly Section[]): boolean =>
   isDeepStrictEqual(startLines(sections), releasedStarts(source));
+
+/** Whether released versions read other steps in it, and so judged other checks. */
+export const hasOtherSteps = (text: KataText): boolean =>
+  !isCutAsReleased(
+    text,
+    writtenSteps(text).map(({ section }) => section),
+  );
 
 const isEmpty = ({ tree }: KataText): boolean => isBlank({ nodes: tree.children });
 
@@ -46,8 +52,7 @@ export function parseSteps(text: KataText, hintsText: () => KataText, descriptio
   const problems = problemsOfSteps(written, description, hints.length);
   if (problems.length === 0) return { ...folderSteps(written, description), warnings: [] };
 
-  const sections = written.map(({ section }) => section);
-  if (isCutAsReleased(text, sections) && isCutAsReleased(hintsText(), hints)) throw new FolderError(...problems);
+  if (!hasOtherSteps(text) && isCutAsReleased(hintsText(), hints)) throw new FolderError(...problems);
   const usable = [written, writtenSteps(text, releasedStarts(text.source))]
     .map((steps) => withoutLooseSettings(steps, hints.length))
     .find((steps) => problemsOfSteps(steps, description, hints.length).length === 0);

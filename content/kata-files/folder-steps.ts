@@ -5,7 +5,7 @@ import { checkRequestsMax, type FolderCheck, roundsOf } from '#contract/folder/s
 import { counted, grouped } from '#contract/text/counted.ts';
 import { sourceIn } from '../kata-text/parse-text.ts';
 import { type LessonStep, lessonSteps, type WrittenStep } from '../kata-text/steps.ts';
-import { isComment } from '../kata-text/tree.ts';
+import { withoutComments } from '../kata-text/tree.ts';
 
 const stepsMax = 20;
 const titleUnitsMax = 60;
@@ -87,11 +87,10 @@ const listOf = (names: readonly string[]): string => names.join(', ');
 const isWithin = (text: string, least: number, most: number): boolean =>
   /^\d{1,2}$/.test(text) && Number(text) >= least && Number(text) <= most;
 
-function problemOfWords({ title, section, settings }: WrittenStep): string | undefined {
+function problemOfWords({ title, section, hasText }: WrittenStep): string | undefined {
   if (title === '' || title.length > titleUnitsMax) return `its title must have 1 to ${titleUnitsMax} characters.`;
-  const nodes = section.nodes.slice(settings.size > 0 ? 1 : 0);
-  const text = nodes.flatMap((node) => (isComment(node) ? [] : sourceIn(section.text.source, node))).join('');
-  if (nodes.length === 0) return 'it has no text. Say what to write, and why.';
+  const text = section.nodes.map((node) => withoutComments(sourceIn(section.text.source, node)).trim()).join('');
+  if (!hasText) return 'it has no text. Say what to write, and why.';
   if (text.length <= textUnitsMax) return undefined;
   return `its text has ${grouped(text.length)} characters. Keep at most ${grouped(textUnitsMax)}, or make two steps.`;
 }

@@ -68,7 +68,7 @@ export const readShippedMaterial = oncePerKata(async (slug): Promise<Material> =
     const files = await readMarkdown(slug);
     const [prompt, opening] = [parsedText(files, 'prompt.md'), parsedText(files, 'opening.md')];
     const written = { description, prompt, opening, hints: await readHints(slug), steps };
-    return { ...shared, ...authorsTexts(written, { kata: slug, list: {} }) };
+    return { ...shared, ...authorsTexts(written) };
   }
   const files = await readOurFiles(slug);
   const textsIn = onceEach((language: Language) => wordOurTexts(files, vocabulary(language, 'texts')));
@@ -80,23 +80,27 @@ interface Written extends AuthorsTexts {
   starters?: readonly OwnStarter[];
 }
 
-const authorsTexts = (
-  written: Written,
-  pictures: Setting['pictures'],
-): Pick<Material, 'openingText' | 'pictures' | 'textsIn'> => ({
+const authorsTexts = (written: Written): Pick<Material, 'openingText' | 'pictures' | 'textsIn'> => ({
   openingText: openingSections(written.opening),
-  pictures,
+  pictures: plainSetting.pictures,
   textsIn: onceEach((language: Language) => {
     const spelling = readFolderVocabulary(written.description, language, 'texts');
-    return wordAuthorsTexts(written, { spelling, pictures }, readFinePrintPhrases(language));
+    return wordAuthorsTexts(written, spelling, readFinePrintPhrases(language));
   }),
 });
 
-/** For a folder that is not in the catalogue. `kata` is its slug on this site. */
-export function folderMaterial(written: Written, kata = '', list: PictureList = {}): Material {
+/** A material has no pictures by itself, because only the site knows where they are. */
+export const withPictures = (material: Material, kata: string, list: PictureList): Material => ({
+  ...material,
+  pictures: { kata, list },
+  textsIn: (language) => ({ ...material.textsIn(language), pictures: { kata, list } }),
+});
+
+/** For a folder that is not in the catalogue. */
+export function folderMaterial(written: Written): Material {
   const { description, prompt, hints, starters, steps } = written;
   return {
-    ...authorsTexts(written, { kata, list }),
+    ...authorsTexts(written),
     texts: {
       // Attempts store a hash of this string, so it keeps the filter that it had when they began.
       prompt: visibleText(folderPrompt(description, visibleText(prompt.source))),

@@ -1,11 +1,12 @@
 /** Reads a kata's texts from its folder, but never a suite, solution or mutant. Server only. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { textFiles } from '#contract/folder/pictures.ts';
 import { type Language, fileNameIn, languageTraits } from '#contract/language/languages.ts';
 import { findKata } from '../catalogue.ts';
 import { hintSections } from '../kata-text/hints.ts';
 import { parseOurText } from '../kata-text/parse-text.ts';
-import { parsedText, textFiles } from '../kata-text/parsed-text.ts';
+import { parsedText } from '../kata-text/parsed-text.ts';
 import { type Section, sectionSource } from '../kata-text/sections.ts';
 import { type LessonStep, lessonSteps, settingsIn, writtenSteps } from '../kata-text/steps.ts';
 import { type Opening, openingSchema } from '../opening/opening.ts';
@@ -85,7 +86,7 @@ export const readMarkdown = oncePerKata(async (slug): Promise<ReadonlyMap<string
 export const readOurFiles = oncePerKata(async (slug): Promise<OurFiles> => {
   const files = await readMarkdown(slug);
   const steps = files.get('steps.md')!;
-  const family = settingsIn(parseOurText(steps.split('\n', 1)[0]!).tree.children[0]).get('family');
+  const family = settingsIn(steps).get('family');
   const familySteps = family ? await readFile(join(folderOf(slug), '../../families', family, 'steps.md'), 'utf8') : '';
   return { prompt: files.get('prompt.md')!, hints: files.get('hints.md')!, steps, familySteps };
 });

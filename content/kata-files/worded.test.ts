@@ -4,15 +4,11 @@ import { foldTitle, guidedRules } from '../kata-text/prompt-outline.ts';
 import { type Section, titleText } from '../kata-text/sections.ts';
 import { sectionsText } from '../testing/prompt-faults.ts';
 import { findDescription } from './find-description.ts';
-import { plainSetting, wordAuthorsTexts } from './worded.ts';
+import { wordAuthorsTexts } from './worded.ts';
 
 const description = findDescription('quorum-register')!;
 const worded = (written: string) =>
-  wordAuthorsTexts(
-    { description, prompt: parseAuthorsText('prompt.md', written), hints: [], steps: [] },
-    plainSetting,
-    {},
-  );
+  wordAuthorsTexts({ description, prompt: parseAuthorsText('prompt.md', written), hints: [], steps: [] }, {}, {});
 
 function outline(written: string) {
   const { title, short, folds } = worded(written).prompt;

@@ -49,14 +49,15 @@ export interface AuthorsTexts {
 /** An author's words stay as they are. `phrases` reword our fine print, and `spelling` only code spans. */
 export function wordAuthorsTexts(
   { description, prompt, hints, steps }: AuthorsTexts,
-  setting: Setting,
+  spelling: Vocabulary,
   phrases: Vocabulary,
 ): Worded {
   const written = outlineOf(prompt);
   const finePrint = outlineOf(parseIn(finePrintOf(description), phrases));
-  const spelt = (title: string): string => spellCodeSpans(visibleTitle(title), setting.spelling);
+  const spelt = (title: string): string => spellCodeSpans(visibleTitle(title), spelling);
   return {
-    ...setting,
+    ...plainSetting,
+    spelling,
     prompt: {
       title: spelt(written.title || description.title),
       short: written.short,

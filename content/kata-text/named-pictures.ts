@@ -1,8 +1,8 @@
 /** Finds the pictures that a folder's texts show or link to. Pure. */
-import type { TextFile } from '#contract/folder/pictures.ts';
+import { type TextFile, textFiles } from '#contract/folder/pictures.ts';
 import { findTarget } from './addresses.ts';
 import { allowedHtml, elementsIn } from './allowed-html.ts';
-import { parsedText, textFiles } from './parsed-text.ts';
+import { parsedText } from './parsed-text.ts';
 import { wholePiece } from './pieces.ts';
 import type { Section } from './sections.ts';
 import { shownSections } from './shown-sections.ts';

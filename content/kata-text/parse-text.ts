@@ -30,9 +30,12 @@ export function parseOurText(source: string): KataText {
   return { source, tree, file: null, ...resolveReferences(tree) };
 }
 
+/** Word processors leave the last two. */
+export const lineEnds = /\r\n?|[\n\u2028\u2029]/g;
+
 /** `saved` may be hostile. */
 export function parseAuthorsText(file: string, saved: string): KataText {
-  const source = withoutStandIns(saved.replace(/^\uFEFF+/, '').replaceAll(/\r\n?/g, '\n'));
+  const source = withoutStandIns(saved.replace(/^\uFEFF+/, '').replaceAll(lineEnds, '\n'));
   // On some keyboards, the key that types # turns the next space into a no-break space.
   const affordable = masked(source.replaceAll(/^( {0,3}#{1,6})[\u00a0\u202f\u3000]/gm, '$1 '));
   const tree = authorsParser.parse(affordable);

@@ -4,8 +4,6 @@ import { type KataText, parseAuthorsText } from './parse-text.ts';
 
 type Files = ReadonlyMap<string, string>;
 
-export const textFiles: readonly TextFile[] = ['prompt.md', 'opening.md', 'hints.md', 'steps.md'];
-
 const parsed = new WeakMap<Files, Map<TextFile, { saved: string; text: KataText }>>();
 
 /** A missing file is empty. The caller has checked its size. */

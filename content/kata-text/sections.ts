@@ -1,7 +1,7 @@
 /** Cuts a parsed text at its headings, into parts that a page can show one by one. Pure. */
 import type { Heading, Nodes, RootContent } from 'mdast';
 import { rulesIn } from './markers.ts';
-import { type KataText, sourceIn } from './parse-text.ts';
+import { type KataText, lineEnds, sourceIn } from './parse-text.ts';
 import { descendants, isComment, withoutComments } from './tree.ts';
 
 export interface Section {
@@ -110,5 +110,5 @@ function inlineText(node: Nodes): string {
 export const releasedStarts = (markdown: string): number[] =>
   markdown
     .replace(/^\uFEFF/, '')
-    .split(/\r\n?|\n/)
+    .split(lineEnds)
     .flatMap((line, index) => (line.startsWith('## ') ? index + 1 : []));

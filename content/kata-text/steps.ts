@@ -1,8 +1,8 @@
 /** Reads a steps.md, which tells a learner in practice what to write next. Pure. */
-import type { RootContent } from 'mdast';
-import type { KataText } from './parse-text.ts';
+import type { Heading, RootContent } from 'mdast';
+import { type KataText, sourceIn } from './parse-text.ts';
 import { cutText, hasHashes, type Section, titleText } from './sections.ts';
-import { firstLine, matchComments } from './tree.ts';
+import { firstLine } from './tree.ts';
 
 export interface LessonStep {
   /** Code is in backticks. */
@@ -20,25 +20,45 @@ export interface WrittenStep {
   section: Section;
   /** From the comment below its heading: `<!-- stage: calm; hint: 2 -->`. */
   settings: ReadonlyMap<string, string>;
+  hasText: boolean;
 }
 
 /**
  * One step per `##` heading. A `#` is the file's title, unless a stage follows it. With `lines`, headings on other
  * lines stay inside their steps.
  */
-export const writtenSteps = (text: KataText, lines?: readonly number[]): WrittenStep[] =>
-  cutText(text, (heading, next) => {
-    const isStep =
-      heading.depth === 2 ? hasHashes(text, heading) : heading.depth === 1 && settingsIn(next).has('stage');
+export function writtenSteps(text: KataText, lines?: readonly number[]): WrittenStep[] {
+  const below = (heading: Heading, next?: Heading | null): string =>
+    text.source.slice(heading.position!.end.offset, next?.position!.start.offset).trim();
+  const [, ...sections] = cutText(text, (heading, next) => {
+    const hasStage = next !== undefined && settingsIn(sourceIn(text.source, next)).has('stage');
+    const isStep = heading.depth === 2 ? hasHashes(text, heading) : heading.depth === 1 && hasStage;
     return isStep && (lines?.includes(firstLine(heading)) ?? true);
-  })
-    .slice(1)
-    .map((section) => ({ title: titleText(section), section, settings: settingsIn(section.nodes[0]) }));
+  });
+  return sections.map((section, index) => {
+    const written = below(section.heading!, sections[index + 1]?.heading);
+    return {
+      title: titleText(section),
+      section: { ...section, nodes: withoutIndentedComment(section.nodes) },
+      settings: settingsIn(written),
+      hasText: written.replace(firstComment, '') !== '',
+    };
+  });
+}
 
-/** Empty unless the node is a comment. */
-export function settingsIn(node: RootContent | undefined): Map<string, string> {
-  const [comment] = node?.type === 'html' ? matchComments(node.value.trim()) : [];
-  const pairs = (comment?.index === 0 ? comment[0].slice('<!--'.length, -'-->'.length) : '')
+const firstComment = /^\s*<!--(.*?)-->/s;
+
+/** Four spaces make the settings a block of code. */
+function withoutIndentedComment([first, ...others]: readonly RootContent[]): RootContent[] {
+  if (first?.type !== 'code' || first.lang || !settingsIn(first.value).has('stage'))
+    return first ? [first, ...others] : [];
+  const value = first.value.replace(firstComment, '').trim();
+  return value === '' ? others : [{ ...first, value }, ...others];
+}
+
+/** From the comment with which `markdown` begins, if it does. */
+export function settingsIn(markdown: string): Map<string, string> {
+  const pairs = (firstComment.exec(markdown)?.[1] ?? '')
     .split(';')
     .filter((pair) => pair.trim() !== '')
     .map((pair): [string, string] => {

@@ -175,6 +175,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   '/cohorts/[id]/incidents': managersPage,
   '/cohorts/[id]/incidents/[own]': page(all(leaders, 'opens')),
   '/cohorts/[id]/katas/[own]': managersPage,
+  '/cohorts/[id]/katas/[own]/texts': managersPage,
   'GET /cohorts/[id]/katas/[own]/folder.zip': download(managers),
   'GET /cohorts/[id]/katas/counter.zip': download(managers),
   // A manager who may not see a kata's solutions gets no copy of it: listCopyableKatas (solution/copyable-katas.ts).

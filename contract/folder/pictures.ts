@@ -13,8 +13,9 @@ export const cohortPictureBytesMax = 100 * mebibyte;
 
 export const inMebibytes = (bytes: number): string => `${bytes / mebibyte} MiB`;
 
-/** A file that may name pictures. */
-export type TextFile = 'prompt.md' | 'opening.md' | 'hints.md' | 'steps.md';
+/** The files that may name pictures. */
+export const textFiles = ['prompt.md', 'opening.md', 'hints.md', 'steps.md'] as const;
+export type TextFile = (typeof textFiles)[number];
 
 export type PictureType = 'image/png' | 'image/jpeg' | 'image/gif' | 'image/webp' | 'image/svg+xml';
 

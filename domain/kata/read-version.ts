@@ -19,7 +19,7 @@ export async function readVersion(reading: Reading, kata: string, number: number
   return { kata, number, files: decodeFiles(row.files), pictures: row.pictures };
 }
 
-/** Per process and reader. A version takes about 50 kB, and at most about 1 MB. */
+/** Per process and reader. A version with its parsed texts usually takes a few hundred kB. */
 const versionsMax = 100;
 
 /** Reads a version's files once, and keeps what `make` returns. Versions never change, so that cannot go stale. */

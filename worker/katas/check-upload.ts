@@ -10,6 +10,7 @@ import {
   withoutGo,
 } from '#content/folder-files/check/check-kata.ts';
 import { openingLines } from '#content/folder-files/check/opening-lines.ts';
+import { proofread } from '#content/folder-files/check/proofread.ts';
 import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { typeNotes } from '#content/folder-files/check/type-notes.ts';
 import { FolderError } from '#content/folder-files/layout.ts';
@@ -41,7 +42,7 @@ export const checkUpload =
     const lines: ReportLine[] = [];
     try {
       const whole = { ...parseFolder(files), warnsOnly: remarks.warnsOnly };
-      lines.push(...openingLines(whole, pictures, remarks));
+      lines.push(...openingLines(whole, pictures, remarks), ...proofread(files, pictures));
       const kata = judgeablePart(whole, working, lines);
       const { outcome, findings } = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
       if (outcome === 'fit')

@@ -1,9 +1,9 @@
 /** The part of a check that reads the folder's texts. It only warns, because they do not change a verdict. */
-import type { PictureList } from '#contract/folder/pictures.ts';
+import { type PictureList, textFiles } from '#contract/folder/pictures.ts';
 import type { ReportLine } from '#contract/folder/task.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printableLine } from '#contract/text/sanitise.ts';
-import { parsedText, textFiles } from '../../kata-text/parsed-text.ts';
+import { parsedText } from '../../kata-text/parsed-text.ts';
 import { textNotes } from '../../kata-text/text-notes.ts';
 import type { TextNote } from '../../kata-text/tree.ts';
 import type { FolderFiles } from '../layout.ts';

@@ -5,8 +5,10 @@ import { type FileRemarks, judgedParts, type ReportLine } from '#contract/folder
 import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import { printableLine } from '#contract/text/sanitise.ts';
+import { parsedText } from '../../kata-text/parsed-text.ts';
 import { type FolderEntries, FolderError, type FolderFiles } from '../layout.ts';
 import { parseDescription } from '../parse-folder.ts';
+import { hasOtherSteps } from '../parse-lesson.ts';
 import { type ReadTexts, readTexts } from '../read-folder.ts';
 import { remedyForNearMiss } from './near-misses.ts';
 import { type ReadPictures, readPictures } from './read-pictures.ts';
@@ -74,8 +76,9 @@ const mistakeLines = ({ mistaken }: ReadTexts): ReportLine[] =>
     note(`${shortPath(path)} is ignored, because it has a mistake.`, problems.slice(0, warningsMax)),
   );
 
-/** The parts that count only because letter case does not matter. */
-function newlyJudged({ written }: ReadTexts): FileRemarks['warnsOnly'] {
+/** The parts that released versions did not judge: for their letter case, or because they cut steps.md elsewhere. */
+function newlyJudged({ files, written }: ReadTexts): FileRemarks['warnsOnly'] {
   const respelt = [...written].flatMap(([path, name]) => (path === name ? [] : path));
-  return judgedParts.filter((part) => respelt.some((path) => path.startsWith(part)));
+  const recut = hasOtherSteps(parsedText(files, 'steps.md')) ? ['steps.md'] : [];
+  return judgedParts.filter((part) => [...respelt, ...recut].some((path) => path.startsWith(part)));
 }

@@ -1,6 +1,7 @@
 /** `kata check FOLDER`: reads the folder, refreshes its generated files, and prints each finding as it comes. */
 import { checkKata, type Grading, programsOf, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
 import { openingLines } from '#content/folder-files/check/opening-lines.ts';
+import { proofread } from '#content/folder-files/check/proofread.ts';
 import { uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { typeNotes } from '#content/folder-files/check/type-notes.ts';
 import { listFolder } from '#content/folder-files/list-folder.ts';
@@ -45,7 +46,7 @@ export async function checkFolder(folder: string, seeds: number): Promise<number
     return reportProblems(opened.problems);
   }
   const whole = { ...opened.kata, warnsOnly: remarks.warnsOnly };
-  printLines(openingLines(whole, pictures, remarks));
+  printLines([...openingLines(whole, pictures, remarks), ...proofread(files, pictures)]);
   refresh(folder, whole.description, whole.mutants);
   const kata = await withoutUnjudgeable(whole);
   const report = await judged(kata, folder, seeds);

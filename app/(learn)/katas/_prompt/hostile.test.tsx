@@ -119,7 +119,7 @@ test('any mix of hostile markup runs nothing, fetches nothing and takes none of 
     }
     for (const tag of tagsIn(childNodes, (one) => attributesIn(one).class === 'formula')) {
       expect(allowedTags, written).toContain(tag.tagName);
-      expect(attributesIn(tag).class ?? 'formula', written).toMatch(/^(formula|as-typed)$/);
+      expect(attributesIn(tag).class ?? 'formula', written).toMatch(/^(formula|as-typed|wrap-anywhere)$/);
     }
   }
   expect([...seen]).toEqual(expect.arrayContaining(['a', 'details', 'img', 'math', 'table']));

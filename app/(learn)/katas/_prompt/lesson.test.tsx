@@ -56,6 +56,8 @@ const withdrawn = (text: string): string => `<!--\n${text}-->\n\n`;
 
 test.each<[what: string, first: string, titles: string[], note?: string]>([
   ['one #', add.slice(1) + share, ['Add', 'Share']],
+  ['indented settings', add.replace('<!--', '    <!--') + share, ['Add', 'Share']],
+  ['a word processor’s line ends', add.replaceAll('\n', '\u2028') + share, ['Add', 'Share']],
   ['a withdrawn step', withdrawn(add) + share, ['Share']],
   ['a withdrawn last step', add + withdrawn(share), ['Add'], 'so it takes no check'],
   ['a newly found step with a mistake', step('# Add', 'stage: clam') + share, ['Share'], 'there is no stage "clam"'],

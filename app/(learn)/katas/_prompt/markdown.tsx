@@ -1,7 +1,7 @@
 /** Renders a kata's texts on the server, so that their markers and comments never reach a browser. */
 import type { ReactElement } from 'react';
 import { remembered } from '#content/course/remembered.ts';
-import type { LessonStep } from '#content/kata-files/material.ts';
+import type { LessonStep, Material } from '#content/kata-files/material.ts';
 import { plainSetting } from '#content/kata-files/worded.ts';
 import { pageHtml, type Setting } from '#content/kata-text/page-html.ts';
 import { parseOurText } from '#content/kata-text/parse-text.ts';
@@ -27,6 +27,10 @@ export function oncePerSetting<Texts extends object, Made>(make: (texts: Texts, 
 export const renderSections = oncePerSetting((sections: readonly Section[], setting) =>
   renderPieces(sections.map(wholePiece), setting),
 );
+
+/** Undefined if the kata has no opening.md. It comes before the choice of a language. */
+export const renderOpeningText = ({ openingText, pictures }: Material): ReactElement | undefined =>
+  renderSections(openingText, { ...plainSetting, pictures })[0];
 
 export const renderSteps = oncePerSetting((steps: readonly LessonStep[], setting) => {
   const bodies = renderPieces(

@@ -40,6 +40,7 @@ export function toElements(root: Root, { text }: Section, key?: number): ReactEl
   const elements = elementsIn(root);
   for (const element of elements) {
     element.tagName = headings[element.tagName] ?? element.tagName;
+    if (element.tagName === 'table' && !isOurs) element.properties.className = ['wrap-anywhere'];
     if (element.tagName === 'code' && !isOurs && !isCheapToColour(element)) delete element.properties.className;
   }
   const whole = toJsxRuntime(highlighter.runSync(root) as Root, {

@@ -15,7 +15,7 @@ import { someCohort } from '../incident/testing/own-incident.ts';
 import { answerKataUpload } from './answer-upload.ts';
 import { deleteKata } from './manage.ts';
 import { selectOptionalFolder } from './select-folder.ts';
-import { selectOptionalLatestFolder } from './select-latest.ts';
+import { selectOptionalLatestTexts } from './select-texts.ts';
 import { zipOf } from './testing/archive.ts';
 import { uploadFrom } from './upload.ts';
 
@@ -37,7 +37,10 @@ async function someAuthor() {
     slug,
     upload: (contents: Contents) => uploadFrom(instructor, cohort, async () => inMemory(contents)),
     accept: (contents: Contents) => addPicturedVersion(database(), cohort, slug, inMemory(contents)),
-    latest: async () => (await selectOptionalLatestFolder(instructor, cohort, slug))!,
+    async latest() {
+      const { version, material } = (await selectOptionalLatestTexts(instructor, cohort, slug))!;
+      return { version, pictures: material.pictures.list };
+    },
     stored: () => database().picture.count({ where: { cohortId: cohort } }),
     post: async (body: BodyInit) => {
       const request = new Request('http://dojo.test', {
@@ -106,7 +109,7 @@ it('a picture is stored once, a changed one makes a new version, and one that no
     notes: ['Ignored: step.md.', expect.stringContaining('If you mean steps.md')],
   });
   expect([await stored(), (await latest()).version]).toEqual([1, 2]);
-  expect(await selectOptionalLatestFolder(learner, cohort, slug)).toBeNull();
+  expect(await selectOptionalLatestTexts(learner, cohort, slug)).toBeNull();
 
   await deleteKata(instructor, { cohort, kata: slug });
   expect(await stored()).toBe(1);

@@ -1,10 +1,9 @@
 /** What a beginner meets before the task: the idea with its example, then the first level. Server only. */
 import { Fragment, type ReactElement, type ReactNode } from 'react';
-import { Markdown, renderSections } from '#app/(learn)/katas/_prompt/markdown.tsx';
+import { Markdown, renderOpeningText } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import type { ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { plainSetting } from '#content/kata-files/worded.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -27,14 +26,11 @@ export async function renderOpening(actor: Actor, kata: Kata): Promise<ReactElem
 
 async function renderIdea(kata: Kata): Promise<ReactElement> {
   const { slug, concepts, summary } = kata;
-  const { opening, openingText, pictures } = await readMaterial(database(), kata);
+  const material = await readMaterial(database(), kata);
+  const { opening } = material;
+  const text = renderOpeningText(material);
   // A folder's opening is a text, and may be missing.
-  if (openingText.length > 0 || !opening)
-    return (
-      <Idea concepts={concepts}>
-        {renderSections(openingText, { ...plainSetting, pictures })[0] ?? <p dir="auto">{summary}</p>}
-      </Idea>
-    );
+  if (text || !opening) return <Idea concepts={concepts}>{text ?? <p dir="auto">{summary}</p>}</Idea>;
   const example = <Player caption={opening.caption} steps={opening.steps} drawings={drawingsOf(opening, slug)} />;
   return (
     <Idea concepts={opening.concepts} example={example}>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { proofread } from '#content/folder-files/check/proofread.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
-import { folderMaterial } from '#content/kata-files/material.ts';
+import { folderMaterial, withPictures } from '#content/kata-files/material.ts';
 import type { PictureList } from '#contract/folder/pictures.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
@@ -20,7 +20,7 @@ export function shownFolder(
   pictures: PictureList = {},
 ) {
   const files = zebraFolder({}, written);
-  const texts = folderMaterial(parseFolder(files), 'own-1', pictures).textsIn(language);
+  const texts = withPictures(folderMaterial(parseFolder(files)), 'own-1', pictures).textsIn(language);
   const parts = promptParts(texts.prompt, texts);
   return {
     page: markup(<PromptView parts={parts} />),

@@ -7,6 +7,7 @@ import { UploadKata } from '#app/(teach)/cohorts/_katas/upload-kata.tsx';
 import { ownKataAddress } from '#contract/folder/upload.ts';
 import { listSuiteFailures } from '#server/cohorts/kata/select-failures.ts';
 import { selectOptionalManagedKata } from '#server/cohorts/kata/select-managed.ts';
+import { listLatestTexts } from '#server/cohorts/kata/select-texts.ts';
 import { readKataUse } from '#server/cohorts/kata/select-use.ts';
 import { listWeakVersions } from '#server/cohorts/kata/select-weak-spots.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
@@ -16,6 +17,7 @@ import { FailureNote } from './_kata/failure-note.tsx';
 import { KataHead } from './_kata/kata-head.tsx';
 import { KataSettings } from './_kata/kata-settings.tsx';
 import { Regrade } from './_kata/regrade.tsx';
+import { TextLinks } from './_kata/text-links.tsx';
 import { WeakSpotsNote } from './_kata/weak-spots-note.tsx';
 
 interface OwnKataPageProps {
@@ -38,11 +40,13 @@ export default async function OwnKataPage({ params }: OwnKataPageProps) {
   const kata = await selectAsked(id, own);
   if (kata === null) notFound();
   const { cohort, version, withdrawn, showsSolutions } = kata;
-  const [use, failures, weakVersions] = await Promise.all([
+  const [use, failures, weakVersions, written] = await Promise.all([
     readKataUse(kata),
     listSuiteFailures(actor, id),
     listWeakVersions(kata),
+    listLatestTexts(kata),
   ]);
+  const textLinks = <TextLinks address={ownKataAddress(id, own)} files={written} />;
   const editable = cohort.leads && !cohort.archived;
   const settings = { withdrawn, showsSolutions, editable, ...use };
   return (
@@ -57,7 +61,13 @@ export default async function OwnKataPage({ params }: OwnKataPageProps) {
         {weakVersions.map((weak) => (
           <WeakSpotsNote key={weak.version} {...weak} />
         ))}
-        {kata.check && <CheckReport check={kata.check} version={version} />}
+        {kata.check ? (
+          <CheckReport check={kata.check} version={version}>
+            {textLinks}
+          </CheckReport>
+        ) : (
+          textLinks
+        )}
         {editable && use.hasWork && <Regrade kata={kata} />}
         {editable && (
           <section className="mt-8">

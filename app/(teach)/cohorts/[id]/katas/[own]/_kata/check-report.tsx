@@ -1,5 +1,6 @@
 /** The report on an own kata's latest upload, as `kata check` prints it. Its lines may quote the author. */
 import { CircleCheck, Info } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { ReportLine } from '#contract/folder/task.ts';
 import type { Task } from '#server/cohorts/kata/select-managed.ts';
@@ -14,8 +15,15 @@ const marks: Record<ReportLine['mark'], StatusProps> = {
   note: { tone: 'caution', glyph: Info, children: 'Note:' },
 };
 
-/** `version` is the kata's newest. */
-export function CheckReport({ check, version }: { check: Task; version: number | null }) {
+interface CheckReportProps {
+  check: Task;
+  /** The kata's newest. */
+  version: number | null;
+  /** Stands above the lines. */
+  children: ReactNode;
+}
+
+export function CheckReport({ check, version, children }: CheckReportProps) {
   const advice =
     check.outcome === 'unfit'
       ? 'Mend the problems above, and upload the kata again.'
@@ -24,6 +32,7 @@ export function CheckReport({ check, version }: { check: Task; version: number |
     <section className="mt-8">
       <h2 className="side-head">Check</h2>
       <TaskProgress task={check} />
+      {children}
       <ReportLines lines={check.lines} />
       {advice && (
         <p className="mt-3 text-13 font-medium">
