@@ -91,7 +91,9 @@ test('every page loads the stylesheet of every class that it can use', () => {
 
 test('modules import exactly the stylesheets that do not come with the theme', () => {
   const imported = [...modules.values()].flatMap(({ imports }) => imports).filter((path) => path.endsWith('.css'));
-  expect(new Set(imported)).toEqual(new Set(['globals.css', ...sheets.map(({ path }) => path)]));
+  expect(new Set(imported)).toEqual(
+    new Set(['globals.css', 'katex/dist/katex.min.css', ...sheets.map(({ path }) => path)]),
+  );
 });
 
 test('the root layout loads the whole theme first', () => {

@@ -66,8 +66,13 @@ export const readShippedMaterial = oncePerKata(async (slug): Promise<Material> =
   const description = findDescription(slug);
   if (description) {
     const files = await readMarkdown(slug);
-    const [prompt, opening] = [parsedText(files, 'prompt.md'), parsedText(files, 'opening.md')];
-    const written = { description, prompt, opening, hints: await readHints(slug), steps };
+    const written = {
+      description,
+      prompt: parsedText(files, 'prompt.md'),
+      opening: parsedText(files, 'opening.md'),
+      hints: await readHints(slug),
+      steps,
+    };
     return { ...shared, ...authorsTexts(written) };
   }
   const files = await readOurFiles(slug);

@@ -51,7 +51,8 @@ export function typesetter(): (tex: string, isDisplay: boolean) => Typeset {
       if (htmlUnits <= htmlUnitsMax) return { kind: 'html', html };
       return { kind: 'refused', reason: 'the formulas of this file are too large together. Keep fewer.' };
     } catch (error) {
-      const { rawMessage = 'It is too complex' } = error as { rawMessage?: string };
+      // KaTeX's own `message` repeats the formula.
+      const { message, rawMessage = message } = error as Error & { rawMessage?: string };
       return { kind: 'refused', reason: `KaTeX cannot read it: ${excerpt(rawMessage)}.` };
     }
   };
@@ -59,5 +60,5 @@ export function typesetter(): (tex: string, isDisplay: boolean) => Typeset {
 
 /** KaTeX would show a link, a picture or HTML in a formula as a red word, and say nothing. */
 function refuse({ command }: { command: string }): never {
-  throw new katex.ParseError(`${command} is not allowed`, {});
+  throw new Error(`${command} is not allowed`);
 }

@@ -30,7 +30,8 @@ export function promptFaults({ prompt, hints }: Worded, rules: readonly string[]
 }
 
 function formFaults({ title, ...outline }: Outline): string[] {
-  const [short, folds] = [outline.short.map(titled), outline.folds.map(titled)];
+  const short = outline.short.map(titled);
+  const folds = outline.folds.map(titled);
   const told = short.filter((section) => section.title !== 'Example');
   const words = countWords(sectionsText(told));
   const demands: [met: boolean, fault: string][] = [

@@ -28,7 +28,7 @@ const whole = (phrase: string): string =>
   `${/^\w/.test(phrase) ? '(?<![\\w-])' : ''}${escaped(phrase)}${/\w$/.test(phrase) ? '(?![\\w-])' : ''}`;
 
 /** In reading order. Text that matches `kept` is left alone. */
-export function rewordingsOf(text: string, vocabulary: Vocabulary, kept = /(?!)/): Rewording[] {
+function rewordingsOf(text: string, vocabulary: Vocabulary, kept = /(?!)/): Rewording[] {
   const phrases = Object.keys(vocabulary).sort((one, other) => other.length - one.length);
   const pattern = new RegExp([`(${kept.source})`, ...phrases.map(whole)].join('|'), 'gs');
   return [...text.matchAll(pattern)]

@@ -23,12 +23,15 @@ const judge = [
 /** A learner's first verdict does not wait for the compiler that checks a suite's types. */
 const author = [
   ...judge,
+  'github-slugger',
   'hast-util-raw',
   'hast-util-sanitize',
   'html-tag-names',
   'image-size',
+  'katex',
   'mdast-util-to-hast',
   'typescript',
+  'vfile',
 ];
 
 const serverClients = ['@redis/client', 'etcd3', 'node-zookeeper-client'];

@@ -51,7 +51,8 @@ test('a folder stays fit if an eighth hint is newly found', () => {
 
 const step = (heading: string, settings: string): string => `${heading}\n<!-- ${settings} -->\n\nWrite it.\n\n`;
 const later = ['reordering', 'duplicates', 'loss', 'restarts'].map((id) => step(`## ${id}`, `stage: ${id}`)).join('');
-const [add, share] = [step('## Add', 'stage: calm; nodes: 1'), step('## Share', 'stage: calm')];
+const add = step('## Add', 'stage: calm; nodes: 1');
+const share = step('## Share', 'stage: calm');
 const withdrawn = (text: string): string => `<!--\n${text}-->\n\n`;
 
 test.each<[what: string, first: string, titles: string[], note?: string]>([

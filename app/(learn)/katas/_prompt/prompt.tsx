@@ -24,7 +24,8 @@ export const promptParts = oncePerSetting(({ title, short, folds }: Outline, set
     heading: roots[2 * index]!,
     body: roots[2 * index + 1]!,
   }));
-  const [shortParts, foldParts] = [parts.slice(0, short.length), parts.slice(short.length)];
+  const shortParts = parts.slice(0, short.length);
+  const foldParts = parts.slice(short.length);
   const anchored = new Set<string>();
   // The folds take their anchors first, because the fine print states a rule more exactly.
   for (const { section, body } of [...foldParts, ...shortParts]) anchorRules(section, body, anchored);
