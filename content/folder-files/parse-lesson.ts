@@ -1,12 +1,18 @@
 /** Reads a folder's hints and steps, which depend on each other. It trusts neither. Pure. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Description } from '#contract/folder/description.ts';
-import { type FolderSteps, folderSteps, problemsOfSteps, withoutLooseSettings } from '../kata-files/folder-steps.ts';
+import {
+  type FolderSteps,
+  folderSteps,
+  problemsOfSteps,
+  withEveryStage,
+  withoutLooseSettings,
+} from '../kata-files/folder-steps.ts';
 import { hintSections } from '../kata-text/hints.ts';
 import type { KataText } from '../kata-text/parse-text.ts';
-import { isBlank, releasedStarts, type Section } from '../kata-text/sections.ts';
-import { writtenSteps } from '../kata-text/steps.ts';
-import { firstLine } from '../kata-text/tree.ts';
+import { isBlank, releasedStarts, type Section, titleText } from '../kata-text/sections.ts';
+import { type WrittenStep, writtenSteps } from '../kata-text/steps.ts';
+import { excerpt, firstLine } from '../kata-text/tree.ts';
 import { FolderError, hintsMax } from './layout.ts';
 
 /**
@@ -50,12 +56,26 @@ export function parseSteps(text: KataText, hintsText: () => KataText, descriptio
   const { hints } = parseHints(hintsText());
   const written = writtenSteps(text);
   const problems = problemsOfSteps(written, description, hints.length);
-  if (problems.length === 0) return { ...folderSteps(written, description), warnings: [] };
+  if (problems.length === 0)
+    return { ...folderSteps(written, description), warnings: movedHints(written, hintsText(), hints) };
 
   if (!hasOtherSteps(text) && isCutAsReleased(hintsText(), hints)) throw new FolderError(...problems);
   const usable = [written, writtenSteps(text, releasedStarts(text.source))]
-    .map((steps) => withoutLooseSettings(steps, hints.length))
+    .filter((steps) => steps.length > 0)
+    .map((steps) => withEveryStage(withoutLooseSettings(steps, hints.length), description))
     .find((steps) => problemsOfSteps(steps, description, hints.length).length === 0);
   const warnings = usable ? problems : [...problems, 'Learners get no steps until you mend that.'];
   return { ...folderSteps(usable ?? [], description), warnings };
+}
+
+/** An author may have counted a hint that is commented out, as released versions did. */
+function movedHints(steps: readonly WrittenStep[], { source }: KataText, hints: readonly Section[]): string[] {
+  const released = releasedStarts(source);
+  const starts = startLines(hints);
+  return steps.flatMap(({ settings }, index) => {
+    const hint = Number(settings.get('hint') ?? 0);
+    if (hint === 0 || hint > released.length || released[hint - 1] === starts[hint - 1]) return [];
+    const title = excerpt(titleText(hints[hint - 1]!));
+    return `steps.md, step ${index + 1}: its hint ${hint} is “${title}”. Headings in comments and code do not count, so check that you mean this one.`;
+  });
 }

@@ -3,8 +3,8 @@ import type { Description } from '#contract/folder/description.ts';
 import { allStages, goalStages } from '#contract/folder/stages.ts';
 import { checkRequestsMax, type FolderCheck, roundsOf } from '#contract/folder/steps.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import { sourceIn } from '../kata-text/parse-text.ts';
-import { type LessonStep, lessonSteps, type WrittenStep } from '../kata-text/steps.ts';
+import { parseOurText, sourceIn } from '../kata-text/parse-text.ts';
+import { type LessonStep, lessonSteps, type WrittenStep, writtenSteps } from '../kata-text/steps.ts';
 import { withoutComments } from '../kata-text/tree.ts';
 
 const stepsMax = 20;
@@ -59,6 +59,22 @@ export const withoutLooseSettings = (steps: readonly WrittenStep[], hints: numbe
     return { ...step, settings: new Map([...step.settings].filter((setting) => !isLoose(...setting))) };
   });
 
+/** Gives each stage whose steps are all commented out one of ours, because verdicts count a step for every stage. */
+export function withEveryStage(steps: readonly WrittenStep[], description: Description): WrittenStep[] {
+  const stages = allStages(description);
+  const place = ({ settings }: WrittenStep): number => stages.findIndex(({ id }) => id === settings.get('stage'));
+  const filled = [...steps];
+  for (const [index, { id, title }] of stages.entries()) {
+    if (filled.some((step) => place(step) === index)) continue;
+    const [standIn] = writtenSteps(parseOurText(`## Next\n<!-- stage: ${id} -->\n\nMake this stage hold too.`));
+    filled.splice(filled.findLastIndex((step) => place(step) < index) + 1, 0, {
+      ...standIn!,
+      title: title.slice(0, titleUnitsMax),
+    });
+  }
+  return filled;
+}
+
 const hasCheck = ({ settings }: WrittenStep): boolean => checkSettings.some((name) => settings.has(name));
 
 function checkOf({ settings }: WrittenStep, step: number, description: Description): FolderCheck {
@@ -88,7 +104,8 @@ const isWithin = (text: string, least: number, most: number): boolean =>
   /^\d{1,2}$/.test(text) && Number(text) >= least && Number(text) <= most;
 
 function problemOfWords({ title, section, hasText }: WrittenStep): string | undefined {
-  if (title === '' || title.length > titleUnitsMax) return `its title must have 1 to ${titleUnitsMax} characters.`;
+  const isEmpty = section.heading!.children.length === 0;
+  if (isEmpty || title.length > titleUnitsMax) return `its title must have 1 to ${titleUnitsMax} characters.`;
   const text = section.nodes.map((node) => withoutComments(sourceIn(section.text.source, node)).trim()).join('');
   if (!hasText) return 'it has no text. Say what to write, and why.';
   if (text.length <= textUnitsMax) return undefined;

@@ -2,7 +2,6 @@
 import type { Element, ElementContent, Nodes as HtmlNodes, Root as HtmlRoot } from 'hast';
 import { raw } from 'hast-util-raw';
 import { sanitize } from 'hast-util-sanitize';
-import { htmlTagNames } from 'html-tag-names';
 import type { Html, List, Nodes, RootContent } from 'mdast';
 import { type Handlers, toHast } from 'mdast-util-to-hast';
 import { VFile } from 'vfile';
@@ -10,6 +9,7 @@ import { allowedTags, allowList, strippedTags, tagAliases } from './allow-list.t
 import type { Formula } from './formula-syntax.ts';
 import type { Piece } from './pieces.ts';
 import type { Section } from './sections.ts';
+import { markupIn, type Tag } from './tags.ts';
 import { descendants, firstLine, type TextNote, withoutComments } from './tree.ts';
 
 export interface AllowedHtml {
@@ -25,16 +25,15 @@ export function allowedHtml({ section, nodes }: Piece): AllowedHtml {
   const children = [...nodes, ...footnoteList(section)];
   const all = children.flatMap((node) => descendants(node));
   const written = all.filter((node) => node.type === 'html');
-  const tags = written.flatMap(({ value }) => [...withoutComments(value).matchAll(tagStarts)]);
-  const closed = closedTags(tags);
-  const convert = (isTag: IsTag): HtmlRoot =>
-    toHast({ type: 'root', children }, { handlers: { ...ownHandlers(section), html: htmlHandler(isTag) } }) as HtmlRoot;
+  const markup = markupIn(written);
+  const convert = (tags: readonly Tag[]): HtmlRoot =>
+    toHast({ type: 'root', children }, { handlers: { ...ownHandlers(section), html: htmlHandler(tags) } }) as HtmlRoot;
 
-  const markup = tags.filter((tag) => isMarkup(tag, closed));
-  const parsed = markup.length > 0 && isAffordable(markup, all) && parseTags(convert((tag) => isMarkup(tag, closed)));
-  const root = parsed || convert(() => false);
+  const parsed = markup.length > 0 && isAffordable(markup, all) && parseTags(convert(markup));
+  const root = parsed || convert([]);
   const sentence = 'the HTML from here to the next heading has too many tags, so it appears as typed. Keep fewer.';
   const notes = markup.length > 0 && !parsed ? [{ line: firstLine(written[0]!), sentence }] : [];
+  fillPositions(root);
   settleTags(root, notes);
   return { root: sanitize(root, allowList) as HtmlRoot, notes };
 }
@@ -48,11 +47,9 @@ const formattingTag = /^(?:b|big|code|em|font|i|nobr|s|small|strike|strong|tt|u)
  * The HTML parser reopens each unclosed formatting tag in every later block, though at most three equal ones. Only a
  * parser knows which are closed, so this counts them all.
  */
-function isAffordable(tags: readonly RegExpExecArray[], nodes: readonly Nodes[]): boolean {
-  const formatting = tags.filter(([, slash, name]) => !slash && formattingTag.test(name!.toLowerCase()));
-  const alike = Map.groupBy(formatting, ({ 2: name, index, input }, at) =>
-    input[index + 1 + name!.length] === '>' ? name : at,
-  );
+function isAffordable(tags: readonly Tag[], nodes: readonly Nodes[]): boolean {
+  const formatting = tags.filter(({ isEnd, name }) => !isEnd && formattingTag.test(name));
+  const alike = Map.groupBy(formatting, ({ name, isBare }, index) => (isBare ? name : index));
   const reopened = [...alike.values()].reduce((sum, { length }) => sum + Math.min(3, length), 0);
   const length = nodes.reduce((sum, node) => sum + ('value' in node ? node.value.length : 0), 0);
   return tags.length <= tagsMax && reopened * (tags.length + nodes.length) <= 2_000 + 3 * length;
@@ -104,38 +101,19 @@ const ownHandlers = (section: Section): Handlers => ({
   },
 });
 
-/** Anything that the HTML parser would take for the start of a tag, with the name and a first attribute's `=`. */
-const tagStarts = /<(?:(\/?)([a-z][^\s/<>]{0,100})(\s+[\w:-]{1,40}\s*=)?|[!?/])/gi;
-
-const knownTags = new Set(htmlTagNames);
-/** HTML needs no end tag for these. */
-const endless = new Set(['br', 'hr', 'wbr', 'img', 'source', 'col', 'p', 'li', 'dt', 'dd', 'tr', 'th', 'td']);
-
-/** It gets a match of `tagStarts`. */
-type IsTag = (tag: readonly (string | undefined)[]) => boolean;
-
-const closedTags = (tags: readonly RegExpExecArray[]): Set<string> =>
-  new Set(tags.flatMap(([, slash, name]) => (slash && name ? name.toLowerCase() : [])));
-
-/** `Queue<Pending>`, `<SUM n>` and even `<output>` are text, unless an end tag or an attribute says otherwise. */
-function isMarkup([, , written, attribute]: readonly (string | undefined)[], closed: ReadonlySet<string>): boolean {
-  const name = written?.toLowerCase() ?? '';
-  if (!knownTags.has(name)) return false;
-  const standsAlone = ['br', 'hr', 'wbr', 'details', 'center'].includes(name);
-  const isInside = endless.has(name) && written === name && name !== 'source' && closed.size > 0;
-  return closed.has(name) || attribute !== undefined || standsAlone || isInside;
-}
-
-function htmlHandler(isTag: IsTag): NonNullable<Handlers['html']> {
-  return (_state, { value, position }: Html, parent) => {
-    const html = withoutComments(value);
+function htmlHandler(tags: readonly Tag[]): NonNullable<Handlers['html']> {
+  const byNode = Map.groupBy(tags, ({ node }) => node);
+  return (_state, node: Html, parent) => {
+    const { position } = node;
+    const html = withoutComments(node.value);
     if (html.trim() === '') return undefined;
-    if ([...html.matchAll(tagStarts)].some(isTag)) {
-      const escaped = html.replaceAll(tagStarts, (...tag: string[]) =>
-        isTag(tag) ? tag[0]! : `&lt;${tag[0]!.slice(1)}`,
-      );
-      return { type: 'raw', value: escaped, position };
-    }
+    const starts = new Set(byNode.get(node)?.map(({ at }) => at));
+    if (starts.size > 0)
+      return {
+        type: 'raw',
+        value: html.replaceAll('<', (_sign, at: number) => (starts.has(at) ? '<' : '&lt;')),
+        position,
+      };
     const text = { type: 'text' as const, value: html, position };
     const isBlock = parent?.type === 'root' || parent?.type === 'blockquote';
     return isBlock ? { ...element('p', { className: ['as-typed'] }, text), position } : text;
@@ -144,6 +122,16 @@ function htmlHandler(isTag: IsTag): NonNullable<Handlers['html']> {
 
 const isDeeperThan = (node: HtmlNodes, depth: number): boolean =>
   depth < 0 || ('children' in node && node.children.some((child) => isDeeperThan(child, depth - 1)));
+
+/** The HTML parser gives some texts no position. Each begins where the node before it ends. */
+function fillPositions(parent: HtmlRoot | Element, around = parent.position?.start): void {
+  let point = around;
+  for (const node of parent.children) {
+    node.position ??= point && { start: point, end: point };
+    if (node.type === 'element') fillPositions(node, node.position?.start);
+    point = node.position?.end;
+  }
+}
 
 /** Its author hid it from readers, as a comment would. */
 const isHidden = ({ properties: { hidden, style } }: Element): boolean =>

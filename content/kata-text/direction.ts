@@ -22,7 +22,8 @@ function directionIn(block: Element): 'ltr' | 'rtl' | undefined {
 }
 
 /** Marks only the blocks that differ from their surroundings, and leaves an author's own `dir` in charge. */
-export function setDirections(root: Root): void {
+export function setDirections(root: Root, isRightToLeft: boolean): void {
+  if (isRightToLeft) for (const node of root.children) if (node.type === 'element') node.properties.dir ??= 'rtl';
   if (hasRightToLeft(prose(root))) setWithin(root, 'ltr');
 }
 

@@ -1,7 +1,7 @@
 /**
  * Teaches the parser `$formula$` and `$$formula$$`. remark-math would read "$5 or $10" as a formula, and let a `$$` that
  * does not end a line of its own swallow the rest of the file. So this follows Pandoc: a formula hugs its single dollar
- * signs, no digit follows it, and it ends within its paragraph.
+ * signs, no digit stands beside it, and it ends within its paragraph.
  */
 import type { Literal } from 'mdast';
 import type { Code, Extension, State, Token, Tokenizer } from 'micromark-util-types';
@@ -31,7 +31,7 @@ const dollar = '$'.charCodeAt(0);
 const backslash = '\\'.charCodeAt(0);
 /** The parser gives tabs and line ends negative codes. */
 const isLineEnd = (code: number): boolean => code < -2;
-const isDigit = (code: Code): boolean => code !== null && /\d/.test(String.fromCharCode(code));
+const matches = (code: Code, pattern: RegExp): boolean => code !== null && pattern.test(String.fromCharCode(code));
 
 /** GitHub also takes backticks inside the dollar signs. Any other backtick means that the sign is part of some code. */
 function texIn(written: string): string | undefined {
@@ -40,6 +40,7 @@ function texIn(written: string): string | undefined {
 }
 
 const tokenizeFormula: Tokenizer = function (effects, ok, nok) {
+  const endsPrice = matches(this.previous, /\d/);
   let signs = 0;
   let signsInRow = 0;
   let isEscaped = false;
@@ -77,8 +78,10 @@ const tokenizeFormula: Tokenizer = function (effects, ok, nok) {
 
   const after: State = (code) => {
     effects.exit('formulaData');
-    const isFormula = texIn(this.sliceSerialize(effects.exit('formula'))) !== undefined;
-    return isFormula && !(signs === 1 && isDigit(code)) ? ok(code) : nok(code);
+    const written = this.sliceSerialize(effects.exit('formula'));
+    // The second sign begins a price or a variable, as in $HOME/$USER.
+    const beginsWord = matches(code, /\d/) || (matches(code, /[a-z]/i) && /[^\w})\]']\$$/.test(written));
+    return texIn(written) !== undefined && !(signs === 1 && (beginsWord || endsPrice)) ? ok(code) : nok(code);
   };
 
   return (code) => {

@@ -10,6 +10,8 @@ import { matchComments } from './tree.ts';
 const lengthMax = 65_536;
 /** The parser's time grows with the square of a paragraph's lines. */
 const linesMax = 300;
+/** With more, even plain paragraphs cost seconds, so the whole file counts as one block. */
+const fileLinesMax = 5_000;
 
 const marks = '!"$%&\'()*+,-./:;<=>?@[\\]^_`{|}~\n';
 /** Unicode sets these 32 aside for a program's internal use. */
@@ -42,6 +44,7 @@ export function masked(text: string): string {
       })
       .join('');
   };
+  if (text.split('\n').length > fileLinesMax) return maskBlock(text, 0, new Set(delimiters));
   const partly = mask((block) => !fitsMarkdownBudget(block, lengthMax));
   return fitsMarkdownBudget(partly, lengthMax) ? partly : mask(() => true);
 }

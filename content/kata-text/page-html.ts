@@ -12,7 +12,7 @@ import { idPrefix } from './allow-list.ts';
 import { allowedHtml, elementsIn, formulaClasses, htmlText } from './allowed-html.ts';
 import { setDirections } from './direction.ts';
 import type { Piece } from './pieces.ts';
-import { excerpt, firstLine, type TextNote } from './tree.ts';
+import { excerpt, firstLine, linesBefore, type TextNote } from './tree.ts';
 import { typesetter } from './typeset.ts';
 
 declare module 'hast' {
@@ -34,7 +34,7 @@ interface Finishing extends Setting {
   /** Without their prefix. */
   ids: ReadonlySet<string>;
   typeset: ReturnType<typeof typesetter>;
-  note(node: Pick<ElementContent, 'position'>, sentence: string): void;
+  note(node: Pick<ElementContent, 'position'>, sentence: string, linesDown?: number): void;
 }
 
 /** One root per piece. A link to a heading may lead into any of them. */
@@ -46,11 +46,12 @@ export function pageHtml(pieces: readonly Piece[], setting: Setting): { roots: R
     ...setting,
     ids: linkableIds(roots.flatMap((root) => elementsIn(root))),
     typeset: typesetter(),
-    note: (node, sentence) => notes.push({ line: firstLine(node), sentence }),
+    note: (node, sentence, linesDown = 0) => notes.push({ line: firstLine(node) + linesDown, sentence }),
   };
   for (const [index, root] of roots.entries()) {
-    const isOurs = pieces[index]!.section.text.file === null;
-    if (!isOurs) setDirections(root);
+    const { text, isRightToLeft } = pieces[index]!.section;
+    const isOurs = text.file === null;
+    if (!isOurs) setDirections(root, isRightToLeft);
     finishWithin(root, { ...finishing, isOurs });
   }
   return { roots, notes };
@@ -86,8 +87,7 @@ function finishWithin(parent: Root | Element, within: Within): void {
     if (node.type !== 'element') return node;
     const formula = findFormula(node);
     if (formula && !within.isOurs) return typesetFormula(node, formula, within);
-    const isCode = ['code', 'kbd', 'samp'].includes(node.tagName);
-    const code = node.tagName === 'pre' ? 'block' : (within.code ?? (isCode ? 'span' : undefined));
+    const code = node.tagName === 'pre' ? 'block' : (within.code ?? (node.tagName === 'code' ? 'span' : undefined));
     finishWithin(node, { ...within, ...(code && { code }), isInLink: within.isInLink || node.tagName === 'a' });
     for (const name of ['title', 'alt'])
       if (typeof node.properties[name] === 'string') node.properties[name] = visibleProse(node.properties[name]);
@@ -102,7 +102,8 @@ function shownText(node: ElementContent & { value: string }, { isOurs, code, spe
   if (shown !== node.value) {
     const at = [...Array(shown.length).keys()].find((index) => shown[index] !== node.value[index]) ?? shown.length;
     const point = node.value.codePointAt(at)!.toString(16).toUpperCase().padStart(4, '0');
-    note(node, `the character U+${point} could hide or reorder text, so it is not shown as written. Remove it.`);
+    const sentence = `the character U+${point} could hide or reorder text, so it is not shown as written. Remove it.`;
+    note(node, sentence, linesBefore(node.value, at));
   }
   return code === 'span' ? spellCode(shown, spelling) : shown;
 }
@@ -168,7 +169,7 @@ function linkProperties(node: Element, target: Target, within: Within): Element[
     case 'fragment': {
       if (place.test(target.id)) return { href: `#${target.id}` };
       const id = [target.id, target.id.toLowerCase()].find((one) => within.ids.has(one));
-      return id ? { href: `#${idPrefix}${id}` } : leadsNowhere(', because this file has no such heading.');
+      return id ? { href: `#${idPrefix}${id}` } : leadsNowhere(', because the page shows no such heading.');
     }
     case 'picture': {
       const picture = findPicture(node, target.path, within);

@@ -1,8 +1,9 @@
 /** Parses one of a kata's Markdown files, once and whole, so that a reference finds its definition anywhere in it. Pure. */
-import type { Definition, FootnoteDefinition, Html, Nodes, Root, RootContent } from 'mdast';
+import type { Definition, FootnoteDefinition, Nodes, Root } from 'mdast';
 import remarkGfm from 'remark-gfm';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
+import { looseCommentEdits, parseEdited, slipEdits } from './as-meant.ts';
 import { formulaNodes, formulaSyntax } from './formula-syntax.ts';
 import { hasStandIns, masked, unmasked, withoutStandIns } from './masked-marks.ts';
 import { descendants, excerpt, firstLine, replaceNodes, type TextNote } from './tree.ts';
@@ -23,7 +24,8 @@ const ourParser = unified().use(remarkParse).use(remarkGfm);
 const authorsParser = unified()
   .data({ micromarkExtensions: [formulaSyntax], fromMarkdownExtensions: [formulaNodes] })
   .use(remarkParse)
-  .use(remarkGfm);
+  // "5~10 ms, or 20~30 ms" strikes nothing out.
+  .use(remarkGfm, { singleTilde: false });
 
 export function parseOurText(source: string): KataText {
   const tree = ourParser.parse(source);
@@ -36,74 +38,47 @@ export const lineEnds = /\r\n?|[\n\u2028\u2029]/g;
 /** `saved` may be hostile. */
 export function parseAuthorsText(file: string, saved: string): KataText {
   const source = withoutStandIns(saved.replace(/^\uFEFF+/, '').replaceAll(lineEnds, '\n'));
-  // On some keyboards, the key that types # turns the next space into a no-break space.
-  const affordable = masked(source.replaceAll(/^( {0,3}#{1,6})[\u00a0\u202f\u3000]/gm, '$1 '));
-  const tree = authorsParser.parse(affordable);
-  tree.children = withoutNestedComments(tree.children, source).flatMap(splitAfterComment);
-  const asTyped = hasStandIns(affordable) ? unmask(tree, source) : [];
+  const slips = slipEdits(source);
+  const first = parseEdited(source, slips, parseCheaply);
+  const loose = source.includes('<!--') ? looseCommentEdits(source, first) : [];
+  const tree = loose.length > 0 ? parseEdited(source, [...slips, ...loose], parseCheaply) : first;
+  const sentence =
+    'this has too much markup to format, so it appears as typed. Break it up with blank lines, or simplify it.';
+  const asTyped = descendants(tree).filter(({ data }) => data?.hProperties?.className !== undefined);
   const { footnotes, notes } = resolveReferences(tree);
-  return { source, tree, file, footnotes, notes: [...asTyped, ...notes] };
+  return {
+    source,
+    tree,
+    file,
+    footnotes,
+    notes: [...asTyped.map((node) => ({ line: firstLine(node), sentence })), ...notes],
+  };
+}
+
+function parseCheaply(text: string): Root {
+  const affordable = masked(text.replaceAll('\r', '\n'));
+  // The budget knows only one kind of line end.
+  const tree = authorsParser.parse(affordable.replaceAll('\n', (_end, at: number) => text[at]!));
+  if (!hasStandIns(affordable)) return tree;
+  for (const node of descendants(tree)) {
+    const isAsTyped =
+      node.type === 'paragraph' && node.children.some((child) => child.type === 'text' && hasStandIns(child.value));
+    if (isAsTyped) node.data = { hProperties: { className: ['as-typed'] } };
+    if ('value' in node) node.value = unmasked(node.value);
+  }
+  return tree;
 }
 
 export const sourceIn = (source: string, { position }: Nodes): string =>
   source.slice(position?.start.offset ?? 0, position?.end.offset ?? 0);
 
-const openComments = (text: string): number => text.split('<!--').length - text.split('-->').length;
-
-/**
- * A hint or step that is commented out has a comment of its own, whose end would end the outer one too. Its author means
- * all of it to be hidden, so the outer comment reaches to the next end that has no beginning.
- */
-function withoutNestedComments(nodes: readonly RootContent[], source: string): RootContent[] {
-  const kept: RootContent[] = [];
-  let outer: number | null = null;
-  for (const node of nodes) {
-    const written = sourceIn(source, node);
-    const open = node.type === 'code' ? 0 : openComments(written);
-    if (outer !== null && open < 0 && written.endsWith('-->')) {
-      kept.length = outer;
-      outer = null;
-      continue;
-    }
-    if (node.type === 'html' && open > 0 && written.trimStart().startsWith('<!--')) outer ??= kept.length;
-    kept.push(node);
-  }
-  return kept;
-}
-
-/** To the parser, the rest of a line that begins with a comment is HTML. Its author means Markdown. */
-function splitAfterComment(node: RootContent): RootContent[] {
-  const [, comment, rest] = (node.type === 'html' && /^\s*(<!--.*?-->)\s*(.*)$/s.exec(node.value)) || [];
-  if (!comment || !rest) return [node];
-  const { children } = authorsParser.parse(rest);
-  const end = node.position!.end;
-  const position = { start: { ...end, offset: end.offset! - rest.length }, end };
-  for (const inner of children.flatMap((child) => descendants(child))) inner.position = position;
-  const before: Html = { type: 'html', value: comment, position: { start: node.position!.start, end: position.start } };
-  return [before, ...children];
-}
-
-function unmask(tree: Root, source: string): TextNote[] {
-  const lineAt = new Uint32Array(source.length + 1);
-  for (let at = 0, line = 1; at <= source.length; line += Number(source[at++] === '\n')) lineAt[at] = line;
-  const nodes = descendants(tree);
-  for (const { position } of nodes) position!.start.line = lineAt[position!.start.offset!]!;
-
-  const asTyped = nodes.filter(
-    (node) =>
-      node.type === 'paragraph' && node.children.some((child) => child.type === 'text' && hasStandIns(child.value)),
-  );
-  for (const node of asTyped) node.data = { hProperties: { className: ['as-typed'] } };
-  for (const node of nodes) if ('value' in node) node.value = unmasked(node.value);
-  const sentence =
-    'this has too much markup to format, so it appears as typed. Break it up with blank lines, or simplify it.';
-  return asTyped.map((node) => ({ line: firstLine(node), sentence }));
-}
-
-/** Hints that were written one by one may each define `[1]`. A definition then follows the text that it is for. */
-function nearest<Defining extends Nodes>(candidates: readonly Defining[], reference: Nodes): Defining {
-  const at = reference.position!.start.offset!;
-  return candidates.find(({ position }) => position!.start.offset! > at) ?? candidates.at(-1)!;
+/** Hints that were written one by one may each define `[1]`, so a definition below the same heading comes first. */
+function definitionFinder({ children }: Root) {
+  const cuts = children.flatMap((node) => (node.type === 'heading' && node.depth <= 2 ? firstLine(node) : []));
+  return <Defining extends Nodes>(candidates: readonly Defining[], reference: Nodes): Defining => {
+    const from = candidates.length > 1 ? (cuts.findLast((line) => line <= firstLine(reference)) ?? 0) : 0;
+    return candidates.find((candidate) => firstLine(candidate) >= from) ?? candidates.at(-1)!;
+  };
 }
 
 function resolveReferences(tree: Root): Pick<KataText, 'footnotes' | 'notes'> {
@@ -117,19 +92,14 @@ function resolveReferences(tree: Root): Pick<KataText, 'footnotes' | 'notes'> {
   const footnoteDefinitions = byName<FootnoteDefinition>('footnoteDefinition');
   const numbers = new Map<FootnoteDefinition, string>();
   const used = new Set<Definition>();
+  const nearest = definitionFinder(tree);
 
   replaceNodes(tree, (node) => {
     if (node.type === 'definition' || node.type === 'footnoteDefinition') return [];
     if (node.type !== 'linkReference' && node.type !== 'imageReference' && node.type !== 'footnoteReference')
       return node;
     const { position, identifier } = node;
-    const isFootnote = node.type === 'footnoteReference';
-    // Its definition may have been inside a nested comment.
-    if (!(isFootnote ? footnoteDefinitions : definitions).has(identifier))
-      return node.type === 'linkReference'
-        ? [{ type: 'text', value: '[', position }, ...node.children, { type: 'text', value: ']', position }]
-        : { type: 'text', value: `[${isFootnote ? '^' : ''}${identifier}]`, position };
-    if (isFootnote) {
+    if (node.type === 'footnoteReference') {
       const footnote = nearest(footnoteDefinitions.get(identifier)!, node);
       if (!numbers.has(footnote)) numbers.set(footnote, String(numbers.size + 1));
       return { ...node, identifier: numbers.get(footnote)! };

@@ -10,6 +10,8 @@ export interface Section {
   heading: Heading | null;
   /** What follows the heading. */
   nodes: RootContent[];
+  /** Whether a tag around it says so. */
+  isRightToLeft: boolean;
   /** The numbers of the footnotes that it shows. */
   footnotes: string[];
   /** The rules that its markers name. */
@@ -25,34 +27,45 @@ export function cutText(
   isCut: (heading: Heading, next: RootContent | undefined) => boolean,
 ): Section[] {
   const { children } = text.tree;
-  const folded = insideDetails(children);
-  const parts: Pick<Section, 'heading' | 'nodes'>[] = [{ heading: null, nodes: [] }];
+  const around = surroundings(children);
+  const parts: Pick<Section, 'heading' | 'nodes' | 'isRightToLeft'>[] = [
+    { heading: null, nodes: [], isRightToLeft: false },
+  ];
   for (const [index, node] of children.entries()) {
-    if (node.type === 'heading' && !folded[index] && isCut(node, children[index + 1]))
-      parts.push({ heading: node, nodes: [] });
+    if (node.type === 'heading' && !around.isSealed[index] && isCut(node, children[index + 1]))
+      parts.push({ heading: node, nodes: [], isRightToLeft: around.isRightToLeft[index]! });
     else parts.at(-1)!.nodes.push(node);
   }
   const citedBy = footnoteFinder(text);
-  return parts.map(({ heading, nodes }) => {
+  return parts.map(({ heading, nodes, isRightToLeft }) => {
     const all = heading ? [heading, ...nodes] : nodes;
-    return { text, heading, nodes, footnotes: citedBy(all), rules: rulesIn(all) };
+    return { text, heading, nodes, isRightToLeft, footnotes: citedBy(all), rules: rulesIn(all) };
   });
 }
 
 export const wholeText = (text: KataText): Section => cutText(text, () => false)[0]!;
 
-/** A cut inside a spoiler would lay the rest of it open. One that is never closed ends with its section. */
-function insideDetails(nodes: readonly RootContent[]): boolean[] {
-  const inside = nodes.map(() => false);
-  const open: number[] = [];
+/**
+ * What the HTML around each node says. A cut inside a spoiler or a hidden element would lay the rest of it open, so that
+ * is sealed. One that is never closed ends with its section.
+ */
+function surroundings(nodes: readonly RootContent[]): Record<'isSealed' | 'isRightToLeft', boolean[]> {
+  const isSealed = nodes.map(() => false);
+  const isRightToLeft = nodes.map(() => false);
+  const open: Record<string, { from: number; attributes: string }[]> = { details: [], div: [], section: [] };
   for (const [index, node] of nodes.entries()) {
     const html = descendants(node).map((inner) => (inner.type === 'html' ? withoutComments(inner.value) : ''));
-    for (const [, slash] of html.join('').matchAll(/<(\/?)details\b/gi)) {
-      if (!slash) open.push(index);
-      else inside.fill(true, open.pop() ?? index, index);
+    for (const [, slash, name, attributes] of html.join('').matchAll(/<(\/?)(details|div|section)\b([^<>]*)/gi)) {
+      const tag = name!.toLowerCase();
+      if (!slash) open[tag]!.push({ from: index, attributes: attributes! });
+      const start = slash && open[tag]!.pop();
+      if (!start) continue;
+      if (tag === 'details' || /\shidden\b|display\s*:\s*none|:\s*hidden/i.test(start.attributes))
+        isSealed.fill(true, start.from, index);
+      if (/\sdir=["']?rtl/i.test(start.attributes)) isRightToLeft.fill(true, start.from, index);
     }
   }
-  return inside;
+  return { isSealed, isRightToLeft };
 }
 
 function footnoteFinder({ footnotes, source }: KataText): (nodes: readonly Nodes[]) => string[] {
@@ -79,7 +92,7 @@ export const isBlank = ({ nodes }: Pick<Section, 'nodes'>): boolean => nodes.eve
 
 /** The other kind is underlined, and a rule that directly follows a paragraph makes one by accident. */
 export const hasHashes = ({ source }: KataText, heading: Heading): boolean =>
-  /^\s*#/.test(sourceIn(source, heading)) && !/\n\s*[-=]+\s*$/.test(sourceIn(source, heading));
+  /^[\s\u200e\u200f]*#/.test(sourceIn(source, heading)) && !/\n\s*[-=]+\s*$/.test(sourceIn(source, heading));
 
 /** As its author wrote it, from its heading on. */
 export function sectionSource({ text, heading, nodes }: Section): string {

@@ -1,7 +1,11 @@
 /** Finds what learners will not read as its author meant it, in one of a folder's texts. Pure. */
-import type { Nodes as HtmlNodes } from 'hast';
+import type { Element, Nodes as HtmlNodes } from 'hast';
 import type { Heading, Nodes } from 'mdast';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { PictureList, TextFile } from '#contract/folder/pictures.ts';
+import { findKata } from '../catalogue.ts';
+import { isConceptId } from '../concepts/concept.ts';
+import { elementsIn } from './allowed-html.ts';
 import { commentsIn, markerOf, rulesOf } from './markers.ts';
 import { pageHtml } from './page-html.ts';
 import { type KataText, sourceIn } from './parse-text.ts';
@@ -9,16 +13,19 @@ import { bodyPiece, wholePiece } from './pieces.ts';
 import { findTitle, outlineOf } from './prompt-outline.ts';
 import type { Section } from './sections.ts';
 import { shownSections } from './shown-sections.ts';
-import { descendants, excerpt, firstLine, isComment, plainText, type TextNote } from './tree.ts';
+import { descendants, excerpt, firstLine, isComment, linesBefore, plainText, type TextNote } from './tree.ts';
 
 interface Folder {
   /** The ids in kata.json. */
   rules: readonly string[];
+  /** How many it has. */
+  hints: number;
   pictures: PictureList;
 }
 
 /** By line. */
-export function textNotes(file: TextFile, text: KataText, { rules, pictures }: Folder): TextNote[] {
+export function textNotes(file: TextFile, text: KataText, folder: Folder): TextNote[] {
+  const { rules, pictures } = folder;
   const sections = shownSections(file, text);
   const pieces = sections.map(file === 'steps.md' ? bodyPiece : wholePiece);
   const page = pageHtml(pieces, { spelling: {}, pictures: { kata: '', list: pictures } });
@@ -26,7 +33,8 @@ export function textNotes(file: TextFile, text: KataText, { rules, pictures }: F
   return [
     ...text.notes,
     ...page.notes,
-    ...page.roots.flatMap((root) => leftoverMarkup(root)),
+    ...page.roots.flatMap(leftoverMarkup),
+    ...page.roots.flatMap((root) => elementsIn(root).flatMap((element) => missingPlace(element, folder))),
     ...nodes.flatMap((node) => noteOn(node, text) ?? []),
     ...plainTitles(file, text, sections).flatMap(titleNote),
     ...unshownStart(file, text, sections),
@@ -38,36 +46,53 @@ export function textNotes(file: TextFile, text: KataText, { rules, pictures }: F
 const leftovers: [pattern: RegExp, advice: string][] = [
   [/<!--|(?<![-\w])-->\s*$/, 'Put a comment on lines of its own, and close it once.'],
   [
-    /\$\$|\\[a-zA-Z]{2,20}\{|\$[^$]{0,80}(?:\\[a-zA-Z]{2}|[_^]\{)/,
-    'Write a formula between two $ signs, without a space next to them, or in a block of code marked `math`.',
+    /\$\$|\\[a-zA-Z]{2,20}\{|\$[^$]{0,80}(?:\\[a-zA-Z]{2}|[_^]\{)|(?<!\d)\$[^\s$](?:[^$]{0,80}[^\s$])?\$(?!\w)/,
+    'Write a formula between two $ signs, without a space next to them, and with a blank line between it and HTML.',
   ],
-  [/(?<![\w\]])\[[^[\]]{1,100}\]\[[^[\]]{0,100}\]|\[\^\w{1,40}\]/, 'Define this reference anywhere in the file.'],
+  [
+    /(?<![\p{L}\p{N}_\]])\[[^[\]]{1,100}\]\[[^[\]]{0,100}\]|\[\^\w{1,40}\]/u,
+    'Define this reference anywhere in the file.',
+  ],
   [/\]\([^()]{1,200}\)/, 'Write a space in an address as %20, and leave a blank line between HTML and Markdown.'],
   [
-    /\*\*[^\s*][^*]{0,200}\*\*|`[^`\n]{1,200}`|(?:^|\n) {0,3}(?:#{1,6} ?\p{L}|```|\|[ :]*---)/u,
+    /\*\*[^\s*][^*]{0,200}\*\*|`[^`\n]{1,200}`|(?:^|\n) {0,3}(?:#{2,6} ?[\p{L}\p{N}]|```|\|[ :]*---)/u,
     'Check its spaces, and leave a blank line between HTML and Markdown.',
   ],
   [
-    /\{%|@\{|\{\{[^{}]{1,100}\}\}|^\[![A-Z]+\]|(?:^|\n)(?::::|!!! )/,
-    'This site reads only Markdown, with GitHub’s tables and footnotes.',
+    /\{%|@\{|\{\{[^{}]{1,100}\}\}|^\[![a-z]+\]|(?:^|\n)(?::::|!!! |%%|\+[-=]{3})|!\[\[|\^\[|\{(?:width|height)=/i,
+    'That is another program’s markup. This site reads Markdown, with GitHub’s tables and footnotes.',
   ],
 ];
 
-function leftoverMarkup(node: HtmlNodes, line = 1): TextNote[] {
-  const from = node.position ? firstLine(node) : line;
+function leftoverMarkup(node: HtmlNodes): TextNote[] {
   if (node.type === 'text')
     return leftovers.flatMap(([pattern, advice]) => {
       const found = pattern.exec(node.value);
       if (!found) return [];
       const at = found.index + found[0].search(/\S/);
       const quoted = excerpt(node.value.slice(at, at + 30).split('\n', 1)[0]!);
-      const line = from + node.value.slice(0, at).split('\n').length - 1;
-      return { line, sentence: `“${quoted}” appears as typed. ${advice}` };
+      return {
+        line: firstLine(node) + linesBefore(node.value, at),
+        sentence: `“${quoted}” appears as typed. ${advice}`,
+      };
     });
   const isLiteral =
     node.type === 'element' &&
     (['code', 'pre', 'kbd', 'samp'].includes(node.tagName) || node.properties.className !== undefined);
-  return 'children' in node && !isLiteral ? node.children.flatMap((child) => leftoverMarkup(child, from)) : [];
+  return 'children' in node && !isLiteral ? node.children.flatMap(leftoverMarkup) : [];
+}
+
+/** Only the whole folder says whether a link to a rule or a hint has a target. */
+function missingPlace(link: Element, { rules, hints }: Folder): TextNote[] {
+  const href = String(link.properties.href);
+  const [, rule, hint, concept, kata] =
+    /^(?:#rule-(.+)|#hint-(\d+)|\/concepts\/([\w-]+)|\/katas\/([\w-]+))$/.exec(href) ?? [];
+  const isMissing =
+    (rule && !rules.includes(rule)) ||
+    Number(hint) > hints ||
+    (concept && !isConceptId(concept)) ||
+    (kata && !findKata(kata) && !isOwnKata(kata));
+  return isMissing ? [{ line: firstLine(link), sentence: `the link to ${excerpt(href)} leads nowhere.` }] : [];
 }
 
 const diagramLanguages = /^(?:mermaid|plantuml|puml|dot|graphviz|tikz)$/i;
@@ -92,11 +117,19 @@ function noteOn(node: Nodes, { source }: KataText): TextNote | undefined {
         long && noted('this row has more cells than the table’s head, so its last are not shown. Write | as \\|.', long)
       );
     }
-    case 'text':
-      // Markdown takes the backslashes for escapes, so only the source has them.
-      return /\\\(.{1,500}\\\)|\\\[[^]{0,500}[\\^_=][^]{0,500}\\\]/.test(sourceIn(source, node).slice(0, 2_000))
-        ? noted('a formula between \\( \\) or \\[ \\] appears as plain text. Write it between $ signs.')
+    case 'emphasis': {
+      const at = node.position!.start.offset!;
+      return /^[a-z\d)]\*/i.test(source.slice(Math.max(0, at - 1), at + 1))
+        ? noted('two * inside a word make italics, and are not shown. Write a product as code, or with \\*.')
         : undefined;
+    }
+    case 'text': {
+      // Markdown takes the backslashes for escapes, so only the source has them.
+      const written = sourceIn(source, node);
+      const at = written.search(/\\\(.{1,300}\\\)|\\\[(?:\s|[^\]]{0,300}[\^_=<>]|[^\]]{0,300}\\[a-z])/);
+      const sentence = 'a formula between \\( \\) or \\[ \\] appears as plain text. Write it between $ signs.';
+      return at < 0 ? undefined : { line: firstLine(node) + linesBefore(written, at), sentence };
+    }
     default:
       return undefined;
   }
@@ -146,7 +179,7 @@ function markerNotes(text: KataText, steps: readonly Section[], rules: readonly 
   const settings = new Set(steps.map(({ nodes }) => nodes[0]));
   return commentsIn(text.tree.children.filter((node) => !settings.has(node))).flatMap(({ text: comment, line }) => {
     const marker = markerOf(comment);
-    if (marker === null && (likeMarker.test(comment) || /^<!--\s*rules?\b.{0,200}-->$/i.test(comment)))
+    if (marker === null && (likeMarker.test(comment) || /^<!--\s*rul\w{0,3}\b.{0,200}-->$/i.test(comment)))
       return {
         line,
         sentence: `${excerpt(comment)} is no marker here. One that names rules reads <!-- rules: ${rules[0]} -->.`,

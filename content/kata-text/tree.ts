@@ -10,6 +10,8 @@ export interface TextNote {
 export const firstLine = (node: { position?: { start: { line: number } } | undefined }): number =>
   node.position?.start.line ?? 1;
 
+export const linesBefore = (text: string, at: number): number => text.slice(0, at).split('\n').length - 1;
+
 /** The node and all that it holds, in reading order. */
 export function descendants(node: Nodes, found: Nodes[] = []): Nodes[] {
   found.push(node);

@@ -36,6 +36,9 @@ function whyTooCostly(tex: string): string | undefined {
   return nesting(tex) > depthMax ? `it nests more than ${depthMax} deep. Split it.` : undefined;
 }
 
+/** To TeX, % begins a comment. One that follows a digit, or that no further line follows, is meant as a sign. */
+const withPercentSigns = (tex: string): string => tex.trim().replaceAll(/(?<=\d ?)%|(?<!\\)%(?!.*\n)/g, '\\%');
+
 /** Returns a function that takes a text's formulas in turn, until they have used up its limits. */
 export function typesetter(): (tex: string, isDisplay: boolean) => Typeset {
   let formulas = 0;
@@ -46,7 +49,10 @@ export function typesetter(): (tex: string, isDisplay: boolean) => Typeset {
     const reason = isSpent ? 'this file has too many formulas before it. Keep fewer.' : whyTooCostly(tex);
     if (reason) return { kind: 'refused', reason };
     try {
-      const html = katex.renderToString(tex, { displayMode, strict: 'ignore', trust: refuse, maxSize: 20 });
+      const html = katex
+        .renderToString(withPercentSigns(tex), { displayMode, strict: 'ignore', trust: refuse, maxSize: 20 })
+        // No reader needs the source.
+        .replace(/<annotation [^>]*>[^<]*<\/annotation>/, '');
       htmlUnits += html.length;
       if (htmlUnits <= htmlUnitsMax) return { kind: 'html', html };
       return { kind: 'refused', reason: 'the formulas of this file are too large together. Keep fewer.' };

@@ -46,7 +46,7 @@ export const translate = (text: string, vocabulary: Vocabulary): string =>
   reworded(text, rewordingsOf(text, vocabulary));
 
 /** A path or an address, such as /dev/null, is the same in every language. */
-export const paths = /(?<![\w.:-])[\w.:-]*(?:\/[\w.-]+)+/;
+export const paths = /(?<![\w.:-])[\w.:-]*(?:(?:\/[\w.-]+)+|\.(?:txt|md|json|csv)\b)/;
 
 /** Respells the content of one code span. Some of a vocabulary's phrases include the backticks. */
 export function spellCode(code: string, vocabulary: Vocabulary): string {

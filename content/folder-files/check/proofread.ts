@@ -4,6 +4,7 @@ import type { ReportLine } from '#contract/folder/task.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printableLine } from '#contract/text/sanitise.ts';
 import { parsedText } from '../../kata-text/parsed-text.ts';
+import { shownSections } from '../../kata-text/shown-sections.ts';
 import { textNotes } from '../../kata-text/text-notes.ts';
 import type { TextNote } from '../../kata-text/tree.ts';
 import type { FolderFiles } from '../layout.ts';
@@ -17,8 +18,9 @@ const linesMax = 20;
 /** `files` must be a folder that `parseFolder` accepts. */
 export function proofread(files: FolderFiles, pictures: PictureList): ReportLine[] {
   const rules = Object.keys(parseDescription(files).rules);
+  const hints = shownSections('hints.md', parsedText(files, 'hints.md')).length;
   const perFile = textFiles.flatMap((file) => {
-    const details = detailLines(textNotes(file, parsedText(files, file), { rules, pictures }));
+    const details = detailLines(textNotes(file, parsedText(files, file), { rules, hints, pictures }));
     return details.length === 0
       ? []
       : { ...noteLine(`Learners will not see all of ${file} as it is written.`), details };

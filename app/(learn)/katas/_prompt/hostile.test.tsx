@@ -1,3 +1,4 @@
+/** Markup and formulas that try to run, fetch or cost something. @slow */
 import { type DefaultTreeAdapterTypes, parseFragment } from 'parse5';
 import { expect, test } from 'vitest';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
@@ -28,6 +29,8 @@ const costly = {
   'comments on one line': filled('<!--a-->'),
   'comments in a paragraph': filled('a <!--a-->\n'),
   'comments before words': filled('<!--a--> *a\n'),
+  'a deep list after a comment': `<!--a--> ${filled('- ')} x`,
+  'comments in comments': `${'<!--\n'.repeat(5_000)}${'-->\n'.repeat(5_000)}`,
   'a marker of spaces': `<!-- rules:${filled(' ')}!-->`,
   'thousands of sections': filled('## Part of the task\n\n'),
   'thousands of lines': filled('a\n'),

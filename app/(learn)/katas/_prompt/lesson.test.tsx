@@ -11,6 +11,15 @@ test.each<[what: string, written: string, titles: string[]]>([
     '## One\n\n<!--\n## Two\n<!-- rules: answered -->\n\nSecret\n-->\n## Three',
     ['One', 'Three'],
   ],
+  ['words after a nested comment', '## One\n\n<!--\n## Two\n<!-- rules: answered -->\nSecret\n--> See.', ['One']],
+  ['a comment that begins in a paragraph', '## One\n\nThink. <!--\n\n## Secret\n\n-->\n\n## Two', ['One', 'Two']],
+  [
+    'a comment that quotes a marker',
+    '## One\n<!-- TODO: add <!-- rules: x -->\n\n## Two\n\nA --> B\n\n<!--\n## Old\n<!-- rules: answered -->\nSecret\n-->',
+    ['One', 'Two'],
+  ],
+  ['HTML directly above a heading', '## 1\n\n<details><summary>More</summary>\nSums.\n</details>\n## 2', ['1', '2']],
+  ['a mark of direction', '## One\n\u200f## Two', ['One', 'Two']],
   ['a comment around them all', '<!--\n## Secret\n-->', []],
   ['a comment in code', '## One\n\n```py\n## count\n```\n\n## Two', ['One', 'Two']],
   ['a title', '# Hints\n\n## One', ['One']],
@@ -40,6 +49,17 @@ test('a paragraph that is too costly to format neither reveals a comment nor joi
   expect(hints[1]).toContain('<em>More.</em>');
 });
 
+test('a hint in a hidden element is not served', () => {
+  const { hints } = hinted('## One\n\n<div hidden>\n\n## Two\n\nSecret\n\n</div>\n\n## Three');
+  expect(titlesIn(hints)).toEqual(['One', 'Three']);
+  expect(hints.join('')).not.toContain('Secret');
+});
+
+test('each hint keeps a footnote that it defines above its use', () => {
+  const { hints } = hinted('## One\n\n[^1]: Mine.\n\nSo.[^1]\n\n## Two\n\n[^1]: Secret.\n\nSo.[^1]');
+  expect(hints).toEqual([expect.stringContaining('Mine.'), expect.stringContaining('Secret.')]);
+});
+
 test('the check names text before the first hint', () => {
   expect(hinted('# One\n\nThink.\n\n## Two').notes).toEqual([expect.stringMatching(/^Line 3: “Think.” is not shown/)]);
 });
@@ -62,7 +82,7 @@ test.each<[what: string, first: string, titles: string[], note?: string]>([
   ['a withdrawn step', withdrawn(add) + share, ['Share']],
   ['a withdrawn last step', add + withdrawn(share), ['Add'], 'so it takes no check'],
   ['a newly found step with a mistake', step('# Add', 'stage: clam') + share, ['Share'], 'there is no stage "clam"'],
-  ['a withdrawn stage', withdrawn(share), [], 'Learners get no steps'],
+  ['HTML directly above a heading', `${add}</div>\n${share}`, ['Add', 'Share']],
 ])('steps.md with %s stays fit', (_what, first, titles, note) => {
   const { steps, notes } = shownFolder({ 'steps.md': first + later });
   expect(steps.map(({ title }) => title).slice(0, -4)).toEqual(titles);
@@ -77,4 +97,21 @@ test('a step loses only its hint if that was withdrawn', () => {
   });
   expect(steps[0]).toMatchObject({ title: 'Share', hint: null });
   expect(notes).toEqual([expect.stringContaining('there is no hint "2"')]);
+});
+
+test('a stage whose only step was withdrawn gets one of ours, and the others stay', () => {
+  const { steps, notes } = shownFolder({ 'steps.md': withdrawn(share) + later });
+  expect(steps.map(({ body }) => body).slice(0, 2)).toEqual(['<p>Make this stage hold too.</p>', '<p>Write it.</p>']);
+  expect(notes).toEqual([expect.stringContaining('the stage calm has no step')]);
+});
+
+test('a step whose title is only a picture stays fit', () => {
+  const { notes } = shownFolder({ 'steps.md': step('## ![](one.png)', 'stage: calm') + later });
+  expect(notes).toEqual([expect.stringContaining('Line 1: this title can hold only words and code.')]);
+});
+
+test('the check asks about a hint’s number if a withdrawn hint comes before it', () => {
+  const hints = `## One\n\n${withdrawn('## Old\n')}## Three\n\n## Four`;
+  const { notes } = shownFolder({ 'steps.md': step('## Share', 'stage: calm; hint: 3') + later, 'hints.md': hints });
+  expect(notes).toEqual([expect.stringContaining('step 1: its hint 3 is “Four”.')]);
 });

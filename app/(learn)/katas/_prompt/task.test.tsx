@@ -56,6 +56,28 @@ describe('a task shows what its author wrote, and the check has nothing to say',
     ['a formula as GitHub writes it', 'So $`x^2`$.', '<msup><mi>x</mi>'],
     ['a formula in a heading', '## Below $2^n$\n\nText.', '<h2>Below <span class="formula"'],
     ['prices', 'Pay $5 or **more**, up to $10 or US$20.', 'Pay $5 or <strong>more</strong>, up to $10 or US$20.'],
+    [
+      'other dollar signs',
+      'Use $HOME/$USER, {"$inc":1,"$set":2}.\n\nPay 3$/h, 4$/Tag.',
+      'Use $HOME/$USER, {&quot;$inc',
+      '3$/h, 4$/Tag.',
+    ],
+    ['a percentage', 'So $p = 5% + x$.', '<mi>x</mi>'],
+    ['ranges', '5~10 ms, or 20~30 ms', '5~10 ms, or 20~30 ms'],
+    [
+      'a comparison beside a tag',
+      'If a<b and c>d, <b>stop</b> List<P>.',
+      'If a&lt;b and c&gt;d, <b>stop</b> List&lt;P&gt;.',
+    ],
+    ['a placeholder before its tag', 'ERR <code>, as <code>4</code>, <details> bei null.', '&lt;details&gt; bei null.'],
+    ['escaped citations and indices', 'Read \\[1\\] on my_var, \\[2\\] and 矩阵[i][j].', 'Read [1] on my_var'],
+    [
+      'a reference after a comment',
+      '<!-- given --> See [it][p].\n\n[p]: https://example.org/',
+      'href="https://example.org/"',
+    ],
+    ['comments and headings in code', '```\n<!-- a --> b\n## c\n```', '&lt;!-- a --&gt; b\n## c'],
+    ['a direction around several sections', '<div dir="rtl">\n\n## A\n\nNode.\n\n</div>', '<p dir="rtl">Node.'],
     ['a variable of the shell', 'Costs $5, says `echo $HOME`.', `Costs $5, says ${code('echo $HOME')}.`],
     [
       'a picture',
@@ -108,7 +130,7 @@ describe('the check names the line of what a page cannot show', () => {
     ['![](../a.png)', 'the picture ../a.png is not shown.'],
     ['[slides](slides.pdf)', 'the link to slides.pdf leads nowhere'],
     ['[code](/src/main.go)', 'the link to /src/main.go leads nowhere'],
-    ['[up](#limits)', 'the link to #limits leads nowhere, because this file has no such heading.'],
+    ['[up](#limits)', 'the link to #limits leads nowhere, because the page shows no such heading.'],
     ['[run](javascript:alert(1))', 'the link to javascript:alert(1) leads nowhere.'],
     ['See [the paper][p].', '“[the paper][p].” appears as typed. Define this reference'],
     ['[^a]: Lost.', 'nothing refers to [^a]'],
@@ -126,6 +148,12 @@ describe('the check names the line of what a page cannot show', () => {
     ['<font color="red">Red</font>', 'the HTML tag <font> is left out'],
     ['<span style="color: red">Red</span>', 'the style of the HTML tag <span> is left out.'],
     ['<div>Call `send`</div>', 'leave a blank line between HTML and Markdown.'],
+    ['![[ring.png]]', 'That is another program’s markup.'],
+    ['<summary>$2f+1$</summary>', 'with a blank line between it and HTML.'],
+    ['So \\[ n > 3f \\].', 'appears as plain text.'],
+    ['It takes 2*n*m.', 'two * inside a word make italics'],
+    ['[Help](#hint-9)', 'the link to #hint-9 leads nowhere.'],
+    ['[Next](/katas/nothing-here)', 'the link to /katas/nothing-here leads nowhere.'],
     ['> [!NOTE]\n> Mind this.', '“[!NOTE]” appears as typed.'],
     ['\u202Eesrever', 'the character U+202E could hide or reorder text'],
     ['Call `se\u200bnd`.', 'the character U+200B could hide or reorder text'],
@@ -143,6 +171,13 @@ describe('the check names the line of what a page cannot show', () => {
       expect.stringMatching(/^Line 4: this row has more/),
     );
   });
+
+  test.each(['<br>\n<br>\n**bold**', 'a\nb\n\u202Ec', 'a\nb\n\\(x\\)', '<div>\n</div>\n`a`'])(
+    'the third line of %j',
+    (written) => {
+      expect(shown(`First.\n\n${written}`).notes).toEqual([expect.stringMatching(/^Line 5: /)]);
+    },
+  );
 
   test('a tag below a comment of several lines', () => {
     expect(shown('<div>\n<!-- a\nb -->\n<font size=1>x</font>\n</div>').notes).toEqual([
