@@ -29,7 +29,9 @@ const questionSchema = z.strictObject({
   claim: text,
   picks: z.literal([1, 2]),
   guidance: text,
-  words: z.strictObject({ from: z.int(), to: z.int() }),
+  words: z
+    .strictObject({ from: z.int().min(1, 'must be at least 1.'), to: z.int() })
+    .refine(({ from, to }) => from <= to, { path: ['from'], error: 'is more than “to”. Correct one of them.' }),
 });
 
 const choicesSchema = z.strictObject({

@@ -1,7 +1,7 @@
 /** Reads a YAML file that a teacher may have edited. Each mistake names its file, line and field. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Document, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
+import { type Document, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, type Scalar, visit } from 'yaml';
 import type { z } from 'zod';
 import { OperatorError } from '#contract/command/failure.ts';
 import { withOr } from '#contract/text/lists.ts';
@@ -14,6 +14,8 @@ interface Mistake {
   path: Path;
   message: string;
 }
+
+type Slip = Omit<Mistake, 'path'>;
 
 /** A mapping's field or a list's item, and the offset at which it begins. */
 interface Entry {
@@ -60,7 +62,7 @@ export function refuseUnread(root: string, pattern: string, read: readonly strin
 }
 
 /** Includes valid YAML that would silently lose a part of a sentence. */
-function syntaxSlips(source: string, document: Document): Omit<Mistake, 'path'>[] {
+function syntaxSlips(source: string, document: Document): Slip[] {
   const undecoded = source.indexOf('\uFFFD');
   if (undecoded >= 0) return [{ offset: undecoded, message: 'is not UTF-8. Save the file with that encoding.' }];
   const slips = [...document.errors, ...document.warnings].map(({ code, pos: [offset], message }) => ({
@@ -73,14 +75,37 @@ function syntaxSlips(source: string, document: Document): Omit<Mistake, 'path'>[
   }));
   visit(document, {
     Alias: (_, { range }) => void slips.push({ offset: range![0], message: `begins with *. ${useBlock}` }),
-    Scalar(_, { anchor, comment, range, type }) {
-      const [offset, end] = range!;
-      if (anchor) slips.push({ offset, message: `begins with &. ${useBlock}` });
-      if (type === 'PLAIN' && comment && /^[ \t]+#/.test(source.slice(end)))
-        slips.push({ offset, message: `is cut short by #, which begins a comment. ${useBlock}` });
+    Scalar(_, scalar, ancestors) {
+      if (scalar.anchor) slips.push({ offset: scalar.range![0], message: `begins with &. ${useBlock}` });
+      const parentOffset = ancestors.findLast(isNode)?.range?.[0] ?? 0;
+      slips.push(...lostToComment(source, scalar, parentOffset), ...swallowedEntry(source, scalar));
     },
   });
   return slips.toSorted((one, other) => one.offset - other.offset);
+}
+
+/** A comment on a later line was meant as text if it is indented beyond the list or group at `parentOffset`. */
+function lostToComment(source: string, { range, type }: Scalar, parentOffset: number): Slip[] {
+  const gap = /^\s+(?=#)/.exec(source.slice(range![1]))?.[0];
+  if (type !== 'PLAIN' || gap === undefined) return [];
+  const offset = range![1] + gap.length;
+  const column = (at: number): number => at - source.slice(0, at).lastIndexOf('\n');
+  if (gap.includes('\n') && column(offset) <= column(parentOffset)) return [];
+  return [{ offset, message: `is cut short by #, which begins a comment. ${useBlock}` }];
+}
+
+/** Each matches up to the start of a line's content. A sentence would begin with a capital, unlike a field. */
+const beforeField = /\n +(?=- [a-z][\w-]*:\s)|[.?!]”?\n +(?=[a-z][\w-]*:\s)/;
+const beforeItem = /\n +(?=-\s)/;
+
+/** An item or field that is indented too far becomes a part of the text above it. A | block may hold a list. */
+function swallowedEntry(source: string, { range, type }: Scalar): Slip[] {
+  const written = source.slice(range![0], range![1]);
+  const found = (type === 'BLOCK_LITERAL' ? null : beforeItem.exec(written)) ?? beforeField.exec(written);
+  if (found === null) return [];
+  const message =
+    'takes in this line, which looks like an item or a field. Indent it less. If it is text, break the line elsewhere.';
+  return [{ offset: range![0] + found.index + found[0].length, message }];
 }
 
 /** In the order of the file. */

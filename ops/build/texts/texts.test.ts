@@ -30,6 +30,7 @@ const worked = `${outages}/worked-analysis.yaml`;
 const entry = 'content/concepts/quorums.yaml';
 const stories = 'content/spotting/stories/quorums.yaml';
 const rubric = 'content/katas/idempotent-payments/rubric-key.yaml';
+const election = 'content/katas/raft-election/rubric-key.yaml';
 const wild = 'content/katas/raft-log/wild.yaml';
 
 // Each edit ends on the line that the error must name.
@@ -38,6 +39,19 @@ test.each([
   ['a tab', entry, '  where:', '\twhere:', 'source.what: is not valid YAML'],
   ['a colon in a list’s item', key, /^traps:/m, 'traps:\n  - Wrong: it was', 'traps[1]: must be text'],
   ['a hash in a sentence', entry, /^name: .*/m, 'name: Rule #1', 'name: is cut short by #'],
+  ['a hash in a list’s item', election, 'per term, not', 'per term #2, not', 'explanation.lines[1].lookFor[1]: is cut'],
+  ['a hash on a wrapped line', entry, /^name: .*/m, 'name: Rule\n  number #2', 'name: is cut short by #'],
+  ['a hash that begins a wrapped line', entry, /^name: .*/m, 'name: Rule\n  #2 of Raft.', 'name: is cut short by #'],
+  ['an indented item', election, '- before', '  - before', 'explanation.lines[2].lookFor[1]: takes in this line'],
+  [
+    'an indented choice',
+    stories,
+    /- id: leader-election\n.*/,
+    '    - id: leader-election',
+    '[1].tempting[1].why: takes in this line',
+  ],
+  ['an indented field', stories, 'concepts:', '  concepts:', '[1].text: takes in this line'],
+  ['a range that runs backwards', questions, 'from: 60', 'from: 9000', 'fallacy.words.from: is more than “to”'],
   ['a leading asterisk', entry, /^name: .*/m, 'name: *Quorums*', 'name: begins with *'],
   ['a leading ampersand', entry, /^name: .*/m, 'name: &c and so on', 'name: begins with &'],
   ['an empty field', entry, /^name: .*/m, 'name:', 'name: is empty'],
