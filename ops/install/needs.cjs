@@ -23,6 +23,7 @@ const judge = [
 /** A learner's first verdict does not wait for the compiler that checks a suite's types. */
 const author = [
   ...judge,
+  '@rgrove/parse-xml',
   'github-slugger',
   'hast-util-raw',
   'hast-util-sanitize',

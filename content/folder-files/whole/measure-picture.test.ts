@@ -19,19 +19,36 @@ test('a photo that its camera held upright has the size that a browser shows', a
   expect(measurePicture(photo)).toMatchObject({ width: 30, height: 40 });
 });
 
-const illustrator = '<?xml version="1.0"?>\n<!-- Made here. -->\n<!DOCTYPE svg [ <!ENTITY ns "http://a.test/"> ]>\n';
+const illustrator = `<?xml version="1.0"?>
+<!-- Made here. -->
+<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "http://www.w3.org/Graphics/SVG/1.1/DTD/svg11.dtd" [
+  <!ENTITY ns_svg "http://www.w3.org/2000/svg">
+  <!ENTITY ns_ai "http://ns.adobe.com/AdobeIllustrator/10.0/">
+  <!ENTITY st0 "">
+]>
+`;
+const withEntities = '<svg xmlns="&ns_svg;" xmlns:i="&ns_ai;" width="8" height="6"><i:pgf style="&st0;"/></svg>';
+const drawIo = '<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "http://www.w3.org/Graphics/SVG/1.1/DTD/svg11.dtd">';
 
 test.each<[string, Buffer, number, number]>([
   ['in points', svg('width="30pt" height="15pt"'), 40, 20],
   ['with a view box alone', svg('width="100%" viewBox="-5 -5 80 60"'), 80, 60],
   ['without a size', svg(''), 300, 150],
-  ['with a long root, as from draw.io', svg(`content="${'&lt;a>'.repeat(9999)}" width='8px' height='6px'`), 8, 6],
+  [
+    'with a long root, as from draw.io',
+    svg(`content="${'&lt;a>'.repeat(9999)}" width='8px' height='6px'`, '', drawIo),
+    8,
+    6,
+  ],
+  ['with Illustrator’s entities', Buffer.from(illustrator + withEntities), 8, 6],
+  ['with a million Windows line ends', svg(undefined, '\r\n'.repeat(1e6)), 40, 30],
   ['with a prologue and a byte order mark', svg(undefined, '', `\uFEFF${illustrator}`), 40, 30],
   ['that claims to be huge', svg('width="1e9" height="1"'), pictureSideMax, 1],
 ])('an SVG file %s has a size', (_what, bytes, width, height) => {
   expect(measurePicture(bytes)).toEqual({ type: 'image/svg+xml', width, height });
 });
 
+const longEntity = `<!DOCTYPE svg [<!ENTITY a "${'a'.repeat(1e6)}">]>`;
 const laughs = '<!DOCTYPE svg [<!ENTITY a "ha"><!ENTITY b "&a;&a;">]>';
 
 test.each<[string, Buffer | string, string]>([
@@ -42,6 +59,13 @@ test.each<[string, Buffer | string, string]>([
   ['another format', 'icns\0\0\0\0\0\0\0\0\0\0\0\0', 'not a PNG'],
   ['nothing', '', 'not a PNG'],
   ['a drawing that browsers take for plain XML', '<svg width="1" height="1"></svg>', 'xmlns'],
+  ['a drawing with a mistyped namespace', '<svg xmlns="https://www.w3.org/2000/svg"/>', 'exactly xmlns'],
+  ['a drawing with a bare ampersand', svg(undefined, '\n<text>a & b</text>'), 'line 2 is not valid XML'],
+  ['a drawing with an entity from HTML', svg(undefined, '<text>b&nbsp;</text>'), 'line 1 is not valid XML'],
+  ['a drawing with an unclosed tag', svg(undefined, '<g>'), 'not valid XML'],
+  ['a drawing with an undeclared prefix', svg(undefined, '<use xlink:href="#a"/>'), 'does not declare'],
+  ['groups that nest without end', svg(undefined, '<g>'.repeat(500_000)), 'too deep'],
+  ['a long entity that is used often', svg(undefined, '&a;'.repeat(1e5), longEntity), 'entities are too long'],
   ['entities that multiply', svg(undefined, '&b;', laughs), 'entities'],
   ['comments that never end', '<!--'.repeat(500_000), 'not a PNG'],
   ['a million spaces', ' '.repeat(1e6), 'not a PNG'],

@@ -1,6 +1,7 @@
-/** Finds a picture's type and size in its bytes. It decodes nothing, so a hostile file costs no more than its length. */
+/** Finds a picture's type and size in its bytes. It decodes no pixels, so a hostile file costs no more than its length. */
+import { parseXml, XmlElement, XmlError } from '@rgrove/parse-xml';
 import { imageSize } from 'image-size';
-import { type Picture, pictureSideMax, type PictureType } from '#contract/folder/pictures.ts';
+import { type Picture, pictureBytesMax, pictureSideMax, type PictureType } from '#contract/folder/pictures.ts';
 import { grouped } from '#contract/text/counted.ts';
 
 type Size = Pick<Picture, 'width' | 'height'>;
@@ -49,7 +50,8 @@ function shownSize(bytes: Buffer): Size | undefined {
 
 /** What XML allows before its root: a declaration, a comment or a document type. */
 const prologue = /\s*(?:<\?[^]*?\?>|<!--[^]*?-->|<!DOCTYPE[^>[]*(?:\[[^\]]*\]\s*)?>)/gy;
-const attribute = /\s+([\w:.-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/gy;
+const entityDeclaration = /<!ENTITY\s+([\w:.-]+)\s+(?:"([^"]*)"|'([^']*)')/g;
+const svgNamespace = 'http://www.w3.org/2000/svg';
 
 /** What browsers give an SVG file that states no size. */
 const usualSize = { width: 300, height: 150 };
@@ -57,26 +59,62 @@ const usualSize = { width: 300, height: 150 };
 /** The library looks for the root only in the first 1,000 bytes, which the root of a draw.io file alone exceeds. */
 function measureDrawing(text: string): Measured {
   const head = (text.match(prologue) ?? []).join('');
-  const root = text.slice(head.length).trimStart();
-  if (!/^<svg[\s/>]/.test(root)) return 'it is not a PNG, JPEG, GIF, WebP or SVG file. Export it as one.';
-  if (!/<\/svg\s*>/.test(root) && !root.trimEnd().endsWith('/>')) return damaged;
+  if (!/^\s*<svg[\s/>]/.test(text.slice(head.length)))
+    return 'it is not a PNG, JPEG, GIF, WebP or SVG file. Export it as one.';
   // Entities that contain each other can expand a few lines into gigabytes.
   if (head.includes('<!ENTITY') && /&[^#]|&#(?:0*38|x0*26);/.test(head))
     return 'its XML entities refer to each other. Export it as plain SVG.';
-  const attributes = new Map(
-    root
-      .slice('<svg'.length)
-      .matchAll(attribute)
-      .map(([, name, quoted, singlyQuoted]) => [name!, quoted ?? singlyQuoted!]),
-  );
-  if (!attributes.has('xmlns')) return 'browsers need xmlns="http://www.w3.org/2000/svg" in its <svg> tag. Add that.';
+  const root = parseDrawing(text, head);
+  if (typeof root === 'string') return root;
+  const { attributes } = root;
+  if (attributes.xmlns !== svgNamespace)
+    return `browsers need exactly xmlns="${svgNamespace}" in its <svg> tag. Write that.`;
 
-  const sizing = ['width', 'height', 'viewBox'].map(
-    (name) => `${name}="${attributes.get(name)?.slice(0, 200) ?? '%'}"`,
-  );
+  const sizing = ['width', 'height', 'viewBox'].map((name) => `${name}="${attributes[name]?.slice(0, 200) ?? '%'}"`);
   const { width, height } = shownSize(Buffer.from(`<svg ${sizing.join(' ')}>`)) ?? usualSize;
   // A drawing has no pixels of its own, so a large one shrinks without loss.
   const scale = Math.min(1, pictureSideMax / Math.max(width, height));
   const scaled = (length: number): number => Math.max(1, Math.round(length * scale));
   return { type: 'image/svg+xml', width: scaled(width), height: scaled(height) };
+}
+
+/** As strict as a browser, which shows nothing of a file with one mistake. A string is the reason to leave it out. */
+function parseDrawing(text: string, head: string): XmlElement | string {
+  // The parser reads no declarations, and takes an empty value for a mistake.
+  const entities = new Map(
+    head
+      .matchAll(entityDeclaration)
+      .map(([, name, quoted, singlyQuoted]) => [`&${name};`, quoted || singlyQuoted || ' ']),
+  );
+  let expandedLength = 0;
+  function resolveUndefinedEntity(reference: string): string | undefined {
+    const value = entities.get(reference);
+    expandedLength += value?.length ?? 0;
+    if (expandedLength > 4 * pictureBytesMax) throw new RangeError('The entities are too long.');
+    return value;
+  }
+  try {
+    // The parser would take quadratic time to replace these line ends itself.
+    const root = parseXml(text.replaceAll(/\r\n?/g, '\n'), { resolveUndefinedEntity }).root!;
+    return declaresPrefixes(root)
+      ? root
+      : 'it uses a prefix, such as xlink:, that it does not declare. Export it again.';
+  } catch (error) {
+    if (error instanceof XmlError)
+      return `it is damaged: line ${error.line} is not valid XML. Correct it, or export it again.`;
+    // The stack overflows with this error too.
+    if (error instanceof RangeError)
+      return 'its XML is too deep, or its entities are too long. Export it as plain SVG.';
+    throw error;
+  }
+}
+
+/** The parser ignores namespaces. `declared` has those of the elements so far, whether or not they are still open. */
+function declaresPrefixes({ name, attributes, children }: XmlElement, declared = new Set(['xml', 'xmlns'])): boolean {
+  const prefixed = [name, ...Object.keys(attributes)].map((one) => one.split(':')).filter((parts) => parts.length > 1);
+  for (const [prefix, local] of prefixed) if (prefix === 'xmlns') declared.add(local!);
+  return (
+    prefixed.every(([prefix]) => declared.has(prefix!)) &&
+    children.every((child) => !(child instanceof XmlElement) || declaresPrefixes(child, declared))
+  );
 }
