@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { releasedHintMoves, releasedSteps } from './outline.ts';
 import { readFolder } from './read-folder.ts';
-import { hintMovesBetween, stepMoves } from './renumber.ts';
+import { hintMovesBetween, stepMoves, withWithdrawn } from './renumber.ts';
 
 /** Each word is a passage: its title is the first character, and its text the second, or else the first again. */
 const passages = (words: string) =>
@@ -14,14 +14,29 @@ test.each([
   ['given another title', 'a b', 'a x yb', [1, 3], 1],
   ['removed from among its namesakes', 'a1 a2 a3', 'a1 a3', [1, 3, 2], 0],
   ['removed, and so goes beyond the last', 'a b c', 'b c', [3, 1, 2], 0],
-  ['replaced, and so is not taken for its successor', 'a b', 'a x', [1, 3], 1],
+  ['inserted, and the titles are renumbered', '1a 2b 3c', '1x 2a 3b 4c', [2, 3, 4], 1],
+  ['removed, and the titles are renumbered', '1a 2b 3c', '1b 2c', [3, 1, 2], 0],
+  ['rewritten in its place', 'a b c', 'x b c', [1, 2, 3], 0],
+  ['rewritten behind an inserted one', 'a b c', 'x a y c', [2, 3, 4], 1],
+  ['removed, and another is added elsewhere', 'a b', 'b x', [3, 1], 1],
 ])('hints keep their uses when one is %s', (_, earlier, next, numbers, shift) => {
-  const outlined = (words: string) => ({ hints: passages(words), steps: [] });
-  expect(hintMovesBetween(outlined(earlier), outlined(next))).toEqual({ numbers, shift });
+  expect(hintMovesBetween(passages(earlier), passages(next))).toEqual({ numbers, shift });
+});
+
+test('a withdrawn hint gets its uses back when it returns, and a new hint in its place does not', () => {
+  const earlier = withWithdrawn(passages('a b'), passages('a'));
+  expect(hintMovesBetween(earlier, passages('b a')).numbers).toEqual([2, 1]);
+  expect(hintMovesBetween(earlier, passages('a x')).numbers).toEqual([1, 3]);
+});
+
+test('steps without a text go by their titles', () => {
+  const bare = (title: string) => ({ title, text: '', stage: 'calm' });
+  expect(stepMoves([bare('a')], [bare('x'), ...passages('a')])?.held).toEqual({ calm: [1] });
 });
 
 test.each([
   ['stays at their step if one is inserted', 'a b c', 'x a y b c', [1, 3, 4]],
+  ['stays at their step if the titles are renumbered', '1a 2b', '1x 2a 3b', [1, 2]],
   ['goes on to the next step if theirs is removed', 'a b c d', 'a d', [0, 1, 1, 1]],
   ['stays in the stage if its last step is removed', 'a b c', 'a b', [0, 1, 1]],
   ['stays at a step that is rewritten in its place', 'a b c', 'x a y c', [1, 2, 3]],

@@ -7,6 +7,11 @@ interface Passage {
   text: string;
 }
 
+export interface NumberedHint extends Passage {
+  /** Only an earlier version shows it. */
+  isWithdrawn?: true;
+}
+
 export interface OutlinedStep extends Passage {
   stage: string;
 }
@@ -19,15 +24,15 @@ export interface Outline {
 
 /**
  * For each passage, its index in `next`, or -1. An author may have reworded its title or its text. Equal passages are
- * paired first, because several may share a title.
+ * paired first. A text then says more than a title, which may be just a number such as “Hint 2”.
  */
 function findAgain(earlier: readonly Passage[], next: readonly Passage[]): number[] {
   const found = earlier.map(() => -1);
-  for (const fields of [['title', 'text'], ['title'], ['text']] as const)
+  for (const fields of [['title', 'text'], ['text'], ['title']] as const)
     for (const [index, passage] of earlier.entries()) {
-      if (found[index] !== -1) continue;
+      if (found[index] !== -1 || fields.every((field) => passage[field] === '')) continue;
       const isAlike = (other: Passage) => fields.every((field) => other[field] === passage[field]);
-      found[index] = next.findIndex((other, at) => !found.includes(at) && isAlike(other));
+      found[index] = next.findIndex((other, at) => isAlike(other) && !found.includes(at));
     }
   return found;
 }
@@ -49,8 +54,27 @@ export function hintMoves(found: readonly number[], count: number): HintMoves {
   return { numbers, shift: highest - found.length };
 }
 
-export const hintMovesBetween = (earlier: Outline, next: Outline): HintMoves =>
-  hintMoves(findAgain(earlier.hints, next.hints), next.hints.length);
+/** A hint that is not found again was rewritten in its place, if a new one follows the hint before it. */
+function findHintsAgain(earlier: readonly NumberedHint[], next: readonly NumberedHint[]): number[] {
+  const found = findAgain(earlier, next);
+  const isShown = (hint: NumberedHint | undefined) => hint !== undefined && !hint.isWithdrawn;
+  let place = 0;
+  for (const [index, hint] of earlier.entries()) {
+    if (found[index] === -1 && isShown(hint) && isShown(next[place]) && !found.includes(place)) found[index] = place;
+    if (found[index] !== -1) place = found[index]! + 1;
+  }
+  return found;
+}
+
+export const hintMovesBetween = (earlier: readonly NumberedHint[], next: readonly NumberedHint[]): HintMoves =>
+  hintMoves(findHintsAgain(earlier, next), next.length);
+
+/** What the numbers mean once `next` has taken over: its own hints, and then the withdrawn ones, as in `hintMoves`. */
+export function withWithdrawn(earlier: readonly NumberedHint[], next: readonly Passage[]): NumberedHint[] {
+  const found = findHintsAgain(earlier, next);
+  const withdrawn = earlier.filter((_, index) => found[index] === -1);
+  return [...next, ...withdrawn.map((hint): NumberedHint => ({ ...hint, isWithdrawn: true }))];
+}
 
 export const movesNoHint = ({ numbers, shift }: HintMoves): boolean =>
   shift === 0 && numbers.every((number, index) => number === index + 1);

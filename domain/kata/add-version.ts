@@ -13,7 +13,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { now } from '../clock.ts';
 import { moveProgress } from './move-progress.ts';
-import type { Version } from './read-version.ts';
+import { parseStored, type Version } from './read-version.ts';
 import { decodeFiles, encodeFiles } from './stored-files.ts';
 
 export const newOwnSlug = (): string => ownPrefix + randomBytes(6).toString('hex');
@@ -51,7 +51,7 @@ export async function addVersion(
     data: { version: number, listing },
   });
   const replaced = newestOfEach.find((one) => one.contract === contract);
-  if (replaced) await moveProgress(transaction, { kata, contract }, decodeFiles(replaced.files), files);
+  if (replaced) await moveProgress(transaction, { kata, contract }, replaced.number, files);
   await transaction.submission.updateMany({
     where: { kata, state: 'done', outcome: 'internal-error', attempt: { contract } },
     data: { rejudgeAt: at, rejudgings: 0 },
@@ -80,9 +80,9 @@ interface Serving {
  */
 function contractToJoin(serving: readonly Serving[], next: Terms): number | undefined {
   const kept = serving
-    .map((one) => ({ ...one, terms: termsIn(decodeFiles(one.files)) }))
-    .filter(({ terms }) => keeps(terms, next));
-  const alike = kept.filter(({ terms }) => keeps(next, terms));
+    .map((one) => ({ ...one, terms: parseStored(termsIn, decodeFiles(one.files)) }))
+    .filter(({ terms }) => terms !== null && keeps(terms, next));
+  const alike = kept.filter(({ terms }) => keeps(next, terms!));
   const closest = alike.length > 0 ? alike : kept;
   return (closest.find(({ hasFailed }) => hasFailed) ?? closest[0])?.contract;
 }

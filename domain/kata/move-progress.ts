@@ -8,14 +8,16 @@ import {
   type HintMoves,
   hintMovesBetween,
   movesNoHint,
+  type NumberedHint,
   type StepMoves,
   stepMoves,
+  withWithdrawn,
 } from '#content/folder-files/renumber.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { readMaterial } from './read-material.ts';
-import { oncePerVersion } from './read-version.ts';
+import { oncePerVersion, parseStored } from './read-version.ts';
 
 /** The attempts at an own kata that one version serves. */
 interface Served {
@@ -23,20 +25,42 @@ interface Served {
   contract: number;
 }
 
-/** For the moment when the version with the `next` files takes over from the `earlier` one. */
+/**
+ * For the moment when the version with the `next` files takes over from the one numbered `earlier`. Nothing moves if
+ * that one can no longer be parsed.
+ */
 export async function moveProgress(
   transaction: Prisma.TransactionClient,
   served: Served,
-  earlier: FolderFiles,
+  earlier: number,
   next: FolderFiles,
 ): Promise<void> {
-  const from = outline(earlier);
+  const from = await readOutline(transaction, served.kata, earlier);
+  if (from === null) return;
   const to = outline(next);
-  await moveHints(transaction, served, hintMovesBetween(from, to));
+  const hints = await readNumberedHints(transaction, served.kata, earlier);
+  await moveHints(transaction, served, hintMovesBetween(hints, to.hints));
   await moveSteps(transaction, served, stepMoves(from.steps, to.steps));
 }
 
-const readOutline = oncePerVersion(outline);
+const readOutline = oncePerVersion((files) => parseStored(outline, files));
+
+/** Bounds the parsing. A hint that returns after more versions than this counts as a new one. */
+const recalledVersionsMax = 20;
+
+/** The hints that stored numbers mean while `version` serves. Its predecessors tell which were withdrawn. */
+async function readNumberedHints(reading: Reading, kata: string, version: number): Promise<NumberedHint[]> {
+  const recalled = await reading.$queryRaw<{ number: number }[]>`
+    select v.number from "KataVersion" serving join "KataVersion" v using (kata, contract)
+    where kata = ${kata} and serving.number = ${version}::int and v.number <= serving.number
+    order by v.number desc limit ${recalledVersionsMax}::int`;
+  let hints: NumberedHint[] = [];
+  for (const { number } of recalled.toReversed()) {
+    const outlined = await readOutline(reading, kata, number);
+    hints = outlined === null ? [] : withWithdrawn(hints, outlined.hints);
+  }
+  return hints;
+}
 
 /**
  * The number to store for a hint that a page showed. That page may have loaded before the kata's version was added.
@@ -50,8 +74,8 @@ export async function currentHintNumber(
   if (!kata.own || version === undefined || version >= kata.own.version)
     return hint <= (await readMaterial(reading, kata)).texts.hints.length ? hint : undefined;
   const shown = await readOutline(reading, kata.slug, version);
-  const current = await readOutline(reading, kata.slug, kata.own.version);
-  return hintMovesBetween(shown, current).numbers[hint - 1];
+  const current = await readNumberedHints(reading, kata.slug, kata.own.version);
+  return hintMovesBetween(shown?.hints ?? [], current).numbers[hint - 1];
 }
 
 /** Hints that become one keep the time at which the first was opened. */

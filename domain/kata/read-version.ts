@@ -1,5 +1,5 @@
 /** Reads the files of an own kata's version, with its suite and solutions. Checks no policy. */
-import type { FolderFiles } from '#content/folder-files/layout.ts';
+import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import type { PictureList } from '#contract/folder/pictures.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { decodeFiles } from './stored-files.ts';
@@ -17,6 +17,16 @@ export async function readVersion(reading: Reading, kata: string, number: number
     select files, pictures from "KataVersion" where kata = ${kata} and number = ${number}::int`;
   if (row === undefined) throw new Error(`The kata ${kata} has no version ${number}.`);
   return { kata, number, files: decodeFiles(row.files), pictures: row.pictures };
+}
+
+/** Null if today's parser refuses a stored version, which an earlier release may have accepted. */
+export function parseStored<Parsed>(parse: (files: FolderFiles) => Parsed, files: FolderFiles): Parsed | null {
+  try {
+    return parse(files);
+  } catch (error) {
+    if (error instanceof FolderError) return null;
+    throw error;
+  }
 }
 
 /** Per process and reader. A version with its parsed texts usually takes a few hundred kB. */

@@ -88,6 +88,20 @@ test('three machines move what a learner opened and reached exactly once', async
   });
 });
 
+test('the site starts, and moves nothing, if the serving version can no longer be parsed', async () => {
+  const url = await restoredAndMigrated();
+  const attempt = await someOddWork(url);
+  const before = await progressIn(url, attempt);
+  await withPrisma(url, async (database) => {
+    const { kata } = await database.attempt.findUniqueOrThrow({ where: { id: attempt } });
+    const files = encodeFiles(new Map(lessonFolder(hints, steps)).set('kata.json', '{'));
+    await database.kataVersion.create({ data: { kata, number: 13, contract: 11, files, createdAt: new Date(0) } });
+  });
+  await renumberKatas(url);
+  expect(await query(url, marked)).toEqual([]);
+  expect(await progressIn(url, attempt)).toEqual(before);
+});
+
 test('a start that fails halfway has moved nothing, and the next one finishes', async () => {
   const url = await restoredAndMigrated();
   const attempt = await someOddWork(url);

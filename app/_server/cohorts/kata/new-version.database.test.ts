@@ -1,5 +1,6 @@
 /** What learners have opened and reached, when their kata gets a version with other hints and steps. */
 import { expect, it } from 'vitest';
+import { encodeFiles } from '#domain/kata/stored-files.ts';
 import { hint, lessonFolder, step, submissionAtStep } from '#domain/kata/testing/lesson-folder.ts';
 import { addOwnKata, addOwnVersion } from '#domain/kata/testing/own-kata.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -42,8 +43,43 @@ it('an opened hint moves with its title, and a withdrawn one still counts but ne
   expect(await opened()).toEqual([2, 3]);
   await upload(folder('b c'));
   expect(await opened()).toEqual([1, 4]);
-  await upload(folder('b c w x y z'));
+  await upload(folder('b c v w y z'));
   expect(await opened()).toEqual([1, 8]);
+});
+
+it.each([
+  ['hints.md', new Map([...folder('a b c')].filter(([name]) => name !== 'hints.md'))],
+  ['one hint', folder('b c')],
+])('removing and restoring %s leaves a learner with the hints that they opened', async (_, without) => {
+  const { upload, open, opened } = await somePractice();
+  await open(1);
+  await open(2);
+  await upload(without);
+  await upload(without);
+  expect(await opened()).toHaveLength(2);
+  await upload(folder('a b c'));
+  expect(await opened()).toEqual([1, 2]);
+  expect(await open(1)).toEqual({ kind: 'noted', hintsOpened: [1, 2] });
+});
+
+it('an old page that reports a withdrawn hint again does not count it twice', async () => {
+  const { upload, open } = await somePractice();
+  await open(1);
+  await upload(folder('b c'));
+  await upload(folder('c'));
+  expect(await open(1, 1)).toEqual({ kind: 'noted', hintsOpened: [3] });
+});
+
+it.each([
+  ['steps.md', '## Lost\n<!-- stage: unknown -->\n\nText.\n', false],
+  ['kata.json', '{', true],
+])('a version whose %s no longer parses can be replaced, and nothing moves', async (name, text, changesContract) => {
+  const { kata, upload, open, opened } = await somePractice();
+  await open(1);
+  const files = encodeFiles(new Map(folder('a b c')).set(name, text));
+  await database().kataVersion.create({ data: { kata, number: 2, contract: 1, files, createdAt: new Date(0) } });
+  expect(await upload(folder('x a b c'))).toMatchObject({ number: 3, changesContract });
+  expect(await opened()).toEqual([1]);
 });
 
 it('a page that was loaded before a new version records the hint that it showed', async () => {
