@@ -11,7 +11,7 @@ import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { ConceptsFold } from '#ui/prose/concept-list.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { KataLine } from '../_prompt/kata-line.tsx';
-import { promptParts } from '../_prompt/prompt.tsx';
+import { promptParts } from '#ui/kata-text/prompt.tsx';
 import { Incidents } from './_choose/incidents.tsx';
 import { selectIncidents } from './_choose/select-incidents.ts';
 import { Opening } from './_worked/opening.tsx';

@@ -1,6 +1,6 @@
 /** What a beginner meets before the task: the idea with its example, then the first level. Server only. */
 import { Fragment, type ReactElement, type ReactNode } from 'react';
-import { Markdown, renderOpeningText } from '#app/(learn)/katas/_prompt/markdown.tsx';
+import { Markdown, renderOpeningText } from '#ui/kata-text/markdown.tsx';
 import type { ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';

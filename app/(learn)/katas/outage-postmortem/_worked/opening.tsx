@@ -1,7 +1,7 @@
 /** Why the kata exists, beside the worked analysis. */
 import { why } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { OpeningFold, OpeningFrame } from '#ui/opening/opening-frame.tsx';
-import { Markdown } from '../../_prompt/markdown.tsx';
+import { Markdown } from '#ui/kata-text/markdown.tsx';
 import { WorkedSteps } from './worked-analysis.tsx';
 
 export function Opening({ folded }: { folded: boolean }) {

@@ -1,8 +1,8 @@
 /** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
 import type { ReactNode } from 'react';
-import { Markdown, renderSections, renderSteps } from '#app/(learn)/katas/_prompt/markdown.tsx';
-import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
-import { textMemo } from '#app/(learn)/katas/_prompt/text-memo.ts';
+import { Markdown, renderSections, renderSteps } from '#ui/kata-text/markdown.tsx';
+import { promptParts } from '#ui/kata-text/prompt.tsx';
+import { textMemo } from '#ui/kata-text/text-memo.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Worded } from '#content/kata-files/material.ts';
 import { flowingContract } from '#content/source/flowing-contract.ts';

@@ -1,5 +1,5 @@
 /** The facts of an incident and their source. A page may show nothing more before an analysis is submitted. */
-import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
+import { Markdown } from '#ui/kata-text/markdown.tsx';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { OwnReport } from '#server/cohorts/incident/select-own.ts';

@@ -1,7 +1,7 @@
 /** A kata's texts one after another, made by the code that makes them for learners. */
 import type { ReactNode } from 'react';
-import { renderOpeningText, renderSections, renderSteps } from '#app/(learn)/katas/_prompt/markdown.tsx';
-import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
+import { renderOpeningText, renderSections, renderSteps } from '#ui/kata-text/markdown.tsx';
+import { promptParts } from '#ui/kata-text/prompt.tsx';
 import type { Material } from '#content/kata-files/material.ts';
 import type { TextFile } from '#contract/folder/pictures.ts';
 import type { Language } from '#contract/language/languages.ts';

@@ -15,7 +15,7 @@ import rehypeHighlight from 'rehype-highlight';
 import { unified } from 'unified';
 import { elementsIn, htmlText } from '#content/kata-text/allowed-html.ts';
 import type { Section } from '#content/kata-text/sections.ts';
-import { untranslated } from '#ui/text/untranslated.tsx';
+import { untranslated } from '../text/untranslated.tsx';
 import { FormulaStyles } from './formula-styles.tsx';
 
 // Next refuses to bundle it for a server component, so Node loads it.

@@ -7,10 +7,10 @@ import { plainSetting } from '#content/kata-files/worded.ts';
 import { parseOurText } from '#content/kata-text/parse-text.ts';
 import { guidedRules, outlineOf } from '#content/kata-text/prompt-outline.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
-import { renderTexts } from '../[slug]/_workbench/props/render-texts.tsx';
-import { Markdown, renderSections } from './markdown.tsx';
+import { renderTexts } from './render-texts.tsx';
+import { Markdown, renderSections } from '#ui/kata-text/markdown.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
-import { promptParts } from './prompt.tsx';
+import { promptParts } from '#ui/kata-text/prompt.tsx';
 
 const raft = await readShippedMaterial('raft-election');
 const shownRaft = { kind: 'shown' as const, ...raft.texts, inWordsOf: raft.textsIn };

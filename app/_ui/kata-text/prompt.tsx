@@ -8,8 +8,8 @@ import { bodyPiece, headingPiece } from '#content/kata-text/pieces.ts';
 import { foldTitle, type Outline } from '#content/kata-text/prompt-outline.ts';
 import type { Section } from '#content/kata-text/sections.ts';
 import { spellCodeSpans } from '#contract/language/vocabulary.ts';
-import { anchorOf } from '#ui/prompt/place.ts';
-import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
+import { anchorOf } from '../prompt/place.ts';
+import type { PromptParts } from '../prompt/prompt-view.tsx';
 import { oncePerSetting } from './markdown.tsx';
 import { toElements } from './to-elements.tsx';
 
