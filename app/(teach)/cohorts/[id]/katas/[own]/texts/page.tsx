@@ -23,7 +23,7 @@ const selectAsked = cache(async (id: string, own: string) =>
 export async function generateMetadata({ params }: TextsPageProps): Promise<Metadata> {
   const { id, own } = await params;
   const latest = await selectAsked(id, own);
-  return latest ? titled(latest.kata.title, latest.kata.cohort.name) : notFoundTitle;
+  return latest ? titled('As learners see it', latest.kata.title, latest.kata.cohort.name) : notFoundTitle;
 }
 
 export default async function TextsPage({ params, searchParams }: TextsPageProps) {
