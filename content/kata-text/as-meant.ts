@@ -18,6 +18,9 @@ const addedLineEnd = '\r';
 export function slipEdits(source: string): Edit[] {
   const edits = (pattern: RegExp, text: string): Edit[] =>
     [...source.matchAll(pattern)].map(({ 0: { length }, index }) => ({ from: index, to: index + length, text }));
+  const preformatted = [...source.slice(0, source.lastIndexOf('</pre>') + 6).matchAll(/<pre[\s>].*?<\/pre>/gs)];
+  const isPreformatted = (at: number): boolean =>
+    preformatted.some(({ 0: { length }, index }) => index < at && at < index + length);
   const afterComments = [...source.matchAll(/^<!--(?:(?!-->).)*-->[ \t]*(?=[^\s<])/gm)].map(
     ({ 0: { length }, index }) => ({
       from: index + length,
@@ -27,7 +30,7 @@ export function slipEdits(source: string): Edit[] {
   );
   return [
     // HTML runs on to the next blank line, so it would swallow a heading directly below it.
-    ...edits(/(?<=[^\n]\n)(?=[\u200e\u200f]?##\s)/g, addedLineEnd),
+    ...edits(/(?<=[^\n]\n)(?=[\u200e\u200f]?##\s)/g, addedLineEnd).filter(({ from }) => !isPreformatted(from)),
     // The rest of a line that begins with a comment would be HTML too.
     ...afterComments,
     ...edits(/^[\u200e\u200f](?=#{1,6}\s)/gm, ''),
@@ -50,7 +53,8 @@ export function looseCommentEdits(source: string, tree: Root): Edit[] {
   const open: number[] = [];
   for (const { 0: delimiter, index } of source.matchAll(/<!--|-->/g)) {
     const owner = owners[index];
-    if (owner && owner.type !== 'html') continue;
+    const isCode = owner !== undefined && owner.type !== 'html';
+    if (source[index - 1] === '\\' || (isCode && !endsIndentedCode(owner, index))) continue;
     if (delimiter === '<!--') {
       open.push(index);
       continue;
@@ -65,6 +69,10 @@ export function looseCommentEdits(source: string, tree: Root): Edit[] {
   }
   return edits;
 }
+
+/** A comment may end on the last line of such code. A fence would come after it. */
+const endsIndentedCode = (node: Nodes, at: number): boolean =>
+  node.type === 'code' && node.position!.end.offset === at + '-->'.length && !node.value.includes('<!--');
 
 /** `parse` must keep offsets. An edit inside an earlier one is dropped. */
 export function parseEdited(source: string, edits: readonly Edit[], parse: (text: string) => Root): Root {

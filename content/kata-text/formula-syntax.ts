@@ -41,6 +41,7 @@ function texIn(written: string): string | undefined {
 
 const tokenizeFormula: Tokenizer = function (effects, ok, nok) {
   const endsPrice = matches(this.previous, /\d/);
+  const isInWord = matches(this.previous, /[a-z]/i);
   let signs = 0;
   let signsInRow = 0;
   let isEscaped = false;
@@ -80,7 +81,7 @@ const tokenizeFormula: Tokenizer = function (effects, ok, nok) {
     effects.exit('formulaData');
     const written = this.sliceSerialize(effects.exit('formula'));
     // The second sign begins a price or a variable, as in $HOME/$USER.
-    const beginsWord = matches(code, /\d/) || (matches(code, /[a-z]/i) && /[^\w})\]']\$$/.test(written));
+    const beginsWord = matches(code, /\d/) || (matches(code, /[a-z]/i) && (isInWord || /[^\w})\]']\$$/.test(written)));
     return texIn(written) !== undefined && !(signs === 1 && (beginsWord || endsPrice)) ? ok(code) : nok(code);
   };
 

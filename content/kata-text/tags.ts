@@ -46,6 +46,8 @@ export function markupIn(nodes: readonly Html[]): Tag[] {
   return candidates.filter((tag, index) => {
     if (tag.isEnd || tag.hasAttribute || closed.has(tag) || alwaysTags.has(tag.name)) return true;
     if (tag.name === 'details') return candidates[index + 1]?.name === 'summary';
+    // In a sentence, <p> is a process.
+    if (tag.name === 'p' && tag.node.value === '<p>') return false;
     return endless.has(tag.name) && tag.isLowerCase && closed.size > 0;
   });
 }

@@ -13,7 +13,16 @@ import { bodyPiece, wholePiece } from './pieces.ts';
 import { findTitle, outlineOf } from './prompt-outline.ts';
 import type { Section } from './sections.ts';
 import { shownSections } from './shown-sections.ts';
-import { descendants, excerpt, firstLine, isComment, linesBefore, plainText, type TextNote } from './tree.ts';
+import {
+  descendants,
+  excerpt,
+  firstLine,
+  isComment,
+  linesBefore,
+  matchComments,
+  plainText,
+  type TextNote,
+} from './tree.ts';
 
 interface Folder {
   /** The ids in kata.json. */
@@ -55,7 +64,7 @@ const leftovers: [pattern: RegExp, advice: string][] = [
   ],
   [/\]\([^()]{1,200}\)/, 'Write a space in an address as %20, and leave a blank line between HTML and Markdown.'],
   [
-    /\*\*[^\s*][^*]{0,200}\*\*|`[^`\n]{1,200}`|(?:^|\n) {0,3}(?:#{2,6} ?[\p{L}\p{N}]|```|\|[ :]*---)/u,
+    /\*\*[^\s*][^*]{0,200}\*\*|`[^`\n]{1,200}`|(?:^|\n) {0,3}(?:#{2,6} ?[\p{L}\p{N}]|```|\|[^|\n]{1,200}\|)/u,
     'Check its spaces, and leave a blank line between HTML and Markdown.',
   ],
   [
@@ -97,6 +106,9 @@ function missingPlace(link: Element, { rules, hints }: Folder): TextNote[] {
 
 const diagramLanguages = /^(?:mermaid|plantuml|puml|dot|graphviz|tikz)$/i;
 
+/** As in 2*n*m, 2**10, logs/*.tmp and __init__. It gets the character before the emphasis too. */
+const accidentalEmphasis = /^[a-z\d)/]\*|^.?\*\.\w|^.?__(?:init|main|name|eq|lt|hash|str|repr|len|iter|slots)__$/is;
+
 function noteOn(node: Nodes, { source }: KataText): TextNote | undefined {
   const noted = (sentence: string, at: Nodes = node): TextNote => ({ line: firstLine(at), sentence });
   switch (node.type) {
@@ -107,7 +119,9 @@ function noteOn(node: Nodes, { source }: KataText): TextNote | undefined {
         return noted(`the ${node.lang} diagram appears as code. Save it as a picture, and show that.`);
       return isOpenFence(sourceIn(source, node)) ? noted('this block of code is never closed. Close it.') : undefined;
     case 'html':
-      return node.value.lastIndexOf('<!--') > node.value.lastIndexOf('-->')
+      // A comment that lacks its end reaches to that of the next one.
+      return node.value.lastIndexOf('<!--') > node.value.lastIndexOf('-->') ||
+        matchComments(node.value).some(([comment]) => /\n.*<!--/.test(comment))
         ? noted('this comment is never closed, so it hides what follows. Close it with -->.')
         : undefined;
     case 'table': {
@@ -117,10 +131,11 @@ function noteOn(node: Nodes, { source }: KataText): TextNote | undefined {
         long && noted('this row has more cells than the table’s head, so its last are not shown. Write | as \\|.', long)
       );
     }
-    case 'emphasis': {
-      const at = node.position!.start.offset!;
-      return /^[a-z\d)]\*/i.test(source.slice(Math.max(0, at - 1), at + 1))
-        ? noted('two * inside a word make italics, and are not shown. Write a product as code, or with \\*.')
+    case 'emphasis':
+    case 'strong': {
+      const { start, end } = node.position!;
+      return accidentalEmphasis.test(source.slice(Math.max(0, start.offset! - 1), end.offset))
+        ? noted('a pair of * or _ makes italics or bold, and is not shown. Write this as code.')
         : undefined;
     }
     case 'text': {

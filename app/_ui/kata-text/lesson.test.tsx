@@ -19,6 +19,7 @@ test.each<[what: string, written: string, titles: string[]]>([
     ['One', 'Two'],
   ],
   ['HTML directly above a heading', '## 1\n\n<details><summary>More</summary>\nSums.\n</details>\n## 2', ['1', '2']],
+  ['a comment that ends in code', '## One\n\n<!--\n## Old\n<!-- given -->\n\n    Secret -->\n\n## Two', ['One', 'Two']],
   ['a mark of direction', '## One\n\u200f## Two', ['One', 'Two']],
   ['a comment around them all', '<!--\n## Secret\n-->', []],
   ['a comment in code', '## One\n\n```py\n## count\n```\n\n## Two', ['One', 'Two']],

@@ -62,6 +62,9 @@ describe('a task shows what its author wrote, and the check has nothing to say',
       'Use $HOME/$USER, {&quot;$inc',
       '3$/h, 4$/Tag.',
     ],
+    ['inner classes', 'Node$1 and Node$Inner', 'Node$1 and Node$Inner'],
+    ['a process', 'From <p> to <q>, 2<sup>5</sup> times.', 'From &lt;p&gt; to &lt;q&gt;'],
+    ['a comment in preformatted HTML', '<div><pre>\n## merge\n  __x__\n</pre></div>', '## merge\n  __x__'],
     ['a percentage', 'So $p = 5% + x$.', '<mi>x</mi>'],
     ['ranges', '5~10 ms, or 20~30 ms', '5~10 ms, or 20~30 ms'],
     [
@@ -151,7 +154,12 @@ describe('the check names the line of what a page cannot show', () => {
     ['![[ring.png]]', 'That is another program’s markup.'],
     ['<summary>$2f+1$</summary>', 'with a blank line between it and HTML.'],
     ['So \\[ n > 3f \\].', 'appears as plain text.'],
-    ['It takes 2*n*m.', 'two * inside a word make italics'],
+    ...['2*n*m', '2**10 or 2**20', 'a/*.tmp or b/*.tmp', 'Write __init__'].map((one) => [
+      one,
+      'a pair of * or _ makes',
+    ]),
+    ['<!-- TODO\n\n## Lost\n\nSo. <!-- given -->', 'this comment is never closed'],
+    ['| c | 3 |', '“| c | 3 |” appears as typed.'],
     ['[Help](#hint-9)', 'the link to #hint-9 leads nowhere.'],
     ['[Next](/katas/nothing-here)', 'the link to /katas/nothing-here leads nowhere.'],
     ['> [!NOTE]\n> Mind this.', '“[!NOTE]” appears as typed.'],
@@ -184,6 +192,10 @@ describe('the check names the line of what a page cannot show', () => {
       expect.stringMatching(/^Line 4: /),
     ]);
   });
+});
+
+test('an escaped <!-- begins no comment', () => {
+  expect(shown('So \\<!-- begins one.\n\nMiddle.\n\nIt ends with -->').task).toContain('Middle.');
 });
 
 test('what an author hid in HTML stays hidden', () => {

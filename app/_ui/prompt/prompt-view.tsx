@@ -28,7 +28,7 @@ export function PromptView({ parts, wide = false, lead, children }: PromptViewPr
   return (
     <div className={wide ? 'prompt prompt-wide' : 'prompt'}>
       {!wide && (
-        <h2 className="prompt-title" dir="auto">
+        <h2 className="prompt-title">
           <AuthorText>{title}</AuthorText>
         </h2>
       )}

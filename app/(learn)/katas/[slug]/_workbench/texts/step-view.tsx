@@ -20,7 +20,7 @@ export function StepView({ steps, current, broken, hints }: StepViewProps) {
         {step ? `Step ${current + 1} of ${steps.length}` : `All ${steps.length} steps`}
       </p>
       <Meter outcomes={broken === null ? outcomes : outcomes.with(broken, 'broken')} />
-      <h2 className="prompt-title pt-2" dir="auto">
+      <h2 className="prompt-title pt-2">
         <AuthorText>{step?.title ?? 'Your code passes'}</AuthorText>
       </h2>
       <div className="prose prose-close mt-3">

@@ -39,7 +39,7 @@ export function LearnersTexts({ material, language }: { material: Material; lang
           {steps.map(({ title, body }, index) => (
             <div key={index} className="prompt-part">
               <p className="mb-2 text-12 text-ink-3">Step {index + 1}</p>
-              <h3 dir="auto">
+              <h3>
                 <AuthorText>{title}</AuthorText>
               </h3>
               <div className="prose prose-close">{body}</div>
@@ -52,7 +52,7 @@ export function LearnersTexts({ material, language }: { material: Material; lang
 }
 
 const Text = ({ file, children }: { file: TextFile; children: ReactNode }) => (
-  <section id={textId(file)} className="mt-8 scroll-mt-16">
+  <section id={textId(file)} className="mt-8 scroll-mt-48">
     <h2 className="side-head">{textNames[file]}</h2>
     <div className="mt-4 max-w-[38rem] wrap-break-word">{children}</div>
   </section>
