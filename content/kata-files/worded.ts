@@ -5,7 +5,7 @@ import { finePrintOf } from '../families/folder/contracts/index.ts';
 import { hintSections } from '../kata-text/hints.ts';
 import type { Setting } from '../kata-text/page-html.ts';
 import { type KataText, parseOurText } from '../kata-text/parse-text.ts';
-import { type Outline, outlineOf } from '../kata-text/prompt-outline.ts';
+import { type Outline, promptOutline } from '../kata-text/prompt-outline.ts';
 import type { Section } from '../kata-text/sections.ts';
 import { type LessonStep, lessonSteps, writtenSteps } from '../kata-text/steps.ts';
 import { visibleTitle } from '../words/visible-text.ts';
@@ -34,7 +34,7 @@ const parseIn = (markdown: string, vocabulary: Vocabulary): KataText => parseOur
 /** A hand-built kata's vocabulary was written for its texts, so it may reword whole phrases. */
 export const wordOurTexts = (files: OurFiles, vocabulary: Vocabulary): Worded => ({
   ...plainSetting,
-  prompt: outlineOf(parseIn(files.prompt, vocabulary)),
+  prompt: promptOutline(parseIn(files.prompt, vocabulary)),
   hints: hintSections(parseIn(files.hints, vocabulary)),
   steps: ourSteps(files, vocabulary),
 });
@@ -52,8 +52,8 @@ export function wordAuthorsTexts(
   spelling: Vocabulary,
   phrases: Vocabulary,
 ): Worded {
-  const written = outlineOf(prompt);
-  const finePrint = outlineOf(parseIn(finePrintOf(description), phrases));
+  const written = promptOutline(prompt);
+  const finePrint = promptOutline(parseIn(finePrintOf(description), phrases));
   const spelt = (title: string): string => spellCodeSpans(visibleTitle(title), spelling);
   return {
     ...plainSetting,

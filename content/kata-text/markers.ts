@@ -15,14 +15,14 @@ export type Marker =
   | { kind: 'given' };
 
 /** Null if the comment is no marker. */
-export function markerOf(comment: string): Marker | null {
+export function parseMarker(comment: string): Marker | null {
   const inside = /^<!--(.*)-->$/s.exec(comment.trim())?.[1]?.trim() ?? '';
   if (inside === 'refused' || inside === 'reviewed' || inside === 'given') return { kind: inside };
   const rules = /^rules?\s*:([\w\s,-]+)$/i.exec(inside)?.[1]?.match(/[\w-]+/g);
   return rules ? { kind: 'rules', rules: [...rules] } : null;
 }
 
-export const rulesOf = (marker: Marker | null): string[] => (marker?.kind === 'rules' ? marker.rules : []);
+export const markedRules = (marker: Marker | null): string[] => (marker?.kind === 'rules' ? marker.rules : []);
 
 export interface Comment {
   /** With its delimiters. */
@@ -46,7 +46,7 @@ export const commentsIn = (nodes: readonly Nodes[]): Comment[] =>
 
 /** The rules that the markers name, each once. */
 export const rulesIn = (nodes: readonly Nodes[]): string[] => [
-  ...new Set(commentsIn(nodes).flatMap(({ text }) => rulesOf(markerOf(text)))),
+  ...new Set(commentsIn(nodes).flatMap(({ text }) => markedRules(parseMarker(text)))),
 ];
 
 /** What a marker can end: a paragraph, which may be a list item's, or a table. */
@@ -61,6 +61,6 @@ export function blocksIn(parent: Parents): Block[] {
   return parent.children.flatMap((node: RootContent, index) => {
     if (node.type !== 'paragraph' && node.type !== 'table') return 'children' in node ? blocksIn(node) : [];
     const comment = [node.children.at(-1), parent.children[index + 1]].find((next) => next?.type === 'html');
-    return [{ node, parent, marker: comment ? markerOf(comment.value) : null }];
+    return [{ node, parent, marker: comment ? parseMarker(comment.value) : null }];
   });
 }

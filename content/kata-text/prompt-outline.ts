@@ -20,7 +20,7 @@ export function findTitle({ tree }: KataText): Section['heading'] {
   return first?.type === 'heading' && first.depth === 1 ? first : null;
 }
 
-export function outlineOf(prompt: KataText): Outline {
+export function promptOutline(prompt: KataText): Outline {
   const top = findTitle(prompt);
   const isFinePrint = ({ heading }: Pick<Section, 'heading'>): boolean =>
     heading?.depth === 2 && titleText({ heading }) === 'Fine print';

@@ -2,7 +2,7 @@
 import type { TextFile } from '#contract/folder/pictures.ts';
 import { hintSections } from './hints.ts';
 import type { KataText } from './parse-text.ts';
-import { openingSections, outlineOf } from './prompt-outline.ts';
+import { openingSections, promptOutline } from './prompt-outline.ts';
 import type { Section } from './sections.ts';
 import { writtenSteps } from './steps.ts';
 
@@ -12,7 +12,7 @@ const sectionsMax = 20;
 export function shownSections(file: TextFile, text: KataText): Section[] {
   switch (file) {
     case 'prompt.md': {
-      const { short, folds } = outlineOf(text);
+      const { short, folds } = promptOutline(text);
       return [...short, ...folds];
     }
     case 'opening.md':

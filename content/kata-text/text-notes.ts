@@ -6,11 +6,11 @@ import type { PictureList, TextFile } from '#contract/folder/pictures.ts';
 import { findKata } from '../catalogue.ts';
 import { isConceptId } from '../concepts/concept.ts';
 import { elementsIn } from './allowed-html.ts';
-import { commentsIn, markerOf, rulesOf } from './markers.ts';
+import { commentsIn, parseMarker, markedRules } from './markers.ts';
 import { pageHtml } from './page-html.ts';
 import { type KataText, sourceIn } from './parse-text.ts';
 import { bodyPiece, wholePiece } from './pieces.ts';
-import { findTitle, outlineOf } from './prompt-outline.ts';
+import { findTitle, promptOutline } from './prompt-outline.ts';
 import type { Section } from './sections.ts';
 import { shownSections } from './shown-sections.ts';
 import {
@@ -159,7 +159,7 @@ function isOpenFence(written: string): boolean {
 function plainTitles(file: TextFile, text: KataText, sections: readonly Section[]): Heading[] {
   if (file === 'steps.md') return sections.map(({ heading }) => heading!);
   if (file !== 'prompt.md') return [];
-  return [findTitle(text), ...outlineOf(text).folds.map(({ heading }) => heading)].filter((one) => one !== null);
+  return [findTitle(text), ...promptOutline(text).folds.map(({ heading }) => heading)].filter((one) => one !== null);
 }
 
 function titleNote(heading: Heading): TextNote[] {
@@ -193,13 +193,13 @@ const likeMarker =
 function markerNotes(text: KataText, steps: readonly Section[], rules: readonly string[]): TextNote[] {
   const settings = new Set(steps.map(({ nodes }) => nodes[0]));
   return commentsIn(text.tree.children.filter((node) => !settings.has(node))).flatMap(({ text: comment, line }) => {
-    const marker = markerOf(comment);
+    const marker = parseMarker(comment);
     if (marker === null && (likeMarker.test(comment) || /^<!--\s*rul\w{0,3}\b.{0,200}-->$/i.test(comment)))
       return {
         line,
         sentence: `${excerpt(comment)} is no marker here. One that names rules reads <!-- rules: ${rules[0]} -->.`,
       };
-    return rulesOf(marker)
+    return markedRules(marker)
       .filter((rule) => !rules.includes(rule))
       .map((rule) => ({ line, sentence: `kata.json has no rule ${excerpt(rule)}. Use one of ${rules.join(', ')}.` }));
   });

@@ -1,6 +1,6 @@
 /** Checks a prompt's form, and that its promises, the suite's rules and the hints match one another. Pure. */
 import type { Worded } from '../kata-files/material.ts';
-import { blocksIn, commentsIn, rulesOf } from '../kata-text/markers.ts';
+import { blocksIn, commentsIn, markedRules } from '../kata-text/markers.ts';
 import { foldTitle, type Outline } from '../kata-text/prompt-outline.ts';
 import type { Section } from '../kata-text/sections.ts';
 import { plainText } from '../kata-text/tree.ts';
@@ -60,7 +60,7 @@ function markerFaults({ short, folds }: Outline): string[] {
       .map(({ node }) => plainText(node).trim())
       .filter((text) => !text.endsWith(':'));
     const stray = commentsIn(section.nodes).length > blocks.filter(({ marker }) => marker !== null).length;
-    const judged = section.title === 'Example' && blocks.some(({ marker }) => rulesOf(marker).length > 0);
+    const judged = section.title === 'Example' && blocks.some(({ marker }) => markedRules(marker).length > 0);
     return [
       ...bare.map((text) => `“${text.slice(0, 60)}” has no marker.`),
       ...(stray ? [`A comment in “${section.title}” is not a marker at the end of a block.`] : []),

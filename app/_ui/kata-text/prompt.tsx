@@ -2,7 +2,7 @@
 import type { Element, Root } from 'hast';
 import type { Nodes } from 'mdast';
 import { elementsIn } from '#content/kata-text/allowed-html.ts';
-import { blocksIn, rulesOf } from '#content/kata-text/markers.ts';
+import { blocksIn, markedRules } from '#content/kata-text/markers.ts';
 import { pageHtml } from '#content/kata-text/page-html.ts';
 import { bodyPiece, headingPiece } from '#content/kata-text/pieces.ts';
 import { foldTitle, type Outline } from '#content/kata-text/prompt-outline.ts';
@@ -59,7 +59,7 @@ function anchorRules({ nodes }: Section, body: Root, anchored: Set<string>): voi
   const madeFrom = ({ position }: Nodes, tagName: string): Element | undefined =>
     elements.find((one) => one.tagName === tagName && one.position?.start.offset === position?.start.offset);
   for (const { node, parent, marker } of blocksIn({ type: 'root', children: nodes })) {
-    const rules = [...new Set(rulesOf(marker))].filter((rule) => !anchored.has(rule));
+    const rules = [...new Set(markedRules(marker))].filter((rule) => !anchored.has(rule));
     if (rules.length === 0) continue;
     // A tight list has no paragraphs.
     const block = node.type === 'table' ? madeFrom(node, 'table') : (madeFrom(node, 'p') ?? madeFrom(parent, 'li'));

@@ -2,12 +2,12 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { hintSections } from '#content/kata-text/hints.ts';
 import { parseOurText } from '#content/kata-text/parse-text.ts';
-import { guidedRules, outlineOf } from '#content/kata-text/prompt-outline.ts';
+import { guidedRules, promptOutline } from '#content/kata-text/prompt-outline.ts';
 import { placeOf } from './place.ts';
 import { RuleGuideProvider, RuleLinks } from './rule-links.tsx';
 
 const rules = guidedRules({
-  prompt: outlineOf(parseOurText('Count. <!-- rules: counts merges -->\n\nSum. <!-- rules: sums -->')),
+  prompt: promptOutline(parseOurText('Count. <!-- rules: counts merges -->\n\nSum. <!-- rules: sums -->')),
   hints: hintSections(parseOurText('## A\n\n<!-- rules: counts -->\n## B\n\n<!-- rules: merges counts -->')),
 });
 

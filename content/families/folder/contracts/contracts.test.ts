@@ -3,7 +3,7 @@ import { folderKatas } from '#content/catalogue.ts';
 import { findDescription } from '#content/kata-files/find-description.ts';
 import { blocksIn, commentsIn, rulesIn } from '#content/kata-text/markers.ts';
 import { parseOurText } from '#content/kata-text/parse-text.ts';
-import { outlineOf } from '#content/kata-text/prompt-outline.ts';
+import { promptOutline } from '#content/kata-text/prompt-outline.ts';
 import { readFolderWording } from '#content/kata-files/read-vocabulary.ts';
 import { typeProblems } from '#content/testing/type-problems.ts';
 import { fileNameIn, languages } from '#contract/language/languages.ts';
@@ -88,7 +88,7 @@ test('Go’s package is never a keyword or a standard package', () => {
 test('the fine print states each rule, and a rule’s title can add no marker to it', () => {
   const finePrint = parseOurText(finePrintOf(awkward));
   const blocks = blocksIn(finePrint.tree);
-  expect(outlineOf(finePrint)).toMatchObject({ short: [], folds: { length: 4 } });
+  expect(promptOutline(finePrint)).toMatchObject({ short: [], folds: { length: 4 } });
   expect(rulesIn([finePrint.tree])).toEqual(['echoed']);
   expect(commentsIn([finePrint.tree])).toHaveLength(blocks.length);
   expect(blocks.filter(({ marker }) => marker === null)).toEqual([]);

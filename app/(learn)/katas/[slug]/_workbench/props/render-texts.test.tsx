@@ -5,7 +5,7 @@ import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { plainSetting } from '#content/kata-files/worded.ts';
 import { parseOurText } from '#content/kata-text/parse-text.ts';
-import { guidedRules, outlineOf } from '#content/kata-text/prompt-outline.ts';
+import { guidedRules, promptOutline } from '#content/kata-text/prompt-outline.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
 import { renderTexts } from './render-texts.tsx';
 import { Markdown, renderSections } from '#ui/kata-text/markdown.tsx';
@@ -34,7 +34,9 @@ In short. <!-- rules: both short -->
 
 <!-- rules: table -->
 `;
-const markup = renderToStaticMarkup(<PromptView parts={promptParts(outlineOf(parseOurText(prompt)), plainSetting)} />);
+const markup = renderToStaticMarkup(
+  <PromptView parts={promptParts(promptOutline(parseOurText(prompt)), plainSetting)} />,
+);
 
 test('the task keeps its rules in detail in one closed fold', () => {
   const [before, fold] = markup.split(/<details[^>]*>/);
