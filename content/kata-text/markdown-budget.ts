@@ -10,7 +10,7 @@ const depthMax = 32;
 /** Per block. Emphasis and brackets nest by these marks. */
 const looseMarksMax = 200;
 
-/** `text` must end its lines with \n alone, as `visibleText` makes it. */
+/** `text` must end its lines with \n alone. */
 export function fitsMarkdownBudget(text: string, lengthMax = usualLengthMax): boolean {
   const { length } = text;
   if (length > lengthMax) return false;

@@ -23,7 +23,7 @@ export type Picture = {
   kind: 'picture';
   /** The SHA-256 of its bytes, in hex. */
   hash: string;
-  /** What its bytes say, whatever its name. */
+  /** Detected from its bytes, because its name may be wrong. */
   type: PictureType;
   /** In pixels, as a browser shows it. */
   width: number;

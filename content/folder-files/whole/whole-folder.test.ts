@@ -102,7 +102,7 @@ test.each(['README.md', 'hints.md.bak', 'steps.png', 'data.json', 'solutions/not
   (path) => expect(read({ [path]: '' }).remarks.lines).toHaveLength(1),
 );
 
-test('a picture is found whatever its letter case or accents, and its bytes say what it is', () => {
+test('the reader finds a picture in any letter case or with accents, and takes its type from its bytes', () => {
   const more = { 'hints.md': '## Look\n\n![](Z%C3%A4hler.png)\n', 'za\u0308hler.PNG': svg() };
   const { pictures, pictureFiles } = read({ ...naming('Zähler.png'), ...more });
   expect(pictures).toMatchObject({ 'Zähler.png': { type: 'image/svg+xml', namedIn: ['prompt.md', 'hints.md'] } });
