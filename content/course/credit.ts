@@ -1,14 +1,25 @@
 /** What a learner's work earns in homework: the part of a grade that needs neither an instructor nor a clock. Pure. */
+import { progressTowards, type Progress } from '../standing/demands.ts';
+import type { Missing } from '../standing/missing-words.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import type { Assignment, Course } from './course.ts';
 import { markedAnalyses, markedArgument, markedFraction, type Marked } from './marked.ts';
-import type { Missing } from './missing-words.ts';
-import { missingOf } from './missing.ts';
-import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { roundPoints } from './points.ts';
 import { inScope, ofAssignment, outsideOf, type Scope } from './scope.ts';
-import { fractionOf, isWithinLimit, sharesOf, type Shares } from './shares.ts';
-import { sentenceOf, submittedMsOf, workOf, type Parts } from './submitted.ts';
+import { sharesFraction, isWithinLimit, earnedShares, type Parts, type Shares } from './shares.ts';
+
+/** Why a grade may still change although the learner owes nothing for it. */
+export type Pending =
+  /** A submission waits for the judge. */
+  | 'verdict'
+  /** The judge ended with an internal error. */
+  | 'our-error'
+  /** The exam's attempt runs, or waits for the worker that submits its last draft. */
+  | 'attempt'
+  /** The exam has begun, and this learner can still sit it. */
+  | 'window'
+  /** Neither the learner's window nor the usual one has opened. */
+  | 'exam-ahead';
 
 export interface Credit {
   /** What the work earns by itself. */
@@ -37,20 +48,15 @@ export interface Credit {
 }
 
 /** `all` must be as the cohort counts them. Only grade.ts calls this. */
-export function homeworkCreditOf(
-  all: readonly WorkItem[],
-  assignment: Assignment,
-  course: Course,
-  scope: Scope,
-): Credit {
+export function homeworkCredit(all: readonly WorkItem[], assignment: Assignment, course: Course, scope: Scope): Credit {
   const own = ofAssignment(all, assignment, course);
   const counted = inScope(own, scope);
-  const credit = creditOf(counted, assignment);
+  const credit = creditFor(counted, assignment);
   if (credit.state === 'met' && credit.earned === assignment.points) return credit;
 
   const gainsFrom = (more: readonly WorkItem[]): boolean => {
     if (more.length === 0) return false;
-    const atBest = creditOf([...counted, ...more], assignment);
+    const atBest = creditFor([...counted, ...more], assignment);
     // A pass that would leave only a review to wait for is worth points too.
     if (atBest.marked?.awaitsReview && !credit.marked?.awaitsReview) return true;
     return atBest.earned > credit.earned || (atBest.state === 'in-review' && credit.state === 'open');
@@ -73,22 +79,23 @@ function asPass(submission: SubmissionItem, { definition }: Assignment): Submiss
   return { ...submission, outcome: 'passed', part: asked?.part ?? null };
 }
 
-function creditOf(counted: readonly WorkItem[], assignment: Assignment): Credit {
+function creditFor(counted: readonly WorkItem[], assignment: Assignment): Credit {
   const { definition: kata, points, partial, earlier } = assignment;
-  if (assignment.markedText) return markedCreditOf(counted, assignment);
-  const { slug } = kata;
-  const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
-  const parts = { work, sentence: earlier && kata.explanation ? sentenceOf(counted, slug) : null };
-  const state = stateOf(parts);
-  const shares = partial ? sharesOf(counted, kata, parts) : null;
-  const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
-  const coveredMs = earlier?.datesOnly ? submittedMsOf(work) : lastMs;
+  const katas = [kata.slug];
+  const work = progressTowards({ demand: kata.requirement?.demand ?? 'pass', katas }, counted);
+  if (assignment.markedText) return markedCredit(counted, assignment, work);
+  const sentence = earlier && kata.explanation ? progressTowards({ demand: 'explanations', katas }, counted) : null;
+  const parts = { work, sentence };
+  const state = creditState(parts);
+  const shares = partial ? earnedShares(counted, kata, parts) : null;
+  const lastMs = Math.max(work.submittedMs, sentence?.submittedMs ?? 0);
+  const coveredMs = earlier?.datesOnly ? work.submittedMs : lastMs;
   const best = shares && counted.find(({ id }) => id === shares.submission);
-  const sentenceMs = earlier?.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
+  const sentenceMs = earlier?.datesOnly || sentence?.status === 'open' ? 0 : (sentence?.submittedMs ?? 0);
   return {
     earned: roundPoints(points * fractionEarned({ state, shares })),
     state,
-    missing: missingOf(counted, kata, parts),
+    missing: unmetRequirements(parts),
     shares,
     metMs: state === 'met' ? lastMs : null,
     submittedMs: coveredMs < Infinity ? coveredMs : null,
@@ -96,26 +103,24 @@ function creditOf(counted: readonly WorkItem[], assignment: Assignment): Credit 
   };
 }
 
-function markedCreditOf(counted: readonly WorkItem[], { definition: kata, points, markedText }: Assignment): Credit {
-  const submitted = workOf(counted, kata.slug, kata.requirement?.demand ?? 'pass');
-  const stagesIn = (work: readonly WorkItem[]): Shares => ({
-    ...sharesOf(work, kata, { work: submitted, sentence: null })!,
+function markedCredit(counted: readonly WorkItem[], assignment: Assignment, work: Progress): Credit {
+  const stagesIn = (some: readonly WorkItem[]): Shares => ({
+    ...earnedShares(some, assignment.definition, { work, sentence: null })!,
     rest: null,
   });
   const { marked, shares, texts } =
-    markedText === 'analysis' ? markedAnalyses(counted) : markedArgument(counted, stagesIn);
+    assignment.markedText === 'analysis' ? markedAnalyses(counted) : markedArgument(counted, stagesIn);
   // An argument needs no acceptance, unless its points depend on one.
-  const lacksMarks = submitted.kind === 'met' && marked.awaitsReview && texts.some(({ waits }) => waits);
-  const parts: Parts = { work: lacksMarks ? { ...submitted, kind: 'in-review' } : submitted, sentence: null };
-  const state = stateOf(parts);
+  const lacksMarks = work.status === 'met' && marked.awaitsReview && texts.some(({ waits }) => waits);
+  const state = lacksMarks ? 'in-review' : work.status;
   // Better work may have come after the first that was enough, and the points then have its date.
   const earning = [...texts.map(({ first }) => first), ...counted.filter(({ id }) => id === shares?.submission)];
   const sharedMs = earning.length > 0 ? Math.max(...earning.map(({ at }) => at.getTime())) : null;
-  const submittedMs = submitted.kind === 'open' ? null : Math.max(submitted.atMs, sharedMs ?? 0);
+  const submittedMs = state === 'open' ? null : Math.max(work.submittedMs, sharedMs ?? 0);
   return {
-    earned: roundPoints(points * markedFraction(marked, shares)),
+    earned: roundPoints(assignment.points * markedFraction(marked, shares)),
     state,
-    missing: missingOf(counted, kata, parts),
+    missing: state === 'in-review' ? ['review'] : work.unmet,
     shares,
     marked,
     metMs: state === 'met' ? submittedMs : null,
@@ -126,12 +131,26 @@ function markedCreditOf(counted: readonly WorkItem[], { definition: kata, points
 
 export function fractionEarned({ state, shares, marked }: Pick<Credit, 'state' | 'shares' | 'marked'>): number {
   if (marked) return markedFraction(marked, shares);
-  return state === 'met' ? 1 : shares ? fractionOf(shares) : 0;
+  return state === 'met' ? 1 : shares ? sharesFraction(shares) : 0;
 }
 
-function stateOf({ work, sentence }: Parts): Credit['state'] {
-  if (work.kind === 'open') return 'open';
-  if (sentence?.kind === 'open') return 'no-sentence';
-  if (work.kind === 'returned' || sentence?.kind === 'returned') return 'returned';
-  return work.kind === 'in-review' || sentence?.kind === 'in-review' ? 'in-review' : 'met';
+function creditState({ work, sentence }: Parts): Credit['state'] {
+  if (work.status === 'open' || sentence === null || sentence.status === 'met') return work.status;
+  if (sentence.status === 'open') return 'no-sentence';
+  return work.status === 'returned' ? 'returned' : sentence.status;
+}
+
+/** What the work lacks for all of a kata's points, in the order in which one would do it. */
+function unmetRequirements({ work, sentence }: Parts): Missing[] {
+  const owed = [...work.unmet, ...(sentence?.unmet ?? [])];
+  return work.status === 'in-review' || sentence?.status === 'in-review' ? [...owed, 'review'] : owed;
+}
+
+export const isUnjudged = ({ outcome }: SubmissionItem): boolean =>
+  outcome === 'queued' || outcome === 'running' || outcome === 'internal-error';
+
+/** Our error comes first, because it may need somebody to act. */
+export function pendingAmong(submissions: readonly SubmissionItem[]): Pending | undefined {
+  if (submissions.some(({ outcome }) => outcome === 'internal-error')) return 'our-error';
+  return submissions.some(isUnjudged) ? 'verdict' : undefined;
 }

@@ -8,7 +8,7 @@ import { attempt, submission } from '../testing/work-items.ts';
 import type { Assignment } from './course.ts';
 import type { Enrolment, Sitting } from './enrolment.ts';
 import { gradesOf } from './grade.ts';
-import { lacksFigure } from './pending.ts';
+import { lacksFigure } from './score.ts';
 
 type Terms = Partial<Enrolment> & { set?: Partial<Assignment>; now?: number };
 

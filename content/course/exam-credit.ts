@@ -3,10 +3,9 @@ import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import { adjustmentsOf, isResitSince } from './adjustments.ts';
-import { fractionEarned, type Credit } from './credit.ts';
+import { fractionEarned, isUnjudged, pendingAmong, type Credit, type Pending } from './credit.ts';
 import type { Enrolment, Sitting } from './enrolment.ts';
 import type { ExamState, OwnExam } from './exam.ts';
-import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { roundPoints } from './points.ts';
 import type { Shares } from './shares.ts';
 

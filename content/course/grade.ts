@@ -3,7 +3,7 @@ import { forCohort, type Stay } from '../standing/cohort-count.ts';
 import type { WorkItem } from '../standing/work.ts';
 import { adjustmentsOf } from './adjustments.ts';
 import type { Course } from './course.ts';
-import { homeworkCreditOf, type Credit } from './credit.ts';
+import { homeworkCredit, type Credit } from './credit.ts';
 import type { Adjustment, Enrolment } from './enrolment.ts';
 import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { examOf, type OwnExam } from './exam.ts';
@@ -87,7 +87,7 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
 
 /** One credit per assignment, or null for an exam. */
 const homeworkCredits = remembered((work: readonly WorkItem[], course: Course, scopes: Scopes) =>
-  scopes.map((scope, index) => scope && homeworkCreditOf(work, course.assignments[index]!, course, scope)),
+  scopes.map((scope, index) => scope && homeworkCredit(work, course.assignments[index]!, course, scope)),
 );
 
 /** An exam is due when the learner's own window closes. */

@@ -7,9 +7,9 @@ import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type KataWork, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
 import { takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Grade } from './grade.ts';
-import { lacksFigure } from './pending.ts';
 import { remembered } from './remembered.ts';
 import { followsStandard, isNeeded } from './requirements.ts';
+import { lacksFigure } from './score.ts';
 import { isPast } from './window.ts';
 
 /** All of one learner's judged submissions for a kata. */

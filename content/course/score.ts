@@ -1,8 +1,14 @@
 /** The figure that leaves the site for a grade, and when there is none. Pure. */
 import { minuteMs } from '#contract/time-units.ts';
 import type { Grade } from './grade.ts';
-import { lacksFigure } from './pending.ts';
 import { isPast } from './window.ts';
+
+/**
+ * Whether an exam has no figure to export yet. An earlier sitting's points stand until the resit is judged, but a 0
+ * waits for it. Homework can always rise, and released programs expect its figure.
+ */
+export const lacksFigure = ({ points, pending, exam }: Pick<Grade, 'points' | 'pending' | 'exam'>): boolean =>
+  exam !== undefined && pending !== undefined && !(exam.standsUntilResit && points > 0);
 
 const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
   points === 0 && adjusted === 'no' && state !== 'met';

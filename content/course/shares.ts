@@ -3,9 +3,17 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { earnsShare, isGoal } from '#contract/verdict/stages.ts';
 import { findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
+import type { Progress } from '../standing/demands.ts';
 import { countsInTime } from '../standing/evidence.ts';
 import type { AttemptItem, SubmissionItem, WorkItem } from '../standing/work.ts';
-import { argumentOf, type Parts } from './submitted.ts';
+
+/** A learner's progress towards what a kata asks for. */
+export interface Parts {
+  /** The kata's requirement, or one pass if it has none. */
+  work: Progress;
+  /** Null if the kata asks for none. */
+  sentence: Progress | null;
+}
 
 export interface Shares {
   /** `held` of the kata's `stages` earn a share each. */
@@ -19,7 +27,7 @@ export interface Shares {
   awaitsReview?: true;
 }
 
-export const fractionOf = ({ held, stages, rest }: Shares): number =>
+export const sharesFraction = ({ held, stages, rest }: Shares): number =>
   (held + Number(rest === 'earned')) / (stages + Number(rest !== null));
 
 /**
@@ -41,34 +49,32 @@ export function earnedStages(
  * Those of the best whole submission within a time limit, or of the earliest among equals. Giving its attempt up takes
  * nothing back. Null for a kata without stages.
  */
-export function sharesOf(work: readonly WorkItem[], kata: Kata, parts: Parts): Shares | null {
+export function earnedShares(work: readonly WorkItem[], kata: Kata, parts: Parts): Shares | null {
   const stages = kata.stages?.length ?? 0;
   if (stages === 0) return null;
   const submissions = work
     .filter((item) => item.kind === 'submission')
     .filter((item) => item.kata === kata.slug && item.part === null && isWithinLimit(item))
     .toSorted((one, other) => one.at.getTime() - other.at.getTime());
-  let best: Shares = { held: 0, stages, rest: restOf(work, kata, parts, null), submission: null };
+  let best: Shares = { held: 0, stages, rest: writtenWorkShare(parts, null), submission: null };
   for (const { id, outcome, attempt, held = 0 } of submissions) {
-    const rest = restOf(work, kata, parts, attempt);
+    const rest = writtenWorkShare(parts, attempt);
     const shares = { held: outcome === 'passed' ? stages : held, stages, rest, submission: id };
     // More stages break a tie, so no failure beats a pass.
-    const gain = fractionOf(shares) - fractionOf(best) || shares.held - best.held;
+    const gain = sharesFraction(shares) - sharesFraction(best) || shares.held - best.held;
     if (shares.held > 0 && gain > 0) best = shares;
   }
-  if (parts.sentence?.kind !== 'in-review') return best;
-  const ifAccepted = sharesOf(work, kata, { ...parts, sentence: { ...parts.sentence, kind: 'met' } })!;
-  return fractionOf(ifAccepted) > fractionOf(best) ? { ...best, awaitsReview: true } : best;
+  if (parts.sentence?.status !== 'in-review') return best;
+  const ifAccepted = earnedShares(work, kata, { ...parts, sentence: { ...parts.sentence, status: 'met' } })!;
+  return sharesFraction(ifAccepted) > sharesFraction(best) ? { ...best, awaitsReview: true } : best;
 }
 
 export const isWithinLimit = ({ attempt, at }: SubmissionItem): boolean =>
   attempt.mode !== 'practice' && countsInTime(attempt, at);
 
 /** An argument is about its own attempt's code, so it counts only beside that. */
-function restOf(work: readonly WorkItem[], kata: Kata, parts: Parts, attempt: AttemptItem | null): Shares['rest'] {
-  const demand = kata.requirement?.demand ?? 'pass';
-  if (parts.sentence !== null && parts.sentence.kind !== 'met') return 'open';
-  if (demand === 'pass') return parts.sentence && 'earned';
-  const asked = demand === 'pass-with-argument' ? attempt && argumentOf(work, attempt) : parts.work;
-  return asked?.kind === 'met' ? 'earned' : 'open';
+function writtenWorkShare({ work, sentence }: Parts, attempt: AttemptItem | null): Shares['rest'] {
+  if (sentence && sentence.status !== 'met') return 'open';
+  if (!work.isRestMet) return sentence && 'earned';
+  return work.isRestMet(attempt) ? 'earned' : 'open';
 }

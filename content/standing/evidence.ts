@@ -78,11 +78,11 @@ export function attemptsOf(work: readonly WorkItem[], kata: string): AttemptEvid
 export const passesThatCount = (work: readonly WorkItem[], kata: string): AttemptEvidence[] =>
   attemptsOf(work, kata).filter((one) => one.counting.kind === 'counts' && isWhole(one));
 
-/** Like `attemptsOf`, but a pass counts only if the same attempt submitted an argument in time. */
-export function attemptsWithArgument(work: readonly WorkItem[], kata: string): AttemptEvidence[] {
-  const written = work.filter((item): item is WritingItem => item.kind === 'argument' && item.kata === kata);
+/** Adds each attempt's argument. A pass then counts only if the same attempt submitted one in time. */
+export function withArguments(attempts: readonly AttemptEvidence[], work: readonly WorkItem[]): AttemptEvidence[] {
+  const written = work.filter((item): item is WritingItem => item.kind === 'argument');
   return sorted(
-    attemptsOf(work, kata).map((evidence) => {
+    attempts.map((evidence) => {
       const own = inTimeOrder(written.filter(({ attempt }) => attempt?.id === evidence.attempt.id));
       const timely = own.filter(({ at }) => countsInTime(evidence.attempt, at));
       const argument =

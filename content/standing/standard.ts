@@ -2,7 +2,7 @@
 import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
-import { progressTowards } from './demands.ts';
+import { progressTowards, thatWait } from './demands.ts';
 import { requiredKatas } from './required-katas.ts';
 import type { RequirementStanding, Standing } from './standing.ts';
 import type { WorkItem } from './work.ts';
@@ -35,10 +35,9 @@ export function standingOn(
   work: readonly WorkItem[],
   katas: readonly Kata[],
 ): RequirementStanding {
-  const { have, need, evidence, missing } = progressTowards(requirement, work, katas);
-  const waits = evidence.some(({ counting }) => counting.kind === 'waits');
-  const state = have >= need ? 'met' : waits ? 'in-review' : have > 0 ? 'partly' : 'open';
-  return { requirement, state, have, need, evidence, missing: state === 'met' ? null : missing() };
+  const { have, need, evidence, advice } = progressTowards(requirement, work);
+  const state = have >= need ? 'met' : thatWait(evidence).length > 0 ? 'in-review' : have > 0 ? 'partly' : 'open';
+  return { requirement, state, have, need, evidence, missing: state === 'met' ? null : advice(katas) };
 }
 
 /** A learner's standing on each requirement of the standard. */
@@ -48,10 +47,9 @@ export const requirementsOf = (work: readonly WorkItem[], katas: readonly Kata[]
 /** A learner's whole standing. `katas` says which katas they can start today. */
 export function standingOf(work: readonly WorkItem[], katas: readonly Kata[] = catalogue): Standing {
   const requirements = requirementsOf(work, katas);
-  const waiting = requirements.flatMap(({ evidence }) => evidence.filter(({ counting }) => counting.kind === 'waits'));
   return {
     requirements,
     met: requirements.filter(({ state }) => state === 'met').length,
-    waiting: waiting.length,
+    waiting: requirements.flatMap(({ evidence }) => thatWait(evidence)).length,
   };
 }

@@ -1,5 +1,5 @@
 /** Tells a learner what their points are, and what the rest depend on. Pure. */
-import { missingWords } from '#content/course/missing-words.ts';
+import { missingWords } from '#content/standing/missing-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { listedNames } from '#ui/text/listed-names.ts';

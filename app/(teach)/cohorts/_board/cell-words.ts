@@ -1,7 +1,7 @@
 /** The text of the cells on a cohort's board. Pure. */
-import type { Lateness } from '#content/course/window.ts';
 import { notStarted } from '#content/course/exam-words.ts';
-import { missingWords } from '#content/course/missing-words.ts';
+import type { Lateness } from '#content/course/window.ts';
+import { missingWords } from '#content/standing/missing-words.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';

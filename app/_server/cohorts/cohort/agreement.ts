@@ -1,5 +1,5 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
-import { lacksFigure } from '#content/course/pending.ts';
+import { lacksFigure } from '#content/course/score.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
 import { database } from '#server/database.ts';

@@ -1,9 +1,9 @@
 /** What a gradebook says beside a grade. Pure. */
+import type { Pending } from '#content/course/credit.ts';
 import type { Grade } from '#content/course/grade.ts';
-import { missingWords } from '#content/course/missing-words.ts';
-import type { Pending } from '#content/course/pending.ts';
 import { totalOf } from '#content/course/points.ts';
 import { pointsOf } from '#content/course/score.ts';
+import { missingWords } from '#content/standing/missing-words.ts';
 
 /** Whether an acceptance alone would raise the points. It never changes adjusted ones. */
 export const awaitsReview = ({ adjusted, state, shares, marked }: Grade): boolean =>

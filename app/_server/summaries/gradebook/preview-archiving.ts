@@ -1,7 +1,6 @@
 /** What archiving or restoring a cohort would do to its grades. Changes nothing. */
 import type { Grade } from '#content/course/grade.ts';
-import { lacksFigure } from '#content/course/pending.ts';
-import { isUnopened, stillHasTime } from '#content/course/score.ts';
+import { isUnopened, lacksFigure, stillHasTime } from '#content/course/score.ts';
 import { isPast } from '#content/course/window.ts';
 import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';

@@ -1,12 +1,7 @@
 /** What a completion record states as of its creation: the requirements, each with just enough evidence to meet it. */
 import { z } from 'zod';
-import type {
-  AnalysisEvidence,
-  AttemptEvidence,
-  Evidence,
-  RequirementStanding,
-  Standing,
-} from '#content/standing/standing.ts';
+import { sufficientEvidence } from '#content/standing/demands.ts';
+import type { AnalysisEvidence, AttemptEvidence, Evidence, Standing } from '#content/standing/standing.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { modes } from '#contract/attempt/attempt.ts';
 
@@ -74,7 +69,7 @@ export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | n
     requirements: standing.requirements.map((one) => ({
       number: one.requirement.number,
       sentence: one.requirement.sentence,
-      entries: enough(one).map((evidence) => entryOf(evidence, hashes)),
+      entries: sufficientEvidence(one).map((evidence) => entryOf(evidence, hashes)),
     })),
   };
 }
@@ -82,30 +77,10 @@ export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | n
 /** The ids of the writings whose hashes `snapshotOf` needs. */
 export const writingsIn = (standing: Standing): string[] =>
   standing.requirements.flatMap((one) =>
-    enough(one).flatMap((evidence) => (evidence.kind === 'attempt' ? evidence.argument : evidence.writing)?.id ?? []),
+    sufficientEvidence(one).flatMap(
+      (evidence) => (evidence.kind === 'attempt' ? evidence.argument : evidence.writing)?.id ?? [],
+    ),
   );
-
-/**
- * Takes only as much evidence as the requirement needs, best first. For logical clocks, that includes one pass from
- * memory and one whole pass, which is the best.
- */
-function enough({ requirement, evidence }: RequirementStanding): Evidence[] {
-  const counted = evidence.filter(({ counting }) => counting.kind === 'counts');
-  switch (requirement.demand) {
-    case 'two-passes-one-from-memory': {
-      const remembered = counted.find((one) => one.kind === 'attempt' && one.attempt.mode === 'from-memory');
-      const others = counted.filter((one) => one !== remembered);
-      return remembered === undefined ? counted.slice(0, 2) : [remembered, ...others.slice(0, 1)];
-    }
-    case 'pass':
-    case 'pass-with-argument':
-      return counted.slice(0, 1);
-    case 'two-analyses':
-      return counted.slice(0, 2);
-    case 'explanations':
-      return counted;
-  }
-}
 
 function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
   switch (evidence.kind) {
