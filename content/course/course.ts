@@ -5,9 +5,15 @@ import type { Language } from '#contract/language/languages.ts';
 import { catalogue, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { ownKata, type OwnKataRow } from '../kata-definition/own-kata.ts';
-import { earlierRulesOf, isBeforeMarks, withImplied, type EarlierCohort, type EarlierRules } from './earlier.ts';
-import type { StoredAssignment } from './stored-assignment.ts';
-import { termsOf } from './stored-terms.ts';
+import {
+  earlierRules,
+  isBeforeMarks,
+  storedTerms,
+  withImplied,
+  type EarlierCohort,
+  type EarlierRules,
+  type StoredAssignment,
+} from './stored-assignment.ts';
 import type { DateName, Terms } from './terms.ts';
 
 /** In ms since 1970. Each is null if it is not set. */
@@ -69,7 +75,7 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
   const assignments = rowsOf(stored)
     .filter(({ isSet }) => isSet)
     .map((row): Assignment => {
-      const { roomCode: _, ...terms } = termsOf(row, stored);
+      const { roomCode: _, ...terms } = storedTerms(row, stored);
       const definition = definitionOf(row, stored);
       return {
         id: row.id,
@@ -77,7 +83,7 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
         definition,
         ...terms,
         ...datesOf(terms),
-        earlier: earlierRulesOf(row, stored),
+        earlier: earlierRules(row, stored),
         markedText: terms.partial && !terms.supervised && !isBeforeMarks(row) ? definition.prose : undefined,
       };
     });

@@ -1,8 +1,9 @@
-/** What a cohort holds about one learner, besides their work. Moments are in ms since 1970. */
+/** What a cohort holds about one learner, besides their work. Moments are in ms since 1970. Pure. */
 import type { ExtraTime } from '#contract/teaching/extra-time.ts';
 import type { Stay } from '../standing/cohort-count.ts';
 import type { Dates } from './course.ts';
 import type { Extensions, Precedence } from './other-dates.ts';
+import { roundPoints } from './points.ts';
 
 /** An instructor has set a learner's points. In earlier versions, it could set their due time too, or instead. */
 export interface Adjustment {
@@ -63,3 +64,29 @@ export interface Enrolment extends Stay {
   /** Set for instructors if the cohort holds nothing of this learner but their exams. */
   examsOnly?: true;
 }
+
+interface Adjustable {
+  assignment: string;
+  outOf: number;
+  /** With the attempt that counts. */
+  exam?: { attempt: string | null } | undefined;
+}
+
+/** The adjustments that belong to a grade, at today's worth and oldest first. A resit replaces the whole earlier grade, even an adjusted one. */
+export function gradeAdjustments({ assignment, outOf, exam }: Adjustable, learner: Enrolment): Adjustment[] {
+  const all = learner.adjustments.filter((one) => one.assignment === assignment).map((one) => scaled(one, outOf));
+  if (!exam) return all;
+  const counted = learner.sittings.find(({ attempt }) => attempt === exam.attempt);
+  return all.filter((one) => one.points !== null && !isResitSince(one, counted));
+}
+
+/** Adjusted points keep their share of the worth. Earlier versions could leave them above it, and those are no share. */
+function scaled(adjustment: Adjustment, worth: number): Adjustment {
+  const { points, outOf } = adjustment;
+  if (points === null || outOf === null || outOf === worth) return adjustment;
+  const isShare = outOf > 0 && points <= outOf;
+  return { ...adjustment, points: isShare ? roundPoints((points * worth) / outOf) : Math.min(points, worth) };
+}
+
+export const isResitSince = ({ atMs }: Adjustment, sitting: Sitting | undefined): boolean =>
+  sitting !== undefined && sitting.number > 1 && sitting.startedMs > atMs;

@@ -2,9 +2,8 @@
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
-import { adjustmentsOf, isResitSince } from './adjustments.ts';
 import { fractionEarned, isUnjudged, pendingAmong, type Credit, type Pending } from './credit.ts';
-import type { Enrolment, Sitting } from './enrolment.ts';
+import { gradeAdjustments, isResitSince, type Enrolment, type Sitting } from './enrolment.ts';
 import type { ExamState, OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
 import type { Shares } from './shares.ts';
@@ -49,7 +48,7 @@ export function examCreditOf(
     attempt: counted?.sitting.attempt ?? null,
     submission: best?.id ?? null,
   };
-  const set = adjustmentsOf({ assignment: id, outOf: points, exam }, learner).at(-1);
+  const set = gradeAdjustments({ assignment: id, outOf: points, exam }, learner).at(-1);
   const latest = results.at(-1);
   const isResitAhead = latest !== undefined && (kind === 'upcoming' || kind === 'due');
   const awaitsResit = isResitAhead || (set ? isResitSince(set, latest?.sitting) : latest !== counted);

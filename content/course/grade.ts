@@ -1,10 +1,9 @@
 /** A learner's grade in each assignment. Every page, file, command and API answer takes it from here. Pure. */
 import { forCohort, type Stay } from '../standing/cohort-count.ts';
 import type { WorkItem } from '../standing/work.ts';
-import { adjustmentsOf } from './adjustments.ts';
 import type { Course } from './course.ts';
 import { homeworkCredit, type Credit } from './credit.ts';
-import type { Adjustment, Enrolment } from './enrolment.ts';
+import { gradeAdjustments, type Adjustment, type Enrolment } from './enrolment.ts';
 import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { examOf, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
@@ -50,7 +49,7 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
     const credit = examined ?? credits[index]!;
     const window = exam ? examWindowOf(exam) : windows[index]!;
 
-    const adjustments = adjustmentsOf({ assignment: id, outOf, exam: examined?.exam }, learner);
+    const adjustments = gradeAdjustments({ assignment: id, outOf, exam: examined?.exam }, learner);
     const set = adjustments.findLast(({ points }) => points !== null);
     const points = set?.points ?? credit.earned;
     const earnedThen = roundPoints(outOf * (set?.fraction ?? 0));

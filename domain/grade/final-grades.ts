@@ -1,6 +1,6 @@
 /** Stores and reads an archived cohort's grades, in a fixed number of statements. Checks no policy. */
-import { adjustmentsOf } from '#content/course/adjustments.ts';
 import type { Assignment } from '#content/course/course.ts';
+import { gradeAdjustments } from '#content/course/enrolment.ts';
 import { hiddenGrade } from '#content/course/grade.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { isAmong, type Reading } from '../bulk-sql.ts';
@@ -60,7 +60,7 @@ export async function readFinalGrades(
     const learner = enrolments.get(id);
     const whole = grades.map((grade) => ({
       ...grade,
-      adjustments: learner && !grade.hidden ? adjustmentsOf(grade, learner) : [],
+      adjustments: learner && !grade.hidden ? gradeAdjustments(grade, learner) : [],
     }));
     return [id, { grades: whole, leftMs }] as const;
   });

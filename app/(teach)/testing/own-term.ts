@@ -8,7 +8,7 @@ import { withClock } from '#domain/clock.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectCohortFile } from '#server/summaries/gradebook/select-gradebook.ts';
+import { selectCohortFile } from '#server/summaries/gradebook/files.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';

@@ -3,7 +3,7 @@
 import { Download, Sheet } from 'lucide-react';
 import { useState } from 'react';
 import { checkGradebook, type Checked } from '#server/summaries/gradebook/actions.ts';
-import type { GradebookFile } from '#server/summaries/gradebook/select-gradebook.ts';
+import type { GradebookFile } from '#server/summaries/gradebook/files.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
 import { icon, smallIcon } from '#ui/signs/icon.ts';

@@ -1,7 +1,6 @@
 /** Reads a course as its managers edit it: with the removed assignments and the room codes. */
 import { definitionOf, rowsOf } from '#content/course/course.ts';
-import { earlierRulesOf, type EarlierRules } from '#content/course/earlier.ts';
-import { termsOf } from '#content/course/stored-terms.ts';
+import { earlierRules, storedTerms, type EarlierRules } from '#content/course/stored-assignment.ts';
 import { applying, type Terms } from '#content/course/terms.ts';
 import type { OwnKataRow } from '#content/kata-definition/own-kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -51,8 +50,8 @@ export async function readEditable(reading: Prisma.TransactionClient, id: string
     kata: row.kata,
     number: row.number,
     isSet: row.isSet,
-    terms: applying(termsOf(row, stored), definitionOf(row, stored)),
-    earlier: earlierRulesOf(row, stored),
+    terms: applying(storedTerms(row, stored), definitionOf(row, stored)),
+    earlier: earlierRules(row, stored),
     beforeMarks: row.beforeMarks,
   }));
   const { timeZone, closedUntilPass, incidents } = stored;

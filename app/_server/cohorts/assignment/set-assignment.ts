@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { takesLanguage } from '#content/course/course.ts';
 import { assignmentsMax, faultsOf } from '#content/course/faults.ts';
-import { columnsOf } from '#content/course/stored-terms.ts';
+import { termColumns } from '#content/course/stored-assignment.ts';
 import { applying, defaultTerms, fieldOf, termNames, termsFrom, termsSchema } from '#content/course/terms.ts';
 import type { TermName, Terms } from '#content/course/terms.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -128,7 +128,7 @@ async function store(
 ): Promise<void> {
   const { transaction, cohort: cohortId, log } = editing;
   const columns = {
-    ...columnsOf(after),
+    ...termColumns(after),
     isSet: true,
     ...(!(before?.partial && after.partial) && { beforeMarks: false }),
   };

@@ -1,7 +1,7 @@
 /** Copies a cohort's course for another term. Nothing about its people goes along. */
 import { isFirstOfKata, rowsOf, type StoredCourse } from '#content/course/course.ts';
 import { claimKeySchema } from '#content/course/own-incident-fields.ts';
-import { columnsOf, termsOf } from '#content/course/stored-terms.ts';
+import { termColumns, storedTerms } from '#content/course/stored-assignment.ts';
 import { defaultTerms, fieldOf, termNames, termsFrom, type Terms } from '#content/course/terms.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -30,7 +30,7 @@ const courseToCopy = ({ ownKatas, ...stored }: Source): StoredCourse => ({
 /** A course's dates as days, such as `2027-02-12`, in order. Removed assignments have none. */
 const daysOf = (stored: StoredCourse): string[] =>
   rowsOf(stored)
-    .flatMap((row) => (row.isSet ? wallsOf(termsOf(row, stored)) : []))
+    .flatMap((row) => (row.isSet ? wallsOf(storedTerms(row, stored)) : []))
     .map((wall) => wall.slice(0, 10))
     .toSorted();
 
@@ -47,7 +47,7 @@ const shifted = (wall: string, days: number): string =>
 const copiedRows = (stored: StoredCourse, days: number) =>
   rowsOf(stored).flatMap((row) => {
     const { kata, number, isSet } = row;
-    const terms = termsOf(row, stored);
+    const terms = storedTerms(row, stored);
     // Without a row, a required kata would count as set.
     if (!isSet)
       return isFirstOfKata(row) && publicKatas.find(kata)?.required ? { kata, number, isSet, title: terms.title } : [];
@@ -56,7 +56,7 @@ const copiedRows = (stored: StoredCourse, days: number) =>
       if (secret) return defaultTerms[name];
       return input === 'date' && terms[name] ? shifted(String(terms[name]), days) : terms[name];
     });
-    return { kata, number, isSet, ...columnsOf(copied) };
+    return { kata, number, isSet, ...termColumns(copied) };
   });
 
 /**

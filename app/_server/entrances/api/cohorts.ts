@@ -6,9 +6,10 @@ import { pageCohorts } from '#server/cohorts/cohort/queries.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { downloadOf } from '#server/summaries/export/exported-file.ts';
+import { selectCohortFile } from '#server/summaries/gradebook/files.ts';
 import { isGraded, type GradebookRow, type GradedRow, type Ungraded } from '#server/summaries/gradebook/gradebook.ts';
 import { exportedTotalOf, isWithheld } from '#server/summaries/gradebook/marks.ts';
-import { archived, selectCohortFile, selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
+import { archived, selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { failure, failureOfLimit, type Handler, timeOf } from './handler.ts';
 
 const failureOf = (refusal: Refused | null): Response =>

@@ -1,8 +1,7 @@
 /** Reads what adjusting needs to know about a cohort's learners, in a fixed number of queries. Checks no policy. */
 import { hash } from 'node:crypto';
-import { adjustmentsOf } from '#content/course/adjustments.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
-import type { Adjustment, Enrolment } from '#content/course/enrolment.ts';
+import { gradeAdjustments, type Adjustment, type Enrolment } from '#content/course/enrolment.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { isAmong, type Reading } from '#domain/bulk-sql.ts';
 import { enrolmentColumns, enrolmentsOf, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
@@ -48,7 +47,7 @@ export const gradeIn = ({ grades }: Learner, { id }: Assignment): Grade | null =
 
 /** Oldest first, and scaled to today's worth. They include those that a resit has replaced. */
 export const adjustmentsIn = (learner: Learner, { id, points }: Assignment): Adjustment[] =>
-  adjustmentsOf({ assignment: id, outOf: points }, learner);
+  gradeAdjustments({ assignment: id, outOf: points }, learner);
 
 /** Changes with the learner's adjustments, and with the worth, which gives typed points their meaning. */
 export function markOf(learner: Learner, assignment: Assignment): string {

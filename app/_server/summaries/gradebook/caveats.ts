@@ -1,9 +1,8 @@
 /** What an instructor should know before they hand the grades in. Pure. */
 import type { Grade } from '#content/course/grade.ts';
-import type { Clash } from './clashes.ts';
+import { platformRows, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
 import { awaitsReview, isStillExamined, lacksOnlyWriting } from './marks.ts';
-import { platformRowsOf } from './platform-rows.ts';
 
 export interface Affected {
   name: string;
@@ -37,7 +36,7 @@ export interface Caveats {
 
 /** If the cohort `sendsGrades`, nobody uses the platforms' files, so what they would lack does not matter. */
 export function caveatsOf({ rows }: Gradebook, sendsGrades = false): Caveats {
-  const { included, formulaLike, clashes } = platformRowsOf(sendsGrades ? [] : rows);
+  const { included, formulaLike, clashes } = platformRows(sendsGrades ? [] : rows);
   const usesIds = rows.some(({ studentId }) => studentId !== null);
   const graded = rows.filter(isGraded);
   const handedIn = sendsGrades ? graded : included;

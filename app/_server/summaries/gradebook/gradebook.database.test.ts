@@ -7,7 +7,8 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import { caveatsOf } from './caveats.ts';
-import { isGradebookFile, selectGradebook, selectGradebookFile } from './select-gradebook.ts';
+import { isGradebookFile, selectGradebookFile } from './files.ts';
+import { selectGradebook } from './select-gradebook.ts';
 import { etcd, explain, pass, raft, someTerm } from './testing/term.ts';
 
 withServerDatabase();

@@ -1,10 +1,9 @@
 /** At full depth, opens both plain gradebooks in a real LibreOffice. */
 import { describe, expect, test } from 'vitest';
 import { isFull } from '#contract/testing/depth.ts';
-import { plainCsv } from './plain.ts';
+import { plainCsv, plainWorkbook } from './plain.ts';
 import { hasLibreOffice, openInLibreOffice } from './testing/libreoffice.ts';
 import { someGradebook, zoe } from './testing/some-gradebook.ts';
-import { workbookOf } from './workbook.ts';
 
 const runs = isFull && hasLibreOffice();
 if (isFull && !runs) process.stderr.write('Skipped the tests in LibreOffice. Install the package libreoffice-calc.\n');
@@ -24,7 +23,7 @@ const zeros = [
 
 describe.runIf(runs).each(['de_DE', 'en_US', 'en_GB'])('LibreOffice with the locale %s @full', (locale) => {
   test('LibreOffice reads the workbook’s ids as text, its points as numbers and its dates as dates', async () => {
-    const { rows } = await openInLibreOffice('xlsx', await workbookOf(someGradebook()), locale);
+    const { rows } = await openInLibreOffice('xlsx', await plainWorkbook(someGradebook()), locale);
     expect(rows.slice(1)).toEqual([
       ['0012345', '01', zoe.name, zoe.email, ...grades],
       [null, null, '=1+1', ...zeros],

@@ -2,7 +2,7 @@
  * The gradebook as Canvas, Moodle and Brightspace import it.
  *
  * They hold only points: an importer would take a total for one more assignment. People without grades are left out,
- * because an empty cell can erase a grade. platform-rows.ts leaves out others, so that identifiers need no defusing.
+ * because an empty cell can erase a grade. clashes.ts leaves out others, so that identifiers need no defusing.
  * No file has a byte order mark, which an importer may take for part of the first heading.
  *
  * Only Moodle's layout has been tried on a running platform, version 5.0. The layouts follow these sources:
@@ -18,16 +18,16 @@
  *   https://kb.wisc.edu/page.php?id=4330
  */
 import { scoreOf } from '#content/course/score.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
+import { platformRows } from './clashes.ts';
 import type { Gradebook, GradedRow } from './gradebook.ts';
-import { brightspaceHeadings, canvasHeadings, moodleHeadings } from './platform-headings.ts';
-import { platformRowsOf } from './platform-rows.ts';
 
 type ScoredRow = GradedRow & { scores: (number | null)[] };
 
 const scoredRows = ({ rows, atMs }: Gradebook): ScoredRow[] =>
-  platformRowsOf(rows).included.map((row) => ({ ...row, scores: row.grades.map((grade) => scoreOf(grade, atMs)) }));
+  platformRows(rows).included.map((row) => ({ ...row, scores: row.grades.map((grade) => scoreOf(grade, atMs)) }));
 
 /** Canvas tries `ID`, `SIS User ID`, `SIS Login ID` and then the name. `ID` is its own number, so it stays empty. */
 export const canvasCsv = (gradebook: Gradebook): string =>
@@ -84,3 +84,50 @@ export function brightspaceCsv(gradebook: Gradebook): string {
     ...rows.map((row) => [...keys.map(([, keyOf]) => keyOf(row)), ...row.scores, '#']),
   ]);
 }
+
+/**
+ * A platform matches headings with its own assignments by name, so a title changes only if an importer or a spreadsheet
+ * would misread it. A heading that is `reserved` or already used gets a number.
+ */
+const headingsFor =
+  (reserved: readonly string[], mend: (title: string) => string) =>
+  ({ assignments }: Gradebook): string[] => {
+    const used = new Set(reserved.map((one) => one.toLowerCase()));
+    return assignments.map(({ title }) => {
+      const mended = defuseFormulas(mend(visibleText(title)).replaceAll(/\s+/g, ' ').trim()) || 'Assignment';
+      let heading = mended;
+      for (let number = 2; used.has(heading.toLowerCase()); number += 1) heading = `${mended} [${number}]`;
+      used.add(heading.toLowerCase());
+      return heading;
+    });
+  };
+
+/** Importers look for their phrases with these very capitals. */
+const inSentenceCase = (phrase: string): string => phrase[0] + phrase.slice(1).toLowerCase();
+
+/** Canvas drops a column whose heading mentions one of its totals, and takes a last number in brackets for an id. */
+const canvasHeadings = headingsFor(
+  [
+    'Student',
+    'LastName',
+    'FirstName',
+    'ID',
+    'SIS User ID',
+    'SIS Login ID',
+    'Section',
+    'Integration ID',
+    'Root Account',
+  ],
+  (title) =>
+    title
+      .replaceAll(/(Current|Final|Override) (Score|Points|Grade)|Points Possible/g, inSentenceCase)
+      .replace(/\((\d+)\)$/, '[$1]'),
+);
+
+/** Moodle reads a grade item's name as HTML. */
+const moodleHeadings = headingsFor(['Email address', 'ID number'], (title) => title.replaceAll(/[<>]/g, ' '));
+
+/** In Brightspace's headings, an item's type and properties follow its name, which may contain none of these signs. */
+const brightspaceHeadings = headingsFor([], (title) =>
+  title.replaceAll(/[/"*<>+=|,%]/g, ' ').replaceAll(/(Points|Text) +Grade|Grade +Symbol/g, inSentenceCase),
+);

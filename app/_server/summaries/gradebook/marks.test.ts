@@ -10,9 +10,8 @@ import { accepted, argument, attempt, explanation, submission } from '#content/t
 import { caveatsOf } from './caveats.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { marksOf } from './marks.ts';
-import { plainCsv } from './plain.ts';
+import { plainCsv, plainWorkbook } from './plain.ts';
 import { grade, someGradebook, zoe } from './testing/some-gradebook.ts';
-import { workbookOf } from './workbook.ts';
 
 const raft = 'raft-election';
 const etcd = 'election-on-etcd';
@@ -138,6 +137,6 @@ test('all five files hold a former member’s points, with their decimals and an
   const gradebook = someGradebook({ rows: [{ ...zoe, left: true, grades }] });
   for (const layout of [canvasCsv, moodleCsv, brightspaceCsv]) expect(layout(gradebook)).toMatch(/,16\.67,0\.1[,\r]/);
   expect(plainCsv(gradebook)).toContain(',16.77,left,16.67,,yes,0.1,');
-  const [, cells] = await readSheet(Buffer.from(await workbookOf(gradebook)));
+  const [, cells] = await readSheet(Buffer.from(await plainWorkbook(gradebook)));
   expect(cells!.filter((cell) => typeof cell === 'number')).toEqual([16.77, 16.67, 0.1]);
 });

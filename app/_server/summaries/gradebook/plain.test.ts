@@ -2,9 +2,8 @@ import { strFromU8, unzipSync } from 'fflate';
 import { readSheet } from 'read-excel-file/node';
 import { expect, test } from 'vitest';
 import { someAssignment } from '#content/testing/grade-in.ts';
-import { plainCsv } from './plain.ts';
+import { plainCsv, plainWorkbook } from './plain.ts';
 import { grade, someGradebook, zoe } from './testing/some-gradebook.ts';
-import { workbookOf } from './workbook.ts';
 
 test('the CSV file has each learner’s points, dates on the cohort’s clocks, and lateness', () => {
   expect(plainCsv(someGradebook()).split('\r\n')).toEqual([
@@ -27,12 +26,12 @@ test('a kata’s further assignments come after every released column, and the t
   const [releasedHead] = plainCsv(someGradebook()).split('\r\n');
   expect(head).toBe(`${releasedHead},raft_election__2_points,raft_election__2_met_at,raft_election__2_late`);
   expect(row).toMatch(/,57,,20,.*,65,Europe\/Berlin,32,,yes$/);
-  const [headings, cells] = await readSheet(Buffer.from(await workbookOf(gradebook)));
+  const [headings, cells] = await readSheet(Buffer.from(await plainWorkbook(gradebook)));
   expect([headings!.at(-3), cells!.at(-3)]).toEqual(['=Midterm⟨U+202E⟩\npoints out of 40', 32]);
 });
 
 test('the workbook keeps ids as text, and has numbers and dates as such', async () => {
-  const [headings, first, second, third] = await readSheet(Buffer.from(await workbookOf(someGradebook())));
+  const [headings, first, second, third] = await readSheet(Buffer.from(await plainWorkbook(someGradebook())));
   expect(headings!.slice(4, 9)).toEqual([
     'Total\nout of 25',
     'Note',
@@ -49,7 +48,7 @@ test('the workbook keeps ids as text, and has numbers and dates as such', async 
 
 test('the workbook keeps its headings and names in view, and no name becomes markup or a formula', async () => {
   const name = '</t></si><f>1</f>&\u0001\u202e\ud800';
-  const file = await workbookOf(someGradebook({ rows: [{ ...zoe, name }] }));
+  const file = await plainWorkbook(someGradebook({ rows: [{ ...zoe, name }] }));
   const sheet = strFromU8(unzipSync(file)['xl/worksheets/sheet1.xml']!);
   expect(sheet).toMatch(/<pane [^>]*topLeftCell="D2"[^>]*state="frozen"/);
   expect(sheet).not.toContain('<f>');
@@ -57,5 +56,5 @@ test('the workbook keeps its headings and names in view, and no name becomes mar
 });
 
 test('a cohort without learners gets a workbook of headings', async () => {
-  expect(await readSheet(Buffer.from(await workbookOf(someGradebook({ rows: [] }))))).toHaveLength(1);
+  expect(await readSheet(Buffer.from(await plainWorkbook(someGradebook({ rows: [] }))))).toHaveLength(1);
 });

@@ -2,11 +2,13 @@
  * The plain gradebook's columns, for the CSV file and the workbook. As in every export, a column keeps its name and its
  * meaning.
  */
+import writeExcelFile, { type Cell } from 'write-excel-file/node';
 import { isFirstOfKata } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { pointsOf } from '#content/course/score.ts';
 import type { Lateness } from '#content/course/window.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { wallDatesIn } from '#contract/teaching/moment-of.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
 import { columnStemOf } from '../export/column-stem.ts';
@@ -16,7 +18,7 @@ import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
 import { awaitsReview, exportedTotalOf, marksOf } from './marks.ts';
 
 /** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */
-export type PlainCell = string | number | Date | null;
+type PlainCell = string | number | Date | null;
 
 interface Column {
   /** In the CSV file. */
@@ -29,7 +31,7 @@ interface Column {
 const lateWords: Record<Lateness, string> = { 'not-late': 'no', overdue: 'yes', late: 'yes', excused: 'excused' };
 
 /** A kata's further assignments come after every released column, including those in `more`, so that none of those moves. */
-export function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Column[] = []): Column[] {
+function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Column[] = []): Column[] {
   const clashes = findClashes(rows);
   const wallDate = wallDatesIn(zone);
   const wallOf = (ms: number | null): Date | null => (ms === null ? null : wallDate(ms));
@@ -97,3 +99,45 @@ export function plainCsv(gradebook: Gradebook): string {
   const rows = gradebook.rows.map((row) => columns.map((one) => textOf(one.cellOf(row))));
   return byteOrderMark + csvLines([columns.map(({ name }) => name), ...rows]);
 }
+
+export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+
+const dateFormat = 'yyyy-mm-dd hh:mm';
+const headingLook = { fontWeight: 'bold', wrap: true, bottomBorderStyle: 'thin' } as const;
+/** In characters. */
+const widthMax = 40;
+/** In points. */
+const lineHeight = 16;
+
+/** A workbook's cells have types, so no spreadsheet has to guess what an id or a date is. */
+export async function plainWorkbook(gradebook: Gradebook): Promise<Uint8Array<ArrayBuffer>> {
+  const columns = plainColumns(gradebook);
+  const rows = gradebook.rows.map((row) => columns.map((column) => column.cellOf(row)));
+  const cellsIn = (index: number) => rows.map((row) => row[index]!);
+  const titleLines = Math.max(1, ...gradebook.assignments.map(({ title }) => Math.ceil(title.length / (widthMax - 2))));
+  const height = (titleLines + 1) * lineHeight;
+  const headings = columns.map(({ heading }, index): Cell => {
+    const align = cellsIn(index).some((cell) => typeof cell === 'number') ? 'right' : 'left';
+    return { ...textCell(heading), align, height, ...headingLook };
+  });
+  const file = writeExcelFile([headings, ...rows.map((row) => row.map(typed))], {
+    sheet: 'Gradebook',
+    columns: columns.map(({ heading }, index) => ({ width: columnWidth([...heading.split('\n'), ...cellsIn(index)]) })),
+    stickyRowsCount: 1,
+    stickyColumnsCount: columns.findIndex(({ name }) => name === 'name') + 1,
+  });
+  return new Uint8Array(await file.toBuffer());
+}
+
+/** A spreadsheet never computes a text cell, and the format `@` keeps it text even after an edit. */
+const textCell = (text: string) => ({ value: visibleText(text), type: String, format: '@' });
+
+function typed(cell: PlainCell): Cell {
+  // Formats are most of the cost of writing, and the late columns' words need none.
+  if (cell === 'yes' || cell === 'no') return cell;
+  if (typeof cell === 'string') return { ...textCell(cell), wrap: cell.length > widthMax };
+  return cell instanceof Date ? { value: cell, type: Date, format: dateFormat, align: 'left' } : cell;
+}
+
+const cellLength = (cell: PlainCell): number => (cell instanceof Date ? dateFormat : String(cell ?? '')).length;
+const columnWidth = (cells: readonly PlainCell[]): number => Math.min(Math.max(...cells.map(cellLength)) + 2, widthMax);

@@ -1,4 +1,4 @@
-/** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
+/** Reads a cohort's gradebook in a fixed number of queries. For the cohort's managers. */
 import type { IdStretch } from '#contract/api/paging.ts';
 import { now } from '#domain/clock.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
@@ -9,15 +9,8 @@ import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectCohortKatas } from '../board/cohort-katas.ts';
-import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
-import { formats } from '../export/formats.ts';
-import { selectOptionalExport } from '../export/select-export.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
-import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
-import { pageStudentIds } from './page-students.ts';
-import { plainCsv } from './plain.ts';
-import { listStudents } from './students.ts';
-import { workbookOf, workbookType } from './workbook.ts';
+import { listStudents, pageStudentIds } from './students.ts';
 
 /** For an archived cohort without final grades. A file of empty cells could pass for them. */
 export const archived = refused(
@@ -60,34 +53,3 @@ export async function selectGradebook(
   }));
   return { kind: 'found', cohortName: cohort.name, gradebook: { assignments, zone, atMs, rows } };
 }
-
-const files = {
-  'gradebook.xlsx': { type: workbookType, write: workbookOf },
-  'gradebook.csv': { type: formats.csv.type, write: plainCsv },
-  'gradebook-canvas.csv': { type: formats.csv.type, write: canvasCsv },
-  'gradebook-moodle.csv': { type: formats.csv.type, write: moodleCsv },
-  'gradebook-brightspace.csv': { type: formats.csv.type, write: brightspaceCsv },
-};
-
-export type GradebookFile = keyof typeof files;
-
-export const isGradebookFile = (file: string): file is GradebookFile => Object.hasOwn(files, file);
-
-export async function selectGradebookFile(
-  actor: Actor,
-  cohortId: string,
-  file: GradebookFile,
-): Promise<ExportedFile | Refused> {
-  const found = await selectGradebook(actor, cohortId);
-  if (found.kind === 'refused') return found;
-  const { type, write } = files[file];
-  return { name: fileNameOf(found.cohortName, file), type, body: new Blob([await write(found.gradebook)]).stream() };
-}
-
-/** A gradebook or any other export, by its file's name. */
-export const selectCohortFile = (
-  actor: Actor,
-  cohortId: string,
-  file: string,
-): Promise<ExportedFile | Refused | null> =>
-  isGradebookFile(file) ? selectGradebookFile(actor, cohortId, file) : selectOptionalExport(actor, cohortId, file);

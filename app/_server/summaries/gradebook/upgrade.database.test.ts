@@ -11,7 +11,8 @@ import { query } from '#prisma/testing/tables.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { database } from '#server/database.ts';
 import { someActor } from '#server/testing/database.ts';
-import { selectGradebook, selectGradebookFile } from './select-gradebook.ts';
+import { selectGradebookFile } from './files.ts';
+import { selectGradebook } from './select-gradebook.ts';
 
 const cohortId = '01a2bfc7-e825-711b-bba0-a211b9969128';
 const examCohortId = '01a2cde9-a7e8-7235-91e3-7eada8d84a46';

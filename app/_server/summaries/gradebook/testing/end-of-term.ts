@@ -2,7 +2,7 @@
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
 import { clientOf } from '#server/entrances/api/testing/client.ts';
-import { selectGradebookFile } from '../select-gradebook.ts';
+import { selectGradebookFile } from '../files.ts';
 import { etcd, explain, pass, raft, someTerm } from './term.ts';
 
 const newTerms = { gradesStaySince: new Date('2020-01-01') };

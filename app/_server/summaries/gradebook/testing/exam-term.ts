@@ -6,7 +6,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { failure } from '#server/testing/stored-work.ts';
-import { selectCohortFile } from '../select-gradebook.ts';
+import { selectCohortFile } from '../files.ts';
 import { raft, someTerm } from './term.ts';
 
 export function holding(held: number): Verdict {

@@ -10,8 +10,8 @@ import { clientOf } from '#server/entrances/api/testing/client.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { selectOptionalBoard } from '../../board/select-board.ts';
+import { selectGradebookFile, type GradebookFile } from '../files.ts';
 import { selectLearnerGrades } from '../learner-grades.ts';
-import { selectGradebookFile, type GradebookFile } from '../select-gradebook.ts';
 import type { Class } from './random-term.ts';
 
 /** A learner's row of a gradebook. */

@@ -2,7 +2,7 @@ import { turnAway } from '#server/requests/request/answers.ts';
 import { isActor } from '#server/requests/session/caller.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
 import { downloadOf } from '#server/summaries/export/exported-file.ts';
-import { selectCohortFile } from '#server/summaries/gradebook/select-gradebook.ts';
+import { selectCohortFile } from '#server/summaries/gradebook/files.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
