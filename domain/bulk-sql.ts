@@ -2,7 +2,7 @@
 import { Prisma } from '#prisma/generated/client.ts';
 
 /** A client or a transaction. */
-export type Reading = Pick<Prisma.TransactionClient, '$queryRaw'>;
+export type Reading = Prisma.TransactionClient;
 
 /** Selects a timestamp as ms since 1970. `moment` is SQL, never input. */
 export const ms = (moment: string): Prisma.Sql => Prisma.raw(`round(date_part('epoch', ${moment}) * 1000)`);

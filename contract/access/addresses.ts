@@ -114,7 +114,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   // For the cohort's learners, about themselves: selectOptionalPlace (cohort/learner-place.ts).
   '/shared/[cohort]': page({ owner: 'opens', classmate: 'opens' }),
 
-  // Attempts and submissions, readable if shared: maySeeWork (visibility/policy.ts).
+  // Attempts and submissions, readable if shared: domain/work/access/visibility.ts.
   '/attempts/[id]': readersPage,
   '/attempts/[id]/compare': readersPage,
   '/attempts/[id]/drafts/[revision]': readersPage,

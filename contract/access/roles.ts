@@ -14,7 +14,7 @@ export const roles = [
   /** Runs the installation, and instructs nobody. */
   'operator',
   /**
-   * The owner's instructor, when the owner has not agreed to share their work (app/_server/cohorts/cohort/sharing.ts).
+   * The owner's instructor, when the owner has not agreed to share their work (domain/work/access/sharing.ts).
    */
   'unagreed',
 ] as const;

@@ -4,7 +4,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
-import { readCourse } from '../grade/read-course.ts';
+import { readCourse } from '../course/read-course.ts';
 
 export const examLanguages = (kata: Kata, assignment: Pick<Assignment, 'languages'>): readonly Language[] =>
   kata.languages.filter((language) => takesLanguage(assignment, language));

@@ -4,8 +4,9 @@ import { gradeAdjustments } from '#content/course/enrolment.ts';
 import { hiddenGrade } from '#content/course/grade.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { isAmong, type Reading } from '../bulk-sql.ts';
+import { readEnrolments } from '../work/access/enrolments.ts';
+import { cohortReader } from '../work/access/reader.ts';
 import { finalGradesSchema, type StoredGrades } from './final-format.ts';
-import { readEnrolments } from './read-enrolments.ts';
 import { readGrades, type GradedLearner } from './read-grades.ts';
 
 export interface FinalGrades {
@@ -55,7 +56,7 @@ export async function readFinalGrades(
   const [first] = stored.length > 0 ? stored : await readStored(reading, cohortId, Prisma.sql`limit 1`);
   if (first === undefined) return null;
   // Nobody can add or undo an adjustment while the cohort is archived.
-  const enrolments = await readEnrolments(reading, { id: cohortId, zone: first.zone }, among);
+  const enrolments = await readEnrolments(cohortReader(reading, cohortId), first.zone, among);
   const learners = stored.map(({ id, grades, leftMs }) => {
     const learner = enrolments.get(id);
     const whole = grades.map((grade) => ({

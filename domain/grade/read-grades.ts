@@ -5,8 +5,9 @@ import { countedIn, gradesOf, type Grade } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { now } from '../clock.ts';
-import { readCourse } from './read-course.ts';
-import { readEnrolments } from './read-enrolments.ts';
+import { readCourse } from '../course/read-course.ts';
+import { readEnrolments } from '../work/access/enrolments.ts';
+import { cohortReader } from '../work/access/reader.ts';
 import { readWork } from './read-work.ts';
 import { readVersions, type Versions } from './rows-by-learner.ts';
 
@@ -23,7 +24,7 @@ export interface GradedLearner {
 
 export interface CohortGrades {
   course: Course;
-  /** By account id, for those who have grades (read-enrolments.ts). */
+  /** By account id, for those who have grades. */
   learners: ReadonlyMap<string, GradedLearner>;
 }
 
@@ -59,7 +60,7 @@ export async function readGradesUnder(
   among?: readonly string[],
   known: Pick<Known, 'versions'> & { former?: ReadonlyMap<string, Enrolment> } = {},
 ): Promise<CohortGrades[]> {
-  const enrol = (zone: string) => readEnrolments(reading, { id: cohortId, zone }, among);
+  const enrol = (zone: string) => readEnrolments(cohortReader(reading, cohortId), zone, among);
   const enrolling = enrol(courses[0].zone);
   const ids = among ?? [...(await enrolling).keys()];
   // A sitting ends as its last draft is submitted. Work that was read before that would pass for the final work.

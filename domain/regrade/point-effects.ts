@@ -3,12 +3,13 @@ import type { Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { gradesOf, type Grade } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
-import { readCourse } from '../grade/read-course.ts';
-import { readEnrolments } from '../grade/read-enrolments.ts';
+import { readCourse } from '../course/read-course.ts';
 import { readWork } from '../grade/read-work.ts';
 import { readVersions } from '../grade/rows-by-learner.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { readEnrolments } from '../work/access/enrolments.ts';
+import { cohortReader } from '../work/access/reader.ts';
 import type { Waiting } from './waiting.ts';
 
 /** All that one learner's grades in one cohort rest on. */
@@ -46,7 +47,7 @@ export async function readGraded(database: PrismaClient, waiting: readonly Waiti
   const graded: Graded[] = [];
   for (const cohort of cohorts) {
     const course = await readCourse(database, cohort.id);
-    const enrolments = await readEnrolments(database, { id: cohort.id, zone: course.zone }, ids);
+    const enrolments = await readEnrolments(cohortReader(database, cohort.id), course.zone, ids);
     const work = await readWork(database, await readVersions(database, [...enrolments.keys()]), [
       { course, enrolments },
     ]);

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { roundPoints } from '#content/course/points.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { linksOf } from '#domain/platform/links.ts';
 import { titleSchema, urlSchema } from '#domain/platform/lti.ts';
 import type { PlatformColumn } from '#prisma/generated/client.ts';

@@ -4,11 +4,12 @@ import { gradesOf, type Grade } from '#content/course/grade.ts';
 import { runningScoreOf, scoreOf, scoreTurnsOf } from '#content/course/score.ts';
 import { now } from '#domain/clock.ts';
 import { offRoster } from '#domain/cohort/off-roster.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
-import { readEnrolments } from '#domain/grade/read-enrolments.ts';
 import { readWork } from '#domain/grade/read-work.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import { readEnrolments } from '#domain/work/access/enrolments.ts';
+import { cohortReader } from '#domain/work/access/reader.ts';
 import type { Round } from './round.ts';
 
 interface Source {
@@ -76,7 +77,7 @@ export async function planScores(round: Round): Promise<boolean> {
 /** It reads the enrolments before the work, for the reason that `readGradesUnder` gives. */
 async function runningSource({ database, course: { cohortId } }: Round, ids: string[], at: Date): Promise<Source> {
   const course = await readCourse(database, cohortId);
-  const enrolments = await readEnrolments(database, { id: cohortId, zone: course.zone }, ids);
+  const enrolments = await readEnrolments(cohortReader(database, cohortId), course.zone, ids);
   const versions = await readVersions(database, ids);
   return {
     inputs: [course, ids.map((id) => [enrolments.get(id), versions.get(id)])],

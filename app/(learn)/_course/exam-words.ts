@@ -1,8 +1,8 @@
 /** Tells a learner what an exam is worth, when it is, and how it went. Pure. */
 import { saysExam } from '#content/course/exam-words.ts';
 import { counted } from '#contract/text/counted.ts';
+import type { DateAt } from '#domain/work/access/own-courses.ts';
 import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
-import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 import { inCohort, quotedLabel, scoreWords, stageRule } from './grade-words.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** The points, the learner's window and what is still missing, for each of a kata's assignments. */
 import { minuteMs } from '#contract/time-units.ts';
-import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
+import type { DateAt } from '#domain/work/access/own-courses.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { ExamLine } from './exam-line.tsx';
 import { GradeChanges } from './grade-changes.tsx';

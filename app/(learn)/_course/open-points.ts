@@ -5,7 +5,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { earnsShare } from '#contract/verdict/stages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
+import type { DateAt } from '#domain/work/access/own-courses.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { OpenPoints } from '#ui/attempt/mode-words.ts';
 import { phaseOf, type PageAttempt } from '#ui/attempt/page-attempt.ts';

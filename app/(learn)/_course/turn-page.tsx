@@ -1,7 +1,7 @@
 'use client';
 /** Asks the server for the page again at a moment of the server's clock, such as an exam's opening. */
 import { useEffect } from 'react';
-import type { Turn } from '#server/cohorts/assignment/own-exams.ts';
+import type { Turn } from '#domain/work/access/own-courses.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { awaitTurn } from './await-turn.ts';
 

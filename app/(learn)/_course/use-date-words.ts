@@ -1,6 +1,6 @@
 import { placeOf } from '#contract/teaching/zones.ts';
 import { ownWall, nearDayWords, timeOf, wallWords, weekdayOf } from '#contract/text/wall-time.ts';
-import type { DateAt } from '#server/cohorts/assignment/own-course.ts';
+import type { DateAt } from '#domain/work/access/own-courses.ts';
 import { useAwake } from '#ui/browser/use-awake.ts';
 
 export interface DateWords {

@@ -1,10 +1,11 @@
 /** Progress: how far the learner has taken each kata, and beside that the standard's requirements. */
 import type { Metadata } from 'next';
 import { now } from '#domain/clock.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { KataRows } from './_standing/kata-rows.tsx';
 import { StandardSide } from './_standing/standard-side.tsx';
@@ -14,7 +15,7 @@ export const metadata: Metadata = { title: 'Progress' };
 export default async function StandingPage() {
   const actor = await requireActor();
   const [progress, titles] = await Promise.all([
-    listHidings(actor).then((hidings) => selectProgress(actor, now(), hidings)),
+    listHidings(asViewer(actor)).then((hidings) => selectProgress(actor, now(), hidings)),
     selectIncidentTitles(actor),
   ]);
   return (

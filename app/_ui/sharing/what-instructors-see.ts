@@ -12,7 +12,7 @@ export const seenOfEveryLearner = [
   'any exam that you start for this cohort: its saved versions, submissions, verdicts and grade, which of your browsers had it open when, and whether you have practised its kata since',
 ] as const;
 
-/** Seen for learners who share their work (app/_server/cohorts/cohort/sharing.ts). */
+/** Seen for learners who share their work (domain/work/access/sharing.ts). */
 export const seenOfSharedWork = [
   'where you stand on each requirement, with your times and number of tries',
   'every attempt: its times, saved versions, opened hints and added minutes',
@@ -32,7 +32,7 @@ export const reachOfSharing = {
   outside: 'They can export what they see, and may show your counterexamples in class without your name.',
 } as const;
 
-/** What outlasts a membership (app/_server/cohorts/cohort/kept-work.ts). Every page that asks says this first. */
+/** What outlasts a membership (domain/work/access/sharing.ts). Every page that asks says this first. */
 export const whatStays =
   'If you leave or are removed, the cohort’s instructors still see your grades, and what you submitted as a member: your code for any kata that the course sets, and your written work. They also keep any exam that you sat there, with its saved versions. They see no later work unless you rejoin. While the cohort is archived, they see only your final grades, and how restoring it would change them.';
 

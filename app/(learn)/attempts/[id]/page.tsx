@@ -2,12 +2,11 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { setApart } from '#contract/text/direction.ts';
 import { now } from '#domain/clock.ts';
-import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
-import { isWithheld } from '#server/work/visibility/own-incident.ts';
-import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Timeline } from '#ui/history/timeline.tsx';
@@ -29,20 +28,22 @@ const cellsMax = 250_000;
 
 export async function generateMetadata({ params }: AttemptPageProps): Promise<Metadata> {
   const { id } = await params;
-  return (await isWithheld(await requireActor(), { attempt: id })) ? withheldTitle : attemptTitle(id);
+  const { kind } = await visibilityOfAttempt(asViewer(await requireActor()), id);
+  return kind === 'withheld' ? withheldTitle : attemptTitle(id);
 }
 
 export default async function AttemptPage({ params, searchParams }: AttemptPageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
-  const visibility = await visibilityOfAttempt(actor, id);
+  const visibility = await visibilityOfAttempt(asViewer(actor), id);
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
+  if (visibility.kind === 'withheld') return <Withheld />;
+  if (visibility.kind === 'unknown') notFound();
+  const { learner } = visibility;
   const timeline = await selectOptionalTimeline(actor, id, {
     before: momentOf(query.before),
     measure: (before, after) => compareLines(before, after, cellsMax),
   });
-  if (timeline === null && (await isWithheld(actor, { attempt: id }))) return <Withheld />;
   if (timeline === null) notFound();
-  const learner = await selectAttemptOwner(actor, { id, accountId: timeline.owner, kata: timeline.kata });
   const at = now().getTime();
   const title = timeline.definition?.title ?? timeline.kata;
   return (

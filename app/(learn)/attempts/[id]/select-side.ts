@@ -5,10 +5,11 @@
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/session.ts';
 import { selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 
 export interface Side {
   id: string;
@@ -35,8 +36,9 @@ export async function selectOptionalSide(
   if (isDraft !== undefined) {
     const of = elsewhere ?? attempt;
     if (elsewhere !== undefined) {
-      const visibility = await visibilityOfAttempt(actor, elsewhere);
-      if (visibility.kind !== 'shown' || visibility.kata !== kata || visibility.owner !== owner) return null;
+      const visibility = await visibilityOfAttempt(asViewer(actor), elsewhere);
+      if (visibility.kind !== 'shown' || visibility.work.kata !== kata || visibility.work.accountId !== owner)
+        return null;
     }
     const draft = await selectOptionalDraft(actor, of, Number(revision));
     if (draft === null) return null;

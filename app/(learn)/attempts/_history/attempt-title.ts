@@ -13,7 +13,7 @@ import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 export async function attemptTitle(id: string, page?: string): Promise<Metadata> {
   const actor = await requireActor();
   const subject = await selectAttemptSubject(actor, id);
-  if (subject.kind === 'unknown') return notFoundTitle;
+  if (subject.kind === 'unknown' || subject.kind === 'withheld') return notFoundTitle;
   const kata = await selectKataTitle(actor, subject.kata);
   if (subject.kind === 'hidden') return titled('Hidden work', kata);
   const { learner, number, incident } = subject;

@@ -1,7 +1,7 @@
 /** Replaces a page about earlier work while a from-memory attempt is open, or an exam closes its kata. */
+import type { Hiding } from '#domain/work/access/hiding.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import type { Hiding } from '#server/work/visibility/policy.ts';
 import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { HistoryPageFrame } from './page-frame.tsx';
 

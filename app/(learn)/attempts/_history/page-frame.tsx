@@ -1,7 +1,7 @@
 /** The frame of a page about past work, with a link back to the reader's history or to the learner's page. */
 import { Fragment, type ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { WorkOwner } from '#server/cohorts/cohort/sharing.ts';
+import type { WorkOwner } from '#domain/work/access/sharing.ts';
 import { Link } from '#ui/controls/link.tsx';
 
 interface Crumb {

@@ -2,12 +2,13 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { selectDueExam } from '#domain/work/access/read-hidings.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { selectDueExam } from '#server/work/visibility/hiding.ts';
 import { findExplanationTask } from '#server/work/writing/next-version.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { sentencePage } from '../../_sentence/sentence-page.tsx';
+import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 
 interface ExplanationPageProps {
   params: Promise<{ kata: string }>;
@@ -22,7 +23,7 @@ export default async function ExplanationPage({ params }: ExplanationPageProps) 
   const { kata } = await params;
   if (findExplanationTask(kata) === undefined) notFound();
   const actor = await requireActor();
-  const due = await selectDueExam(actor, kata);
+  const due = await selectDueExam(asViewer(actor), kata);
   if (due === undefined) return sentencePage(actor, kata);
   return (
     <>

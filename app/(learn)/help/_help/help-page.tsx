@@ -1,9 +1,10 @@
 /** A page of the manual, beside a list of the others. */
 import { notFound, redirect } from 'next/navigation';
+import { hidingOfAll, howLong } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { findGuide, readManual } from '#server/entrances/help/manual.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
-import { hidingOfAll, howLong } from '#server/work/visibility/policy.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { movedGuides } from './addresses.ts';
 import { renderGuide } from './guide-text.tsx';
@@ -14,7 +15,7 @@ export async function HelpPage({ name }: { name: string }) {
   const movedTo = movedGuides.get(name);
   if (movedTo !== undefined) redirect(movedTo);
   const guide = (await findGuide(name)) ?? notFound();
-  const hiding = hidingOfAll(await listHidings(actor));
+  const hiding = hidingOfAll(await listHidings(asViewer(actor)));
   return (
     <>
       <TopBar person={actor} />

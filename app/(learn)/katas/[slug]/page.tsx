@@ -5,7 +5,9 @@ import { notFound, redirect } from 'next/navigation';
 import { guidedRules } from '#content/kata-text/prompt-outline.ts';
 import { now } from '#domain/clock.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
+import { selectDueExam } from '#domain/work/access/read-hidings.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/work/attempt/actions.ts';
 import { selectOpenAttempt, selectPracticeWork } from '#server/work/attempt/queries.ts';
@@ -14,7 +16,6 @@ import { selectLastLanguage } from '#server/work/attempt/work.ts';
 import { selectDueMark } from '#server/work/exam/due.ts';
 import { selectWayToExam } from '#server/work/exam/way-to-exam.ts';
 import { requestRun, submitSolution } from '#server/work/submission/actions.ts';
-import { selectDueExam } from '#server/work/visibility/hiding.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { KataLine } from '../_prompt/kata-line.tsx';
 import { renderOpening } from './_opening/render-opening.tsx';
@@ -65,7 +66,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   // An exam has begun or ended since the gate let the actor in, so it must decide again.
   if (Boolean(actor.seat) !== (attempt?.exam?.isTrial === false)) redirect(`/katas/${kata.slug}`);
   if (wayToExam !== null) redirect(wayToExam);
-  if (mayUseKata(kata).kind === 'denied' || (kata.own && (await selectDueExam(actor, kata.slug))))
+  if (mayUseKata(kata).kind === 'denied' || (kata.own && (await selectDueExam(asViewer(actor), kata.slug))))
     return <ClosedKata actor={actor} kata={kata} />;
 
   const { texts, answer, ...context } = attempt?.exam

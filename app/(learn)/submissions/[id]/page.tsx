@@ -1,12 +1,13 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { selectRuleGuide } from '#server/work/attempt/queries.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
@@ -26,7 +27,7 @@ export async function generateMetadata({ params }: { params: Promise<{ id: strin
 
 export default async function SubmissionPage({ params }: { params: Promise<{ id: string }> }) {
   const [{ id }, actor] = await Promise.all([params, requireActor('seated')]);
-  const visibility = await visibilityOfSubmission(actor, id);
+  const visibility = await visibilityOfSubmission(asViewer(actor), id);
   if (actor.seat && visibility.kind !== 'shown') redirect('/exam');
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
   const submission = await selectOptionalSubmission(actor, id);

@@ -8,8 +8,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { quotedIn } from '#server/work/publication/queries.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { isWithheld } from '#server/work/visibility/own-incident.ts';
-import { selectExamHiding } from '#server/work/writing/hidden.ts';
+import { isWithheld, selectExamHiding } from '#server/work/writing/hidden.ts';
 import { selectOptionalSentence } from '#server/work/writing/own-sentence.ts';
 import { selectOptionalWriting, type WritingDetail } from '#server/work/writing/queries.ts';
 import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
@@ -33,7 +32,7 @@ export async function generateMetadata({ params }: WritingPageProps): Promise<Me
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
   const writing = await selectOptionalWriting(actor, id);
   if (writing === null && (await selectExamHiding(actor, id))) return titled('Hidden work');
-  if (writing === null) return (await isWithheld(actor, { writing: id })) ? withheldTitle : notFoundTitle;
+  if (writing === null) return (await isWithheld(actor, id)) ? withheldTitle : notFoundTitle;
   return titled(writingName(writing, publicKatas, await selectIncidentTitles(actor)));
 }
 
@@ -41,7 +40,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
   const writing = await selectOptionalWriting(actor, id);
   const hiding = writing === null && (await selectExamHiding(actor, id));
-  if (hiding || (writing === null && (await isWithheld(actor, { writing: id }))))
+  if (hiding || (writing === null && (await isWithheld(actor, id))))
     return (
       <>
         <TopBar person={actor} />

@@ -1,14 +1,15 @@
 /** Reads what the panels beside the board need, apart from the board itself. Server only. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
+import { closingHidings } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { countUnjoined } from '#server/cohorts/roster/queries.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAtWork, type AtWork } from '#server/summaries/board/at-work.ts';
 import { selectCohortKatas, showsWorkOn } from '#server/summaries/board/cohort-katas.ts';
 import { listOpenRequests } from '#server/work/conversation/open-requests.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
-import { closingOf } from '#server/work/visibility/policy.ts';
 import type { NamedRequest } from './needs.ts';
 
 export interface Side {
@@ -26,13 +27,13 @@ export async function selectSide(actor: Actor, cohortId: string): Promise<Side> 
     listOpenRequests(cohortId),
     countUnjoined(cohortId),
     selectIncidentTitles(actor),
-    listHidings(actor),
+    listHidings(asViewer(actor)),
   ]);
   const katas = await selectCohortKatas(actor, cohortId, [...atWork, ...asked]);
   const open = asked
     .filter((request) => showsWorkOn(katas, request))
     .map(({ kata, ...request }) => ({ ...request, about: katas.find(kata)?.shortTitle ?? kata }));
   // An instructor may be a learner too, and reads no comment during their own attempt from memory.
-  const requests = closingOf(hidings).length === 0 ? open : open.map((request) => ({ ...request, question: '…' }));
+  const requests = closingHidings(hidings).length === 0 ? open : open.map((request) => ({ ...request, question: '…' }));
   return { atWork, requests, unjoined, titles, katas };
 }

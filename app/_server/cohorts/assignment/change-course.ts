@@ -2,15 +2,22 @@
 import type { Course } from '#content/course/course.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
-import { readEnrolments } from '#domain/grade/read-enrolments.ts';
+import { readCourse } from '#domain/course/read-course.ts';
+import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { asCohort } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
-import { asUnconfirmed, readChanges, requireConfirmation, scoringOf } from './preview.ts';
-import type { CourseChange, Unconfirmed } from './preview.ts';
+import {
+  asUnconfirmed,
+  readChanges,
+  requireConfirmation,
+  scoringOf,
+  type CourseChange,
+  type Unconfirmed,
+} from './preview.ts';
 
 export interface Changing {
   transaction: Prisma.TransactionClient;
@@ -35,7 +42,7 @@ export async function changeCourse<Answer>(
   return holdCohort<Answer | Refused>(cohort, 'grades', async (transaction, isOpen) => {
     if (!isOpen) return refused('This cohort is archived. Restore it first.');
     const before = await readCourse(transaction, cohort);
-    const former = await readEnrolments(transaction, { id: cohort, zone: before.zone });
+    const former = await readEnrolments(asCohort(cohort, transaction), before.zone);
     const log = (entry: ChangeOf) => keepChange(transaction, { ...entry, by: actor.id, cohort });
     const answer = await write({ transaction, cohort, before, log });
     const change = { cohort, before, after: await readCourse(transaction, cohort), former };

@@ -4,12 +4,18 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import {
+  dueMark,
+  examClosing,
+  nextTurn,
+  ownExams,
+  type OwnCourse,
+  type Turn,
+} from '#domain/work/access/own-courses.ts';
 import { bestLanguages } from './earning-languages.ts';
 import type { ExamProgress } from './exam-progress.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type NextDate } from './next-date.ts';
-import type { OwnCourse } from './own-course.ts';
-import { dueMarkOf, examClosing, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
 import { ownGradesOf, type OwnGrade } from './own-grade.ts';
 
 export interface Score {
@@ -66,7 +72,7 @@ export function courseProgressOf(
     const date = nextDateOf(some, lockedUntil(courses, kata, nowMs), nowMs);
     return date === null ? [] : [[kata, date] as const];
   });
-  const exams = ownExamsOf(courses, nowMs);
+  const exams = ownExams(courses, nowMs);
   const unopened = all
     .filter(({ kata, exam }) => kata === null && exam === null)
     .toSorted((one, other) => opensMs(one) - opensMs(other) || one.title.localeCompare(other.title));
@@ -88,7 +94,7 @@ export function courseProgressOf(
       nowMs,
       unopened.map(opensMs).filter((atMs) => atMs > nowMs),
     ),
-    dueMark: dueMarkOf(courses, nowMs),
+    dueMark: dueMark(courses, nowMs),
   };
 }
 

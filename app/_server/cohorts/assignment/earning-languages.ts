@@ -4,7 +4,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { withOr } from '#contract/text/lists.ts';
-import { assignmentsOn, labelOf, type OwnCourse } from './own-course.ts';
+import { assignmentLabel, assignmentsOn, type OwnCourse } from '#domain/work/access/own-courses.ts';
 
 /** "TypeScript or Python". Null if all of the kata's languages earn the assignment's points. */
 export function earningWords(assignment: Assignment, { languages }: Kata): string | null {
@@ -29,7 +29,7 @@ export function languageWarnings(courses: readonly OwnCourse[], kata: Kata): Par
     const refusing = assignmentsOn(courses, kata.slug).find(({ assignment }) => !takesLanguage(assignment, language));
     if (refusing === undefined) return [];
     const { course, assignment } = refusing;
-    const named = [labelOf(refusing), courses.length > 1 ? course.cohort : null].filter((one) => one !== null);
+    const named = [assignmentLabel(refusing), courses.length > 1 ? course.cohort : null].filter((one) => one !== null);
     const where = named.map((one) => `\u2068${visibleText(one)}\u2069`).join(' in ') || 'your course';
     const { name } = languageTraits[language];
     const advice = kata.languages.some((one) => takesLanguage(assignment, one))

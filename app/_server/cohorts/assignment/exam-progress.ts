@@ -1,8 +1,7 @@
 /** Where a learner stands with an exam, as their own pages get it. Pure. */
 import { earnsByStages, knowsKata, type ExamState } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
-import { dateIn, type DateAt } from './own-course.ts';
-import { isCalledOff, type CourseExam } from './own-exams.ts';
+import { dateIn, isCalledOff, type CourseExam, type DateAt } from '#domain/work/access/own-courses.ts';
 
 export interface ExamProgress {
   state: ExamState['kind'];

@@ -10,9 +10,10 @@ import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { uuids } from '#domain/bulk-sql.ts';
-import { readEnrolments } from '#domain/grade/read-enrolments.ts';
 import { tellAll } from '#domain/queue.ts';
+import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { asCohort } from '#server/readers.ts';
 import type { CourseChange } from './preview.ts';
 
 const include = {
@@ -86,7 +87,7 @@ async function readCorrections(
   const corrections = new Map<string, Correction>();
   const writing = [...former.keys()].filter((id) => former.get(id)!.sittings.some(({ endedMs }) => endedMs === null));
   if (writing.length === 0) return corrections;
-  for (const [id, learner] of await readEnrolments(transaction, { id: cohort, zone: after.zone }, writing)) {
+  for (const [id, learner] of await readEnrolments(asCohort(cohort, transaction), after.zone, writing)) {
     const sitting = learner.sittings.find(({ endedMs }) => endedMs === null);
     const [old, assignment] = [before, after].map((course) => sitting && findAssignment(course, sitting.assignment));
     if (!sitting || !old?.supervised || !assignment?.supervised) continue;

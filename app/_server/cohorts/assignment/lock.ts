@@ -1,14 +1,20 @@
 /** Whether a learner's cohorts let them start an attempt at a kata, or work on in an open one. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
-import { wallAt } from '#contract/teaching/moment-of.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { mayBeginKata } from '#domain/kata/policy.ts';
+import {
+  assignmentsOn,
+  dateIn,
+  examClosing,
+  ownExams,
+  type DateAt,
+  type OwnCourse,
+} from '#domain/work/access/own-courses.ts';
 import { earliest } from './next-date.ts';
-import { assignmentsOn, dateIn, type DateAt, type OwnCourse } from './own-course.ts';
-import { examClosing, ownExamsOf } from './own-exams.ts';
 
 /** When the lock ends, which is when the first of the cohorts opens the kata. Null if it is not locked. */
 export function lockedUntil(courses: readonly OwnCourse[], kata: string, nowMs: number): DateAt | null {
@@ -29,7 +35,7 @@ export const zonedWords = (atMs: number, zone: string, nowMs: number): string =>
 
 /** Unlike a lock, an exam that is due also stops the work in an open attempt. */
 export function mayPractise(courses: readonly OwnCourse[], slug: string, nowMs: number): Decision {
-  const exam = examClosing(ownExamsOf(courses, nowMs), slug);
+  const exam = examClosing(ownExams(courses, nowMs), slug);
   if (exam === null) return allowed;
   return denied(
     `This kata is closed until you’ve sat your exam “${visibleText(exam.assignment.title)}”. Start the exam from the home page.`,

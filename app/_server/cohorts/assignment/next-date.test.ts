@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
+import type { DateAt } from '#domain/work/access/own-courses.ts';
 import { inOrderOfDates, nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
-import type { DateAt } from './own-course.ts';
 
 type CohortDates = Pick<DatedWork, 'opens' | 'due'>;
 

@@ -2,7 +2,7 @@
 import type { DateName } from '#content/course/terms.ts';
 import type { Lateness } from '#content/course/window.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
-import type { DateAt } from './own-course.ts';
+import type { DateAt } from '#domain/work/access/own-courses.ts';
 import type { OwnGrade } from './own-grade.ts';
 
 /** How a learner stands with one homework's dates. */

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { database } from '#server/database.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

@@ -8,10 +8,17 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { hasGoals } from '#contract/verdict/stages.ts';
+import {
+  assignmentLabel,
+  dateIn,
+  examsOver,
+  ownExams,
+  type CourseExam,
+  type DateAt,
+  type OwnCourse,
+} from '#domain/work/access/own-courses.ts';
 import { earningWords } from './earning-languages.ts';
 import { examProgressOf, type ExamProgress } from './exam-progress.ts';
-import { dateIn, labelOf, type DateAt, type OwnCourse } from './own-course.ts';
-import { examsOver, ownExamsOf, type CourseExam } from './own-exams.ts';
 
 /** An adjustment that is in force. */
 export interface InForce {
@@ -72,7 +79,7 @@ export function ownGradesOf(
   nowMs: number,
   katas: readonly Kata[],
 ): OwnGrade[] {
-  const reader = { inSeveral: courses.length > 1, attempts, exams: ownExamsOf(courses, nowMs), katas, nowMs };
+  const reader = { inSeveral: courses.length > 1, attempts, exams: ownExams(courses, nowMs), katas, nowMs };
   return courses.flatMap((course) =>
     gradesOf(work, course, course.enrolment, nowMs).map((grade) => ownGradeOf(grade, course, reader)),
   );
@@ -94,7 +101,7 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
   return {
     kata,
     title,
-    label: kata === null ? title : labelOf({ course, assignment }),
+    label: kata === null ? title : assignmentLabel({ course, assignment }),
     points,
     outOf,
     state,

@@ -2,12 +2,12 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
+import { examsOver, nextTurn, ownExams, type DateAt, type Turn } from '#domain/work/access/own-courses.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { listOwnCourses } from '../cohort/own-memberships.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
-import { listOwnCourses, type DateAt } from './own-course.ts';
-import { examsOver, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
 
 /** The date on which a kata's lock ends. */
 export type Lock = DateAt & Turn;
@@ -33,7 +33,7 @@ export async function selectStartTerms(learner: Actor, whole: Kata): Promise<Sta
   const until = lockedUntil(courses, kata.slug, nowMs);
   return {
     lock: until && { ...until, readMs: nowMs },
-    turn: nextTurn(examsOver(ownExamsOf(courses, nowMs), kata.slug), nowMs),
+    turn: nextTurn(examsOver(ownExams(courses, nowMs), kata.slug), nowMs),
     offered: kata.languages,
     best: bestLanguages(courses, kata),
     warnings: languageWarnings(courses, kata),

@@ -13,10 +13,10 @@ import {
   waiting,
 } from '#content/testing/work-items.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
-import { studyPlanOf } from './study-plan.ts';
+import type { OwnCourse } from '#domain/work/access/own-courses.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
-import type { OwnCourse } from './own-course.ts';
+import { studyPlanOf } from './study-plan.ts';
 import { someCourse } from './testing/some-course.ts';
 
 const clocks = 'logical-clocks';

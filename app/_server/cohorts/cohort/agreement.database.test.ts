@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { seesAllWork } from '#domain/work/access/sharing.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { receiveExplanation } from '#server/work/writing/submit.ts';
 import { answerSharing, listPlaces, selectOptionalQuestion } from './agreement.ts';
 import { archiveCohort, makeCohort } from './cohorts.ts';
 import { appointInstructor, joinCohort, leaveCohort } from './members.ts';
-import { seesWorkOf } from './sharing.ts';
 
 withServerDatabase();
 
@@ -45,28 +46,28 @@ it('a member who joined before sharing existed is asked, and shares nothing unti
   expect(await listPlaces(learner)).toMatchObject([
     { id, kind: 'keeps', since: joinedAt, asked: false, instructors: ['Somebody', 'Somebody'] },
   ]);
-  expect(await seesWorkOf(instructor, learner.id)).toBe(false);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(false);
 });
 
 it('a learner who agrees shares their work, and is not asked again', async () => {
   const { id, instructor, learner } = await earlierMember();
   expect(await withClock(agreedAt, () => answerSharing(learner, id, true))).toEqual({ kind: 'done' });
   expect(await selectOptionalQuestion(learner)).toBeNull();
-  expect(await seesWorkOf(instructor, learner.id)).toBe(true);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(true);
   await answerSharing(learner, id, true);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'shares', since: agreedAt }]);
   expect(await answerSharing(learner, id, false)).toEqual(refused('You’ve already agreed.'));
-  expect(await seesWorkOf(instructor, learner.id)).toBe(true);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(true);
 });
 
 it('a learner who says “not now” is not asked again, and can agree later', async () => {
   const { id, instructor, learner } = await earlierMember();
   expect(await answerSharing(learner, id, false)).toEqual({ kind: 'done' });
   expect(await selectOptionalQuestion(learner)).toBeNull();
-  expect(await seesWorkOf(instructor, learner.id)).toBe(false);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(false);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'keeps', asked: true }]);
   await answerSharing(learner, id, true);
-  expect(await seesWorkOf(instructor, learner.id)).toBe(true);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(true);
 });
 
 it('rejoining counts as agreement, because the join page lists what is shared', async () => {
@@ -78,9 +79,9 @@ it('rejoining counts as agreement, because the join page lists what is shared', 
   expect(await listPlaces(learner)).toEqual([]);
   await joinCohort(learner, code);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'shares' }]);
-  expect(await seesWorkOf(instructor, learner.id)).toBe(true);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(true);
   await leaveCohort(learner, id);
-  expect(await seesWorkOf(instructor, learner.id)).toBe(false);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(false);
 });
 
 it('a learner’s list of cohorts keeps one that they left after submitting a text', async () => {
@@ -96,7 +97,7 @@ it('a learner who becomes an instructor is neither asked to share nor shown', as
   await appointInstructor(instructor, id, learner.email);
   expect(await selectOptionalQuestion(learner)).toBeNull();
   expect(await answerSharing(learner, id, true)).toEqual(refused('You aren’t a learner'));
-  expect(await seesWorkOf(instructor, learner.id)).toBe(false);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(false);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'instructs' }]);
 });
 
@@ -104,9 +105,9 @@ it('nobody is asked to share with an archived cohort, whose instructors see no w
   const { id, code, instructor } = await earlierMember();
   const learner = await someActor();
   await joinCohort(learner, code);
-  expect(await seesWorkOf(instructor, learner.id)).toBe(true);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(true);
   await archiveCohort(instructor, id, true);
-  expect(await seesWorkOf(instructor, learner.id)).toBe(false);
+  expect(await seesAllWork(asViewer(instructor), learner.id)).toBe(false);
   expect(await selectOptionalQuestion(learner)).toBeNull();
   expect(await answerSharing(learner, id, true)).toEqual(refused('This cohort is archived'));
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'archived' }]);
@@ -118,6 +119,6 @@ it('a learner who agrees in one cohort shares nothing with another', async () =>
   await database().membership.create({ data: { cohortId: other.id, accountId: learner.id, role: 'learner' } });
   expect(await selectOptionalQuestion(learner)).toMatchObject({ id });
   await answerSharing(learner, id, true);
-  expect(await seesWorkOf(other.instructor, learner.id)).toBe(false);
+  expect(await seesAllWork(asViewer(other.instructor), learner.id)).toBe(false);
   expect(await selectOptionalQuestion(learner)).toMatchObject({ id: other.id });
 });

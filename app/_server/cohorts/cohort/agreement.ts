@@ -2,14 +2,15 @@
 import { lacksFigure } from '#content/course/score.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
+import type { OwnMembership } from '#domain/work/access/own-courses.ts';
+import { isOfCohort } from '#domain/work/access/sharing.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
 import { holdCohort } from './hold-cohort.ts';
-import { listOwnCohorts, type OwnMembership } from './own-memberships.ts';
+import { listOwnCohorts } from './own-memberships.ts';
 import { mayAnswerSharing } from './policy.ts';
-import { isOfCohort } from './sharing.ts';
 
 /** A user's membership of a cohort, as Settings describes it: who sees what. */
 export type DescribedMembership = {

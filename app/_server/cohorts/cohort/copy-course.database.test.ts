@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

@@ -1,8 +1,8 @@
 /** A learner's membership of a cohort. Its managers can see it, and the learner sees the same view. */
 import type { ExtraTime } from '#contract/teaching/extra-time.ts';
+import { isUuid } from '#domain/uuid.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
 import { mayManageCohort } from './policy.ts';
 
 export interface LearnerPlace {
@@ -10,13 +10,13 @@ export interface LearnerPlace {
   name: string;
   cohort: { id: string; name: string };
   joinedAt: Date;
-  /** Null while they are a member. Afterwards only their grades and the kept work may be shown (kept-work.ts). */
+  /** Null while they are a member. Afterwards only their grades and the kept work may be shown (domain/work/access/sharing.ts). */
   leftAt: Date | null;
   /** Whether they have agreed to that. */
   gradesStay: boolean;
   /** What their timed attempts get beyond the limit. */
   extra: ExtraTime;
-  /** Whether they share their work in this cohort (sharing.ts), which ends when they leave. */
+  /** Whether they share their work in this cohort, which ends when they leave. */
   shares: boolean;
   /** Whether the actor is this learner. */
   own: boolean;

@@ -1,10 +1,10 @@
 /** The little that a cohort's subpages need to know about it, for its managers. */
+import { isUuid } from '#domain/uuid.ts';
+import { sharesWork } from '#domain/work/access/sharing.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
 import { mayLeadCohort, mayManageCohort } from './policy.ts';
-import { sharing } from './sharing.ts';
 
 export interface ManagedCohort {
   id: string;
@@ -44,9 +44,7 @@ export async function refusalToLead(actor: Actor, id: string): Promise<Refused |
 }
 
 /** Lists the learners who share their work here, by name, without removed accounts. Empty in an archived cohort. */
-export const listSharing = ({ id: cohortId }: ManagedCohort): Promise<SharingLearner[]> =>
-  database().account.findMany({
-    where: { removedAt: null, memberships: { some: { ...sharing, cohortId } } },
-    select: { id: true, name: true },
-    orderBy: [{ name: 'asc' }, { id: 'asc' }],
-  });
+export const listSharing = ({ id, archived }: ManagedCohort): Promise<SharingLearner[]> => database().$queryRaw`
+  select learner.id, name from "Membership" m join "Account" learner on learner.id = m."accountId"
+  where m."cohortId" = ${id}::uuid and ${sharesWork} and "removedAt" is null and not ${archived}::boolean
+  order by name, learner.id`;

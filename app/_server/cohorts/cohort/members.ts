@@ -133,7 +133,7 @@ async function findCandidate(
   return { kind: 'done', account, role };
 }
 
-/** Removes the actor as a learner. Their terms decide what stays with the cohort (kept-work.ts). */
+/** Removes the actor as a learner. Their consent decides what stays with the cohort (domain/work/access/sharing.ts). */
 export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   holdCohort(cohortId, 'member', async (transaction) => {
     // Otherwise they could leave, read the solutions, rejoin and start.

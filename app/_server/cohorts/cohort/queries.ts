@@ -3,11 +3,13 @@ import { cache } from 'react';
 import type { IdStretch } from '#contract/api/paging.ts';
 import { isAmong, ms, readBulk } from '#domain/bulk-sql.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
-import { examinedIn, sharesGrades } from '#domain/grade/read-enrolments.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { examinedIn } from '#domain/work/access/enrolments.ts';
+import { sharesGrades } from '#domain/work/access/sharing.ts';
 import { Prisma, type Cohort } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
 import { mayLeadCohort, mayManageCohort, type Role, type StaffPlace } from './policy.ts';
 
 export type CohortRow = {
@@ -116,7 +118,7 @@ export async function readMembers(id: string, among?: readonly string[]): Promis
       a."removedAt" is not null as removed, m.role = 'learner' and ${sharesGrades} as shares, examined,
       m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", m."leftAt" is not null as "hasLeft"
     from "Membership" m join "Account" a on a.id = m."accountId"
-    cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(id, among)}) as examined) as exams
+    cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(asCohort(id), among)}) as examined) as exams
     where m."cohortId" = ${id}::uuid and ${isAmong('m."accountId"', among)} and ${isAmong('a.id', among)}
       and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null or examined)
     order by m.role desc, m."joinedAt", a.id`;

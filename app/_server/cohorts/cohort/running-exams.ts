@@ -1,10 +1,11 @@
 /** Finds a cohort's running and due exams, which hold up some changes to the cohort. Checks no policy. */
 import { examOf } from '#content/course/exam.ts';
 import { now } from '#domain/clock.ts';
-import { courseOfRow } from '#domain/grade/read-course.ts';
-import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
+import { courseOfRow } from '#domain/course/read-course.ts';
+import { parseEnrolments } from '#domain/work/access/enrolments.ts';
+import { learnsIn, listMemberships } from '#domain/work/access/own-courses.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { learnsIn, readMemberships } from './own-memberships.ts';
+import { asViewer } from '#server/readers.ts';
 
 /** How many learners are writing, by assignment. It leaves out trials, and exams that nobody is sitting. */
 export async function countWriting(
@@ -26,11 +27,11 @@ export async function hasExamDue(
   cohortId: string,
   accountId: string,
 ): Promise<boolean> {
-  const memberships = await readMemberships(transaction, accountId);
+  const memberships = await listMemberships(asViewer({ id: accountId }, transaction));
   const membership = memberships.filter(learnsIn).find(({ id }) => id === cohortId.toLowerCase());
   if (membership === undefined) return false;
   const course = courseOfRow(membership);
-  const [enrolment] = enrolmentsOf(membership.id, course.zone, [membership]);
+  const [enrolment] = parseEnrolments(membership.id, course.zone, [membership]);
   return course.assignments.some(
     (one) => one.supervised && examOf(one, enrolment!, now().getTime()).state.kind === 'due',
   );

@@ -1,8 +1,10 @@
 /** What instructors see of a learner's work, and that nobody else sees it. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { visibilityOfAttempt, visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listComparable } from '#server/summaries/history/comparable.ts';
 import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
@@ -13,7 +15,6 @@ import { noteHint } from '#server/work/attempt/open-hint.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { visibilityOfAttempt, visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { listWritings, selectOptionalWriting } from '#server/work/writing/queries.ts';
 
 withServerDatabase();
@@ -63,8 +64,8 @@ async function instructorOf(over: { archivedAt?: Date; leftAt?: Date; sharesSinc
 /** Counts how many of the routes to the learner's code show it to this actor. */
 async function seenBy(actor: Actor): Promise<{ shown: number; of: number }> {
   const answers = [
-    (await visibilityOfAttempt(actor, attempt)).kind === 'shown',
-    (await visibilityOfSubmission(actor, submission)).kind === 'shown',
+    (await visibilityOfAttempt(asViewer(actor), attempt)).kind === 'shown',
+    (await visibilityOfSubmission(asViewer(actor), submission)).kind === 'shown',
     (await selectOptionalAttempt(actor, attempt)) !== null,
     (await selectAttemptNews(actor, attempt)) !== null,
     (await selectOptionalTimeline(actor, attempt, { measure })) !== null,
@@ -143,15 +144,18 @@ describe('an open attempt from memory', () => {
   it('a learner’s from-memory attempt hides their older work from them, but not from their instructor', async () => {
     const instructor = await instructorOf({});
     const { id } = await someAttempt(database(), learner.id, fromMemory);
-    expect(await visibilityOfSubmission(learner, submission)).toMatchObject({ kind: 'hidden' });
-    expect(await visibilityOfSubmission(instructor, submission)).toMatchObject({ kind: 'shown', owner: learner.id });
+    expect(await visibilityOfSubmission(asViewer(learner), submission)).toMatchObject({ kind: 'hidden' });
+    expect(await visibilityOfSubmission(asViewer(instructor), submission)).toMatchObject({
+      kind: 'shown',
+      learner: { id: learner.id },
+    });
     await database().attempt.delete({ where: { id } });
   });
 
   it('an instructor’s from-memory attempt hides learners’ work on the same kata', async () => {
     const instructor = await instructorOf({});
     await someAttempt(database(), instructor.id, fromMemory);
-    expect(await visibilityOfAttempt(instructor, attempt)).toMatchObject({ kind: 'hidden' });
+    expect(await visibilityOfAttempt(asViewer(instructor), attempt)).toMatchObject({ kind: 'hidden' });
     expect(await selectOptionalSubmission(instructor, submission)).toBeNull();
     expect(await listSubmissions(instructor, { owner: learner.id, limit: 9 })).toEqual([]);
   });

@@ -4,8 +4,10 @@ import { changeEmail } from '#domain/account/change-email.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
+import { seesAllWork } from '#domain/work/access/sharing.ts';
 import { database } from '#server/database.ts';
 import { erase } from '#server/people/erasure/testing/erasing.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
@@ -16,7 +18,6 @@ import { matchLearner } from '../roster/match-learner.ts';
 import { answerSharing, listPlaces, selectOptionalQuestion } from './agreement.ts';
 import { selectOptionalPlace } from './learner-place.ts';
 import { appointInstructor, dismissMember, findAppointee, joinCohort, leaveCohort, stepDown } from './members.ts';
-import { seesWorkOf } from './sharing.ts';
 
 withServerDatabase();
 
@@ -57,7 +58,7 @@ it('a member who declines the new terms is asked once, goes on sharing, and leav
   expect(await selectOptionalQuestion(ada)).toEqual({ id, name: 'Autumn', shares: true });
   await answerSharing(ada, id, false);
   expect(await selectOptionalQuestion(ada)).toBeNull();
-  expect(await seesWorkOf(term.instructor, ada.id)).toBe(true);
+  expect(await seesAllWork(asViewer(term.instructor), ada.id)).toBe(true);
   await leaveCohort(ada, id);
   expect(await rows()).toEqual([]);
   expect(await selectOptionalPlace(term.instructor, id, ada.id)).toBeNull();

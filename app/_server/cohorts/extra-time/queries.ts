@@ -2,10 +2,11 @@
 import type { Course } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
+import { learnsIn, type OwnMembership } from '#domain/work/access/own-courses.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
-import { listOwnMemberships, learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
+import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectKatas } from '../kata/select-katas.ts';
 
 /** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */

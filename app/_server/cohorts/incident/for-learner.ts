@@ -5,11 +5,13 @@ import { findIncident } from '#content/katas/outage-postmortem/incidents/inciden
 import { isOwnIncident, isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { managesIncident } from '#domain/work/access/private-work.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listOwnCohorts, listOwnMemberships } from '../cohort/own-memberships.ts';
-import { managesIncident, selectOptionalOwnReport, type OwnReport } from './select-own.ts';
+import { selectOptionalOwnReport, type OwnReport } from './select-own.ts';
 import { selectOptionalPersonal, type PersonalIncident } from './select-personal.ts';
 
 export interface CohortOffer {
@@ -65,7 +67,7 @@ export async function selectOptionalShown(actor: Actor, slug: string): Promise<S
   if (report?.withdrawnAt === null) return { kind: 'own', report };
   const started = (await database().attempt.count({ where: { accountId: actor.id, incident: slug } })) > 0;
   if (report === null) return started ? { kind: 'out-of-reach' } : null;
-  return started || (await managesIncident(actor, slug)) ? { kind: 'own', report } : null;
+  return started || (await managesIncident(asViewer(actor), slug)) ? { kind: 'own', report } : null;
 }
 
 /** Whether a new attempt may start. */

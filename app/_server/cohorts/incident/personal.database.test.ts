@@ -4,7 +4,7 @@ import { ownIncidentsMax } from '#content/course/own-incident-fields.ts';
 import { isPersonalIncident, personalIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
 import { workedReport } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { readGradesUnder } from '#domain/grade/read-grades.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

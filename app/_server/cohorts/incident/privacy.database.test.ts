@@ -6,7 +6,9 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { ownIdOf, ownSlug, personalIdOf, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { now } from '#domain/clock.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
@@ -27,8 +29,8 @@ import { answerDraftText } from '#server/work/draft/requests.ts';
 import { isStored, quotedIn, verbatimOf } from '#server/work/publication/queries.ts';
 import { listWaiting, tallyWaiting } from '#server/work/review/waiting.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
-import { isWithheld } from '#server/work/visibility/own-incident.ts';
 import { listEarlierVersions } from '#server/work/writing/earlier.ts';
+import { isWithheld } from '#server/work/writing/hidden.ts';
 import { listWritings, selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { receiveRevision } from '#server/work/writing/submit.ts';
 import { selectOptionalCohortChanges } from '../change/queries.ts';
@@ -145,9 +147,9 @@ it('the learner’s other instructor learns only that the analysis exists, and i
   expect(marked(found)).toEqual([]);
   expect(found['queue']).toEqual([[], []]);
   expect(JSON.stringify(found['sheet'])).toContain(scene.writing);
-  expect(await isWithheld(instructor, { writing: scene.writing })).toBe(true);
-  expect(await isWithheld(instructor, { attempt: scene.attempt })).toBe(true);
-  expect(await isWithheld(instructor, { attempt: scene.practice })).toBe(false);
+  expect(await isWithheld(instructor, scene.writing)).toBe(true);
+  expect((await visibilityOfAttempt(asViewer(instructor), scene.attempt)).kind).toBe('withheld');
+  expect((await visibilityOfAttempt(asViewer(instructor), scene.practice)).kind).not.toBe('withheld');
   expect(await reviewed(instructor, scene.writing, 'accepted')).toMatchObject({ message: 'Written work not found.' });
 });
 
@@ -170,7 +172,7 @@ it('a stranger who knows the slug gets the same answers as for one that doesn’
   ];
   expect(await answers(scene.id)).toEqual(await answers(randomUUID()));
   expect(marked(await everythingFor(stranger, scene.owning.cohort, scene))).toEqual([]);
-  expect(await isWithheld(stranger, { writing: scene.writing })).toBe(false);
+  expect(await isWithheld(stranger, scene.writing)).toBe(false);
 });
 
 it.each(['has left', 'was in an archived cohort'])('a learner who %s keeps only their own work', async (how) => {
@@ -225,7 +227,7 @@ it('neither an operator nor a classmate reads or starts a personal incident', as
     expect(marked(await everythingFor(actor, cohort, scene))).toEqual([]);
     expect(await start(actor, { kata, mode: 'timed', incident: scene.slug })).toMatchObject({ kind: 'refused' });
   }
-  expect(await isWithheld(operator, { writing: scene.writing })).toBe(true);
+  expect(await isWithheld(operator, scene.writing)).toBe(true);
 });
 
 it('a cohort knows only the personal incidents that a member worked on, and none once it is archived', async () => {

@@ -6,11 +6,11 @@ import { hasLink, linkedOf, resemblesLink, type Linked } from '#content/katas/ou
 import { workedReport } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { now } from '#domain/clock.ts';
+import { incidentsOfferedTo } from '#domain/work/access/private-work.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { offeredTo } from './policy.ts';
 
 /** `slug` names an incident that the learner already had, if that has the same link. */
 type Saved = { kind: 'saved'; slug: string } | (Refused & { field?: 'url'; resembles?: string });
@@ -112,7 +112,7 @@ async function listChoosable(transaction: Prisma.TransactionClient, actor: Actor
     return rows.map(({ id, title, url }) => ({ slug: slugOf(id), title, links: url === null ? [] : [url] }));
   };
   return [
-    ...(await read({ ...offeredTo(actor), withdrawnAt: null }, ownSlug)),
+    ...(await read({ ...incidentsOfferedTo(actor), withdrawnAt: null }, ownSlug)),
     ...incidents.map((incident) => ({ ...linkedOf(incident), title: incident.title })),
     ...(await read({ accountId: actor.id }, personalSlug)),
   ];

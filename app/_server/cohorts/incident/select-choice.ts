@@ -3,7 +3,7 @@ import type { Course } from '#content/course/course.ts';
 import { earnsPoints, type Choosable } from '#content/course/incident-choice.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

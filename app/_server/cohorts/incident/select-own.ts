@@ -5,10 +5,10 @@ import { claimKeyFor } from '#content/katas/outage-postmortem/claims.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
+import { incidentsKnownTo, incidentsManagedBy } from '#domain/work/access/private-work.ts';
 import type { OwnIncident } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { knownTo, managedBy } from './policy.ts';
 
 /** What the cohort's learners read. */
 export type OwnReport = Pick<OwnIncident, 'title' | 'url' | 'text' | 'withdrawnAt'>;
@@ -18,7 +18,7 @@ export async function selectOptionalOwnReport(actor: Actor, slug: string): Promi
   const id = ownIdOf(slug);
   if (id === null) return null;
   return database().ownIncident.findFirst({
-    where: { id, ...knownTo(actor) },
+    where: { id, ...incidentsKnownTo(actor) },
     select: { title: true, url: true, text: true, withdrawnAt: true },
   });
 }
@@ -34,18 +34,12 @@ export async function selectOptionalOwnKey(
 ): Promise<Pick<Rubric, 'instructorsKey' | 'keys'> | null> {
   const id = ownIdOf(slug);
   if (id === null) return null;
-  const where = { id, ...(earned ? knownTo(actor) : managedBy(actor)) };
+  const where = { id, ...(earned ? incidentsKnownTo(actor) : incidentsManagedBy(actor)) };
   const row = await database().ownIncident.findFirst({ where, select: { key: true, claimKey: true } });
   if (row === null) return null;
   const key = claimKeySchema.parse(row.claimKey);
   const keys = questions.map((question) => ({ claimKey: claimKeyFor(question, key) }));
   return { instructorsKey: row.key, ...(Object.keys(key).length > 0 && { keys }) };
-}
-
-/** Whether `slug` names an own incident of a cohort that the actor manages. */
-export async function managesIncident(actor: Actor, slug: string | null): Promise<boolean> {
-  const id = ownIdOf(slug);
-  return id !== null && (await database().ownIncident.count({ where: { id, ...managedBy(actor) } })) > 0;
 }
 
 export interface EditedIncident {
@@ -59,7 +53,7 @@ export interface EditedIncident {
 /** An incident as its form shows it, for its cohort's managers. `id` may be any string. */
 export async function selectOptionalEdited(actor: Actor, id: string): Promise<EditedIncident | null> {
   if (ownIdOf(ownSlug(id)) === null) return null;
-  const row = await database().ownIncident.findFirst({ where: { id, ...managedBy(actor) } });
+  const row = await database().ownIncident.findFirst({ where: { id, ...incidentsManagedBy(actor) } });
   if (row === null) return null;
   const fields = fieldsOf(row);
   return { id, cohortId: row.cohortId!, fields, version: versionOf(fields), withdrawn: row.withdrawnAt !== null };

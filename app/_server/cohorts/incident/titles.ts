@@ -2,17 +2,17 @@
 import { cache } from 'react';
 import { ownSlug, personalSlug, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { incidentsKnownTo, incidentsManagedBy } from '#domain/work/access/private-work.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
-import { knownTo, managedBy } from './policy.ts';
 import { listReviewedTitles } from './select-personal.ts';
 
 /** For `incidentName` and `writingName`. `cohortId` leaves out other cohorts' own. Read once per page. */
 export const selectIncidentTitles = cache(async (actor: Actor, cohortId?: string): Promise<IncidentTitles> => {
   if (actor.siteHasOwnIncidents === false) return {};
   const rows = await database().ownIncident.findMany({
-    where: { OR: [{ cohortId, ...knownTo(actor) }, { accountId: actor.id }] },
+    where: { OR: [{ cohortId, ...incidentsKnownTo(actor) }, { accountId: actor.id }] },
     select: { id: true, accountId: true, title: true, withdrawnAt: true },
   });
   const hidden = await listHidden(
@@ -35,7 +35,10 @@ export const selectIncidentTitles = cache(async (actor: Actor, cohortId?: string
 async function listHidden(actor: Actor, withdrawn: string[]): Promise<string[]> {
   if (withdrawn.length === 0) return [];
   const [managed, started] = await Promise.all([
-    database().ownIncident.findMany({ where: { id: { in: withdrawn }, ...managedBy(actor) }, select: { id: true } }),
+    database().ownIncident.findMany({
+      where: { id: { in: withdrawn }, ...incidentsManagedBy(actor) },
+      select: { id: true },
+    }),
     database().attempt.findMany({
       where: { accountId: actor.id, incident: { in: withdrawn.map(ownSlug) } },
       select: { incident: true },

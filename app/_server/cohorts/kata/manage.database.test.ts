@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { readVersion } from '#domain/kata/read-version.ts';
 import { addOwnKata, addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { removeDemo } from '#ops/commands/demo/remove.ts';

@@ -6,11 +6,13 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { knownKatasWith, publicKatas, type KnownKatas } from '#domain/kata/known-katas.ts';
 import { ownKataColumns, versionFor } from '#domain/kata/own-rows.ts';
 import { mayUseKata, accessOf, type Ties } from '#domain/kata/policy.ts';
+import { assignmentsOn } from '#domain/work/access/own-courses.ts';
+import { listStillOn } from '#domain/work/access/read-hidings.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { assignmentsOn, listOwnCourses } from '../assignment/own-course.ts';
-import { listStillOn } from './sat-exams.ts';
+import { listOwnCourses } from '../cohort/own-memberships.ts';
 
 const { sql } = Prisma;
 
@@ -71,7 +73,7 @@ async function readKnown(accountId: string, operator: boolean, which: Prisma.Sql
     ) as newest on true
     where k.version is not null and ${which}`;
   const courses = rows.some(({ role }) => role === 'learner') ? await listOwnCourses(accountId) : [];
-  const closed = rows.some(({ hasWork }) => hasWork) ? await listStillOn(accountId) : [];
+  const closed = rows.some(({ hasWork }) => hasWork) ? await listStillOn(asViewer({ id: accountId })) : [];
   return rows.flatMap((row) => {
     const isSet = assignmentsOn(courses, row.slug).length > 0;
     const access = accessOf({ ...row, operator, isSet, hasSat: closed.some(({ kata }) => kata === row.slug) });

@@ -2,8 +2,10 @@
 import type { Assignment, WallDates } from '#content/course/course.ts';
 import { sectionsAmong } from '#contract/roster/sections.ts';
 import { isAmong, type Reading } from '#domain/bulk-sql.ts';
-import { enrolmentColumns, sharesGrades, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
+import { enrolmentColumns, type EnrolmentRow } from '#domain/work/access/enrolments.ts';
+import { sharesGrades } from '#domain/work/access/sharing.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { asCohort } from '#server/readers.ts';
 import { applyingDates, datesUnder, firstDates, type OtherDates } from './other-dates.ts';
 
 export interface SectionHolder {
@@ -34,7 +36,7 @@ export async function readLearnerHolders(
 ): Promise<LearnerHolder[]> {
   const { supervised } = assignment;
   const rows = await reading.$queryRaw<(EnrolmentRow & Pick<LearnerHolder, 'id' | 'name' | 'email'>)[]>`
-    select person.id, person.name, person.email, ${enrolmentColumns({ cohortId, among })}
+    select person.id, person.name, person.email, ${enrolmentColumns(asCohort(cohortId), among)}
     from "Membership" m join "Account" person on person.id = m."accountId" and person."removedAt" is null
     where m."cohortId" = ${cohortId}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}
       and (m."leftAt" is null or ${!supervised}::boolean and ${sharesGrades})

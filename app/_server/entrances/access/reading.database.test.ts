@@ -3,15 +3,14 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
+import { seesAllWork, seesSomeWork } from '#domain/work/access/sharing.ts';
 import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
 import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
-import { listKept } from '#server/cohorts/cohort/kept-work.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listSharing, refusalToLead, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listCohorts, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { cohortBetween, instructsLearner } from '#server/cohorts/cohort/roles.ts';
-import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
 import {
   selectOptionalEdited,
@@ -22,6 +21,7 @@ import { lookUpInvitation } from '#server/cohorts/roster/look-up.ts';
 import { listPeople } from '#server/cohorts/roster/queries.ts';
 import { database } from '#server/database.ts';
 import { listPeople as listAccounts } from '#server/people/account/people.ts';
+import { asViewer } from '#server/readers.ts';
 import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { listBareRows, selectOptionalBoard } from '#server/summaries/board/select-board.ts';
@@ -31,14 +31,17 @@ import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts
 import { withServerDatabase } from '#server/testing/database.ts';
 import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { askAboutCopy } from '#server/work/attempt/unsaved-copy.ts';
+import { canAsk, selectConversationAccess } from '#server/work/conversation/access.ts';
 import { listConversationsOf } from '#server/work/conversation/lists.ts';
 import { listOpenRequests } from '#server/work/conversation/open-requests.ts';
-import { canAsk, selectConversationAccess } from '#server/work/conversation/access.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
 import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { longAgo, someCast, whoOf, type Cast, type Name, type Person, type Question } from './testing/cast.ts';
+
+const keepsWork = async (actor: { id: string }, id: string) =>
+  (await seesSomeWork(asViewer(actor), id)) && !(await seesAllWork(asViewer(actor), id));
 
 withServerDatabase();
 
@@ -96,7 +99,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['read its incident', (one) => selectOptionalOwnReport(one, `own-${incident}`), members, managers],
   ['read its incident’s key', readsKey, managers, managers],
   ['find its incident’s fields', (one) => selectOptionalEdited(one, incident), managers, managers],
-  ['see a learner’s shared work', (one) => seesWorkOf(one, cast.learner.id), managers, []],
+  ['see a learner’s shared work', (one) => seesAllWork(asViewer(one), cast.learner.id), managers, []],
   ['open a learner’s page', (one) => selectOptionalPlace(one, cohort, cast.learner.id), readers, []],
   [
     'read a learner’s conversations',
@@ -110,7 +113,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['count as teaching', async (one) => (await selectTeaching(one)).instructs, instructors, instructors],
   ['have texts to review', (one) => listWaiting(one), instructors, ['other instructor']],
   ['are a cohort’s last instructor', isLastInstructor, ['instructor', 'other instructor'], ['other instructor']],
-  ['show its instructor their work', ({ id }) => seesWorkOf(cast.instructor, id), ['learner'], []],
+  ['show its instructor their work', ({ id }) => seesAllWork(asViewer(cast.instructor), id), ['learner'], []],
   [
     'show its instructor their comments',
     (one) => selectConversationAccess(cast.instructor, one.submission),
@@ -119,13 +122,13 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ],
   [
     'show an operator their work',
-    ({ id }) => seesWorkOf(cast.operator, id),
+    ({ id }) => seesAllWork(asViewer(cast.operator), id),
     ['learner', 'other learner'],
     ['other learner'],
   ],
   ['have a learner’s page in it', ({ id }) => selectOptionalPlace(cast.operator, cohort, id), withRows, []],
-  ['leave work with it', ({ id }) => listKept(cast.instructor, id), ['graded leaver'], []],
-  ['see what a leaver left', (one) => listKept(one, cast['graded leaver'].id), managers, []],
+  ['leave work with it', ({ id }) => keepsWork(cast.instructor, id), ['graded leaver'], []],
+  ['see what a leaver left', (one) => keepsWork(one, cast['graded leaver'].id), managers, []],
   ['learn from its instructor', ({ id }) => instructsLearner(cast.instructor, id), learners, []],
   ['can ask for help', canAsk, ['learner', 'other learner'], ['other learner']],
   ['have a course', ({ id }) => listOwnCohorts(id), allLearners, ['other learner']],

@@ -1,8 +1,8 @@
 /** The operations about a token's owner. */
 import { pageOf, unknownCursor } from '#contract/api/paging.ts';
 import { now } from '#domain/clock.ts';
+import { ownCourses } from '#domain/work/access/own-courses.ts';
 import { lockedUntil } from '#server/cohorts/assignment/lock.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
@@ -17,7 +17,7 @@ export const getMe: Handler<'getMe'> = async ({ actor, token }) => ({
 
 /** Holds no prompt, so neither a lock nor an attempt from memory has anything to hide. */
 export const listKatas: Handler<'listKatas'> = async ({ actor }, { cursor, limit }) => {
-  const [all, courses] = await Promise.all([selectOwnKatas(actor), listOwnMemberships(actor.id).then(ownCoursesOf)]);
+  const [all, courses] = await Promise.all([selectOwnKatas(actor), listOwnMemberships(actor.id).then(ownCourses)]);
   const katas = all.filter(isUsable);
   const last = katas.findIndex(({ slug }) => slug === cursor);
   if (cursor !== undefined && last < 0) return failure('invalid', `Check “cursor” in the query. ${unknownCursor}.`);

@@ -7,13 +7,13 @@ import { byteLength, decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { now } from '#domain/clock.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
+import { listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { mayOpenAttempt, mayPractise } from '#server/cohorts/assignment/lock.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { quotaExceeded, selectQuota } from '#server/requests/limit/quota.ts';
@@ -86,7 +86,7 @@ async function practiceAttempt(
       'attempt-open',
       `Your ${modeOf(newest.mode)} attempt at “${kata.title}” is open, so nothing was submitted. Finish it on the site first.`,
     );
-  const courses = ownCoursesOf(await readMemberships(transaction, accountId));
+  const courses = ownCourses(await listMemberships(asViewer({ id: accountId }, transaction)));
   // No own kata has a lock, and a withdrawal stops only new attempts.
   const decision = kata.own
     ? mayPractise(courses, kata.slug, at.getTime())

@@ -1,12 +1,14 @@
 /** Reads submissions through the pages' queries, which apply sharing and hiding. */
 import { pageOf } from '#contract/api/paging.ts';
+import { howLong, type Hiding } from '#domain/work/access/hiding.ts';
+import { selectDueExam } from '#domain/work/access/read-hidings.ts';
+import { seesSomeWork } from '#domain/work/access/sharing.ts';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import type { Bearer } from '#server/people/token/bearer.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing } from '#server/refusal.ts';
 import { publicUrl } from '#server/settings.ts';
 import * as queries from '#server/work/submission/queries.ts';
-import { selectDueExam } from '#server/work/visibility/hiding.ts';
-import { howLong, type Hiding } from '#server/work/visibility/policy.ts';
-import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { failure, type Handler } from './handler.ts';
 import { selectNamedKata } from './named-kata.ts';
 
@@ -23,13 +25,13 @@ export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query)
   if (!isInScope(bearer, account))
     return failure('wrong-scope', 'Other people’s work needs a token with the scope “read”. Create one in Settings.');
   // An empty list would pass for "has submitted nothing".
-  if ((await queries.whereSeen(actor, account)) === null)
+  if (account !== actor.id && !(await seesSomeWork(asViewer(actor), account)))
     return failure('not-found', 'No learner with this id shares their work with you.');
   const named = query.kata === undefined ? null : await selectNamedKata(actor, query.kata);
   if (named === undefined) return failure('not-found', missing.kata);
   if (named instanceof Response) return named;
   const kata = named?.slug;
-  const due = kata === undefined ? undefined : await selectDueExam(actor, kata);
+  const due = kata === undefined ? undefined : await selectDueExam(asViewer(actor), kata);
   if (due) return hiddenBy(due);
   const [ms, id] = cursor?.split('_') ?? [];
   const before = id === undefined ? undefined : { createdAt: new Date(Number(ms)), id };
@@ -43,7 +45,7 @@ export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query)
 
 export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) => {
   const found = await queries.selectOptionalSubmission(bearer.actor, id);
-  const visibility = found === null ? await visibilityOfSubmission(bearer.actor, id) : null;
+  const visibility = found === null ? await visibilityOfSubmission(asViewer(bearer.actor), id) : null;
   if (visibility?.kind === 'hidden' && visibility.by.kind === 'exam-due') return hiddenBy(visibility.by);
   if (found === null || !isInScope(bearer, found.owner)) return failure('not-found', 'Submission not found.');
   const { owner, attempt, state, createdAt } = found;

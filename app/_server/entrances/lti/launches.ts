@@ -8,12 +8,12 @@ import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { launchLifeMs } from '#domain/platform/lti.ts';
 import { PlatformProblem } from '#domain/platform/problem.ts';
+import { isUuid } from '#domain/uuid.ts';
 import type { Cohort, Launch as Row, Platform, PlatformCourse } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionCookie } from '#server/requests/session/session-cookie.ts';
 import { signOnCookieName } from '#server/requests/session/shared-computer.ts';
-import { isUuid } from '#server/uuid.ts';
 import type { Message } from './message.ts';
 
 export type LinkedCourse = PlatformCourse & { cohort: Cohort };

@@ -1,7 +1,7 @@
 /** Links a platform's course to a cohort, at its instructor's first launch. */
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { linksOf } from '#domain/platform/links.ts';
 import type { PlatformCourse } from '#prisma/generated/client.ts';
 import { type CopySource, listCopySources } from '#server/cohorts/cohort/copy-course.ts';

@@ -1,5 +1,5 @@
 /** Decides what a launch needs next. The route, the page and every form ask here, so this is their whole policy. */
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { type AssignmentLink, linksOf } from '#domain/platform/links.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';

@@ -2,10 +2,10 @@
 import type { Decision } from '#domain/decision.ts';
 import { mayErase } from '#domain/erasure/may-erase.ts';
 import { type Preview, previewErasure } from '#domain/erasure/preview.ts';
+import { isUuid } from '#domain/uuid.ts';
 import type { ErasureRequest } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import { type Copy, listCopies } from './copies.ts';
 

@@ -2,7 +2,7 @@
 import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { uuids } from '#domain/bulk-sql.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';

@@ -4,8 +4,9 @@ import type { Assignment, Course } from '#content/course/course.ts';
 import { gradeAdjustments, type Adjustment, type Enrolment } from '#content/course/enrolment.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { isAmong, type Reading } from '#domain/bulk-sql.ts';
-import { enrolmentColumns, enrolmentsOf, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { enrolmentColumns, parseEnrolments, type EnrolmentRow } from '#domain/work/access/enrolments.ts';
+import { asCohort } from '#server/readers.ts';
 
 interface Person {
   id: string;
@@ -28,10 +29,10 @@ export async function readLearners(
 ): Promise<ReadonlyMap<string, Learner>> {
   const { learners: graded } = await readGrades(reading, cohortId, among, { course });
   const rows = await reading.$queryRaw<(Person & EnrolmentRow)[]>`
-    select person.id, person.name, person.email, person."removedAt" is not null as removed, ${enrolmentColumns({ cohortId, among })}
+    select person.id, person.name, person.email, person."removedAt" is not null as removed, ${enrolmentColumns(asCohort(cohortId), among)}
     from "Membership" m join "Account" person on person.id = m."accountId"
     where m."cohortId" = ${cohortId}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}`;
-  const learners = enrolmentsOf(cohortId, course.zone, rows).map((enrolment, index) => {
+  const learners = parseEnrolments(cohortId, course.zone, rows).map((enrolment, index) => {
     const { id, name, email, removed } = rows[index]!;
     return [id, { ...enrolment, id, name, email, removed, grades: graded.get(id)?.grades ?? null }] as const;
   });

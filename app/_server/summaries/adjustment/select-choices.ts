@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Assignment } from '#content/course/course.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';

@@ -10,7 +10,7 @@ import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
 import { uuids } from '#domain/bulk-sql.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { showsOthersWork } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';

@@ -4,7 +4,7 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { Submission } from '#prisma/generated/client.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';

@@ -1,10 +1,10 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
 import { cache } from 'react';
+import { farBehind } from '#content/course/behind.ts';
 import type { Course } from '#content/course/course.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
-import { farBehind } from '#content/course/behind.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { selectOptionalCohort, byName, hasGrades, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';

@@ -5,7 +5,7 @@ import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';

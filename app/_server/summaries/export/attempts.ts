@@ -4,7 +4,7 @@ import { usedMs } from '#contract/attempt/used-time.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
-import { isElsewhere, joinShown, type NamedWork } from './shown-work.ts';
+import { isElsewhere, joinExported, type NamedWork } from './shown-work.ts';
 import { secondsOf, type Table } from './table.ts';
 
 type Row = AttemptItem &
@@ -92,7 +92,7 @@ export const attempts: Table<Row> = {
         (select verdict->>'part' from "Submission" where id = s.passed and a.mode = 'from-memory') as part,
         w.words, r.outcome::text as review, r.name as reviewer, r."createdAt" as "reviewedAt"
       from "Attempt" a
-      ${await joinShown(learners, cohortId)}
+      ${joinExported(learners, cohortId)}
       cross join lateral (
         select coalesce(sum(minutes) filter (where "grantedAt" < until), 0)::int as "grantedMinutes",
           coalesce(sum(minutes) filter (where "grantedAt" >= until), 0)::int as "laterMinutes"

@@ -4,7 +4,7 @@ import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { database } from '#server/database.ts';
-import { isElsewhere, joinShown, type NamedWork } from './shown-work.ts';
+import { isElsewhere, joinExported, type NamedWork } from './shown-work.ts';
 import { secondsOf, type Table } from './table.ts';
 
 type Row = Pick<AttemptItem, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
@@ -62,7 +62,7 @@ export const submissions: Table<Row> = {
         s."brokenRules", s."pastedPercent", s."judgedAt", case when a.mode = 'from-memory' then s.verdict->>'part' end as part,
         "ownExam", "kataName", case when "kataName" is not null then (s.verdict->>'version')::int end as version
       from "Submission" s join "Attempt" a on a.id = s."attemptId"
-      ${await joinShown(learners, cohortId)}
+      ${joinExported(learners, cohortId)}
       where s."createdAt" >= since and s."createdAt" < until
       order by s."createdAt", s.id`;
     return Map.groupBy(

@@ -4,11 +4,12 @@ import { knowsKata, shownTitle } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
-import { readEnrolments } from '#domain/grade/read-enrolments.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 
 export interface LearnerGrades {
   /** One per assignment, or per exam if the learner shares no more. A secret one's `assignment` and `kata` are empty. */
@@ -27,7 +28,7 @@ export async function selectLearnerGrades(place: LearnerPlace, known?: Course): 
 
 /** The course's own order would give a kata away too, because it follows the catalogue and the ids. */
 async function keepingSecrets(grades: readonly Grade[], course: Course, { id, cohort }: LearnerPlace) {
-  const enrolments = await readEnrolments(database(), { id: cohort.id, zone: course.zone }, [id]);
+  const enrolments = await readEnrolments(asCohort(cohort.id), course.zone, [id]);
   const learner = enrolments.get(id);
   const nowMs = now().getTime();
   const isKnown = (grade: Grade): boolean =>

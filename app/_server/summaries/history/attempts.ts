@@ -9,14 +9,15 @@ import type { StepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
+import { maySeeOldWork } from '#domain/work/access/hiding.ts';
+import { listHidings, seenAttempts } from '#domain/work/access/read-hidings.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
 import { readKataAttempts } from '#server/work/attempt/rows.ts';
 import { isProse } from '#server/work/draft/queries.ts';
-import { listHidings, seenAttempts } from '#server/work/visibility/hiding.ts';
-import { maySeeOldWork } from '#server/work/visibility/policy.ts';
 
 export type AttemptRow = AttemptSummary & {
   examKind?: ExamKind;
@@ -80,7 +81,7 @@ export async function listAttempts(
     where: {
       accountId: actor.id,
       ...(kata !== undefined && { kata }),
-      ...seenAttempts(await listHidings(actor)),
+      ...seenAttempts(await listHidings(asViewer(actor))),
       ...(before !== undefined && {
         OR: [{ startedAt: { lt: before.startedAt } }, { startedAt: before.startedAt, id: { lt: before.id } }],
       }),
@@ -94,7 +95,7 @@ export async function listAttempts(
 /** As `listAttempts`, from the rows that a kata's page has read anyway. A reopened exam comes first. */
 export async function listKataAttempts(actor: Actor, kata: string, limit: number): Promise<AttemptRow[]> {
   const rows = await readKataAttempts(actor.id, kata);
-  const hidings = await listHidings(actor);
+  const hidings = await listHidings(asViewer(actor));
   const seen = rows.filter(({ id }) => maySeeOldWork(hidings, { kata, attempt: id }).kind !== 'denied');
   return withTotals(seen.slice(0, limit));
 }

@@ -4,12 +4,13 @@
  */
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
-import { satFor } from '#server/cohorts/cohort/kept-work.ts';
-import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
+import { unhidden } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { isSharedWith, visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listHidings, seenAttempts } from '#server/work/visibility/hiding.ts';
-import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 
 export type ComparableAttempt = {
   id: string;
@@ -30,18 +31,18 @@ const worksMax = 40;
  * attempts.
  */
 export async function listComparable(actor: Actor, attempt: string): Promise<ComparableAttempt[]> {
-  const visibility = await visibilityOfAttempt(actor, attempt);
+  const visibility = await visibilityOfAttempt(asViewer(actor), attempt);
   if (visibility.kind !== 'shown') return [];
-  const { kata, incident } = await database().attempt.findUniqueOrThrow({ where: { id: attempt } });
-  const seesAll = visibility.owner === actor.id || (await seesWorkOf(actor, visibility.owner));
+  const { accountId, kata, incident } = visibility.work;
+  const viewer = asViewer(actor);
+  const seen = await viewer.select<{ id: string }[]>`
+    select id from "Attempt" as other where "accountId" = ${accountId}::uuid and kata = ${kata}
+      and ${isSharedWith(viewer, accountId, Prisma.sql`other.id`, null)}
+      and ${unhidden(await listHidings(viewer), Prisma.sql`kata`, Prisma.sql`id`)}`;
   const rows = await database().attempt.findMany({
     where: {
-      AND: seenAttempts(await listHidings(actor)),
-      ...(!seesAll && satFor(actor)),
-      accountId: visibility.owner,
-      kata,
       incident,
-      id: { not: attempt },
+      id: { in: seen.map(({ id }) => id), not: attempt },
       OR: [{ drafts: { some: {} } }, { submissions: { some: {} } }],
     },
     orderBy: { number: 'desc' },

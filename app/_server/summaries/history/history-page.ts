@@ -3,10 +3,11 @@
  * cause neither repeats nor gaps.
  */
 import { z } from 'zod';
+import { isUuid } from '#domain/uuid.ts';
+import { closingHidings, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
-import { closingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
 import { listWritings, type WritingRow } from '#server/work/writing/queries.ts';
 import { relationshipOf } from '#server/work/writing/relationship.ts';
 import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
@@ -56,7 +57,7 @@ export async function listHistory(
   const [found, writings, hidings] = await Promise.all([
     listAttempts(actor, { kata, before, limit: attempts + 1 }),
     listWritings(actor, { kata }),
-    listHidings(actor),
+    listHidings(asViewer(actor)),
   ]);
   const shown = found.slice(0, attempts);
   const last = found.length > attempts ? shown.at(-1)! : null;
@@ -70,7 +71,7 @@ export async function listHistory(
   return {
     entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
     next: last && cursorOf(last),
-    hidden: closingOf(hidings).filter((hiding) => kata === undefined || hiding.kata === kata),
+    hidden: closingHidings(hidings).filter((hiding) => kata === undefined || hiding.kata === kata),
   };
 }
 

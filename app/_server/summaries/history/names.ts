@@ -2,28 +2,25 @@
 import type { Language } from '#contract/language/languages.ts';
 import { shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { shownHeadwayOf } from '#contract/verdict/steps.ts';
+import { visibilityOfSubmission, visibilityOfAttempt, type Visibility } from '#domain/work/access/visibility.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { type Gist, stepsColumn } from '#server/work/submission/summary.ts';
-import { visibilityOfSubmission, visibilityOfAttempt, type Visibility } from '#server/work/visibility/visibility.ts';
 
 export type AttemptSubject =
   /** `learner`: null for the actor's own attempt. */
   | { kind: 'shown'; kata: string; incident: string | null; number: number; learner: string | null }
-  | Exclude<Visibility, { kind: 'shown' }>;
+  | Exclude<Visibility<unknown>, { kind: 'shown' }>;
 
 /** Names an attempt for a page title, or says that it is hidden or unknown to this actor. */
 export async function selectAttemptSubject(actor: Actor, id: string): Promise<AttemptSubject> {
-  const visibility = await visibilityOfAttempt(actor, id);
+  const visibility = await visibilityOfAttempt(asViewer(actor), id);
   if (visibility.kind !== 'shown') return visibility;
-  const [attempt, owner] = await Promise.all([
-    database().attempt.findUniqueOrThrow({ where: { id }, select: { kata: true, incident: true, number: true } }),
-    selectAttemptOwner(actor, { id, accountId: visibility.owner, kata: visibility.kata }),
-  ]);
-  return { kind: 'shown', ...attempt, learner: owner?.name ?? null };
+  const { kata, incident, number } = visibility.work;
+  return { kind: 'shown', kata, incident, number, learner: visibility.learner?.name ?? null };
 }
 
 export interface SubmissionName {
@@ -46,9 +43,9 @@ export interface SubmissionName {
 
 /** Null if this actor may not see the submission now. */
 export async function selectOptionalSubmissionName(actor: Actor, id: string): Promise<SubmissionName | null> {
-  const visibility = await visibilityOfSubmission(actor, id);
+  const visibility = await visibilityOfSubmission(asViewer(actor), id);
   if (visibility.kind !== 'shown') return null;
-  const [[row], kataTitle, learner] = await Promise.all([
+  const [[row], kataTitle] = await Promise.all([
     database().$queryRaw<
       (Omit<SubmissionName, 'kataTitle' | 'learner'> & Pick<Gist, 'unfinished' | 'stages' | 'steps'>)[]
     >`
@@ -60,14 +57,11 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
       left join lateral jsonb_to_record(s.verdict)
         as v(part text, version int, unfinished boolean, stages jsonb, steps jsonb) on true
       where s.id = ${id}::uuid`,
-    selectKataTitle(actor, visibility.kata),
-    visibility.owner === actor.id
-      ? null
-      : database().account.findUnique({ where: { id: visibility.owner }, select: { name: true } }),
+    selectKataTitle(actor, visibility.work.attempt.kata),
   ]);
   if (!row) return null;
   const { outcome: kind, unfinished, stages, steps, ...place } = row;
   const outcome = kind && shownOutcome({ kind, unfinished: unfinished ?? undefined, stages: stages ?? undefined });
   const headway = shownHeadwayOf({ kind, unfinished, stages, steps }) ?? undefined;
-  return { ...place, kataTitle, outcome, headway, learner: learner?.name ?? null };
+  return { ...place, kataTitle, outcome, headway, learner: visibility.learner?.name ?? null };
 }

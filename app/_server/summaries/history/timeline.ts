@@ -11,12 +11,13 @@ import { inTime } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
 import { listSubmissions, type SubmissionRow } from '#server/work/submission/queries.ts';
-import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { listWritings, type WritingRow } from '#server/work/writing/queries.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
@@ -77,9 +78,9 @@ export async function selectOptionalTimeline(
   id: string,
   { measure, before, drafts: most = pageDrafts }: { measure: Measure; before?: Date; drafts?: number },
 ): Promise<Timeline | null> {
-  const visibility = await visibilityOfAttempt(actor, id);
+  const visibility = await visibilityOfAttempt(asViewer(actor), id);
   if (visibility.kind !== 'shown') return null;
-  const { owner } = visibility;
+  const owner = visibility.work.accountId;
   const row = await database().attempt.findUniqueOrThrow({
     where: { id },
     include: {

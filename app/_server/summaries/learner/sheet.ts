@@ -12,20 +12,21 @@ import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
-import { isKept } from '#server/cohorts/cohort/kept-work.ts';
+import { closingHidings, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { isOfCohort } from '#domain/work/access/sharing.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/queries.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectScores } from '#server/work/level/wins.ts';
 import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
-import { closingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
 import { selectCohortKatas, showsWorkOn } from '../board/cohort-katas.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
@@ -92,7 +93,7 @@ export interface LearnerSheet {
 /** `place` must come from selectOptionalPlace, which checks the policy. */
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads, joinedAt, leftAt } = place;
-  const hidings = closingOf(await listHidings(actor));
+  const hidings = closingHidings(await listHidings(asViewer(actor)));
   const [{ attempts: everywhere, work: own }, whole, around, results, entry, titles, absences] = await Promise.all([
     selectLearnerWork(place, hidings),
     readCourse(database(), place.cohort.id),
@@ -132,7 +133,9 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   };
   if (leftAt !== null) {
     const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt, leftAt };
-    const items = seen.filter(({ kata, at }) => isKept(stay, { kata, createdAt: at })).toReversed();
+    const items = seen
+      .filter(({ kata, at }) => stay.katas.includes(kata) && isOfCohort(stay, { createdAt: at }))
+      .toReversed();
     const kept = items.filter((item) => item.kind === 'submission');
     return { ...about, attempts: [], kept, writings: items.filter((item) => item.kind !== 'submission') };
   }

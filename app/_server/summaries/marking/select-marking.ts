@@ -2,13 +2,14 @@
 import type { Grade } from '#content/course/grade.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { findHiding, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { lastToShow } from '#server/work/submission/last-to-show.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
-import { hidingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
 import { selectOptionalExam, type ManagedExam } from '../room/select-exam.ts';
 import { listUnsubmitted, type Unsubmitted } from './unsubmitted.ts';
 
@@ -92,8 +93,8 @@ export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): 
 }
 
 async function selectCode(actor: Actor, work: { kata: string; attempt: string }, id?: string): Promise<LastCode> {
-  const hidings = await listHidings(actor);
-  if (maySeeOldWork(hidings, work).kind === 'denied') return { kind: 'hidden', by: hidingOf(hidings, work.kata)! };
+  const hidings = await listHidings(asViewer(actor));
+  if (maySeeOldWork(hidings, work).kind === 'denied') return { kind: 'hidden', by: findHiding(hidings, work.kata)! };
   const submission = id === undefined ? null : await selectOptionalSubmission(actor, id);
   return submission ? { kind: 'submitted', submission } : { kind: 'none' };
 }

@@ -5,14 +5,13 @@ import { suggestedDates } from '#app/(teach)/cohorts/_windows/suggested-dates.ts
 import { newWindowSchema, type NewWindow } from '#contract/teaching/other-window.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { listMemberships, ownCourses, ownExams } from '#domain/work/access/own-courses.ts';
 import type { Unconfirmed } from '#server/cohorts/assignment/preview.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { addLearner } from '#server/cohorts/cohort/members.ts';
-import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as assignment, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { pass, raft, someTerm } from '../gradebook/testing/term.ts';
@@ -51,7 +50,7 @@ async function someExam(cell = 'Lab 2') {
       return answer.kind === 'done' ? (answer.moved ?? 'done') : answer.message;
     },
     remove: (whom: NewWindow['for'] = key.for) => removeWindow(instructor, { ...key, for: whom }),
-    state: async () => ownExamsOf(ownCoursesOf(await readMemberships(database(), accountId)), +noon)[0]!.state,
+    state: async () => ownExams(ownCourses(await listMemberships(asViewer({ id: accountId }))), +noon)[0]!.state,
     async logged() {
       const where = { cohortId: cohort, aboutId: accountId };
       return (await database().change.findMany({ where, orderBy: { id: 'asc' } })).map(({ kind }) => kind);

@@ -8,13 +8,14 @@ import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import type { PointChange } from '#domain/grade/point-changes.ts';
-import { readEnrolments } from '#domain/grade/read-enrolments.ts';
+import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import type { OtherWindow } from '#prisma/generated/client.ts';
 import { extendClocks } from '#server/cohorts/assignment/extend-clocks.ts';
 import { readChanges, requireConfirmation, scoringOf, type Unconfirmed } from '#server/cohorts/assignment/preview.ts';
 import { extensionsAmong, faultIn } from '#server/cohorts/other-dates/other-dates.ts';
 import { overtakenBySection } from '#server/cohorts/other-dates/overtaken.ts';
 import { readLearnerHolders } from '#server/cohorts/other-dates/read-holders.ts';
+import { asCohort } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdWindow, type Held } from './hold-window.ts';
@@ -67,7 +68,7 @@ async function replace(actor: Actor, held: Held, dates: NewDates | null, change:
   const { transaction, cohortId, course, assignment, holder, confirmation } = held;
   const { section, accountId } = holder;
   const among = accountId ? [accountId] : undefined;
-  const former = await readEnrolments(transaction, { id: cohortId, zone: course.zone }, among);
+  const former = await readEnrolments(asCohort(cohortId, transaction), course.zone, among);
   const readOvertakable = async () => (section === null ? [] : readLearnerHolders(transaction, cohortId, assignment));
   const learners = await readOvertakable();
 

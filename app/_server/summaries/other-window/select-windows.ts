@@ -4,7 +4,7 @@ import type { DateName } from '#content/course/terms.ts';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { dateNamesOf, firstDates } from '#server/cohorts/other-dates/other-dates.ts';
 import {

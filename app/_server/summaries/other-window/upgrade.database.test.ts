@@ -2,7 +2,7 @@
 /** The migration that tells stored extensions from earlier dates, which repeats the site's rules in SQL. */
 import { expect, it } from 'vitest';
 import { findAssignment } from '#content/course/course.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { readMigrationSql } from '#prisma/migration-files.ts';

@@ -3,8 +3,9 @@ import { findAssignment } from '#content/course/course.ts';
 import { shownTitle } from '#content/course/exam.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
+import { isKnown } from '#domain/work/access/own-courses.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { isKnown, listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
+import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 

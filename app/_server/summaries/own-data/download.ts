@@ -1,10 +1,11 @@
 /** Exports a user's own account and work as one JSON file. */
 import { now } from '#domain/clock.ts';
+import { awaitsOthers, hidingOfAll, howLong, type Hiding } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
-import { awaitsOthers, hidingOfAll, howLong, type Hiding } from '#server/work/visibility/policy.ts';
 import { ownLists } from './lists.ts';
 
 export type OwnData =
@@ -13,7 +14,7 @@ export type OwnData =
 
 /** Why the download is unavailable for now, or null. The file would hold work that is hidden. */
 export async function whyNoDownload(actor: Actor): Promise<string | null> {
-  const hiding = hidingOfAll(await listHidings(actor));
+  const hiding = hidingOfAll(await listHidings(asViewer(actor)));
   if (hiding === undefined) return null;
   return hiding.kind === 'from-memory'
     ? 'You can download your data once your from-memory attempt has ended.'
@@ -26,7 +27,7 @@ export async function exportOwnData(actor: Actor): Promise<OwnData> {
   if (message !== null) return { kind: 'refused', status: 409, message };
   const tooMany = await overLimit('ownData', actor.id);
   if (tooMany !== null) return { ...tooMany, status: 429 };
-  const pieces = piecesOf(actor, (await listHidings(actor)).filter(awaitsOthers));
+  const pieces = piecesOf(actor, (await listHidings(asViewer(actor))).filter(awaitsOthers));
   const body = new ReadableStream<Uint8Array>({
     async pull(controller) {
       const { done, value } = await pieces.next();

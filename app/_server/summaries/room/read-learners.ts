@@ -2,9 +2,10 @@
 import type { Enrolment } from '#content/course/enrolment.ts';
 import type { TryColumns } from '#content/trouble/stored-try.ts';
 import { ms, readBulk } from '#domain/bulk-sql.ts';
-import { enrolmentColumns, enrolmentsOf, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
+import { enrolmentColumns, parseEnrolments, type EnrolmentRow } from '#domain/work/access/enrolments.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { SittingFacts } from './place.ts';
 import { heardAt } from './pulse.ts';
 
@@ -26,7 +27,7 @@ export async function readLearners(cohortId: string, assignment: string, zone: s
   const rows = await readBulk<Row & EnrolmentRow>(
     database(),
     Prisma.sql`
-      select learner.id, learner.name, learner.email, ${enrolmentColumns({ cohortId })}, "rejoinedMs",
+      select learner.id, learner.name, learner.email, ${enrolmentColumns(asCohort(cohortId))}, "rejoinedMs",
         ${ms(heardAt)} as "heardMs", coalesce(a."end" <> 'expired', false) as "isFinished",
         exists (select from "Attempt" where "accountId" = a."accountId" and kata = a.kata and number > a.number)
           as "hasPractised",
@@ -48,5 +49,5 @@ export async function readLearners(cohortId: string, assignment: string, zone: s
       where m."cohortId" = ${cohortId}::uuid
         and (a.id is not null or (m.role = 'learner' and m."leftAt" is null and learner."removedAt" is null))`,
   );
-  return enrolmentsOf(cohortId, zone, rows).map((enrolment, index) => ({ ...rows[index]!, enrolment }));
+  return parseEnrolments(cohortId, zone, rows).map((enrolment, index) => ({ ...rows[index]!, enrolment }));
 }

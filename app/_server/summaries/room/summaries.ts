@@ -2,7 +2,7 @@
 import type { Course } from '#content/course/course.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { now } from '#domain/clock.ts';
-import { datesOf } from '#domain/grade/other-windows.ts';
+import { datesOf } from '#domain/course/other-windows.ts';
 import { database } from '#server/database.ts';
 import { listWaiting } from '#server/work/seat/waiting.ts';
 import type { RoomWindow } from './room-row.ts';

@@ -1,7 +1,7 @@
 /** How far a cohort's grades have got to its platforms. The caller must have checked that the actor manages it. */
 import { now } from '#domain/clock.ts';
 import { offRoster } from '#domain/cohort/off-roster.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { Prisma, Score, ScoreState } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 

@@ -1,7 +1,7 @@
 /** What an attempt's stream says about its learner's cohorts, and how an announcement changes that. */
 import type { Announcement, HeardCohort, Notice } from '#contract/teaching/announcements.ts';
+import type { StoredNotice } from '#domain/work/access/own-courses.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import type { StoredNotice } from '#server/cohorts/cohort/own-memberships.ts';
 import { hasJoined, isUnaided, ownCohorts, sitsElsewhere } from './audience.ts';
 
 /** An expression for `HeardCohort.notesMark`. */

@@ -5,14 +5,15 @@
  */
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { breaksRules, type InstructorNote } from '#contract/teaching/announcements.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { hidingOfComments } from '#domain/work/access/hiding.ts';
+import { hidingColumn, listHidings, type HidingRow } from '#domain/work/access/read-hidings.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { answerNothing, json } from '#server/requests/request/answers.ts';
 import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { isUuid } from '#server/uuid.ts';
-import { hidingColumn, hidingsFrom, type HidingRow } from '../visibility/hiding.ts';
-import { hidingOfComments } from '../visibility/policy.ts';
 import { ownCohorts } from './audience.ts';
 
 /**
@@ -23,6 +24,7 @@ async function selectNotes(
   submission: string,
   condition = Prisma.sql`true`,
 ): Promise<InstructorNote[] | null> {
+  const viewer = asViewer({ id: accountId });
   const [row] = await database().$queryRaw<({ kata: string; notes: InstructorNote[] } & HidingRow)[]>`
     with broken as materialized (
       select jsonb_path_query_array(verdict, '$.violations[*].invariant')
@@ -30,7 +32,7 @@ async function selectNotes(
         || jsonb_path_query_array(verdict, '$.rules[*] ? (@.outcome == "broken").id')
         || jsonb_build_array(steps #> '{shortfall,rule}') as rules
       from "Submission" where id = ${submission}::uuid)
-    select kata, ${hidingColumn(accountId)}, (
+    select kata, ${hidingColumn(viewer)}, (
       select coalesce(json_agg(json_build_object('rule', rule, 'cohort', name, 'text', text) order by name, own.id, rule), '[]')
       from (${ownCohorts(accountId)}) as own join "RuleNote" as note on "cohortId" = own.id
       where note.kata = submission.kata and (select rules from broken) @> to_jsonb(rule)
@@ -38,7 +40,7 @@ async function selectNotes(
     from "Submission" as submission
     where id = ${submission}::uuid and "accountId" = ${accountId}::uuid and ${condition}`;
   if (row === undefined) return null;
-  return hidingOfComments(await hidingsFrom(accountId, row), row.kata) ? [] : row.notes;
+  return hidingOfComments(await listHidings(viewer, row), row.kata) ? [] : row.notes;
 }
 
 /** Adds the notes for the submission's own learner. It reads nothing unless the verdict has a broken rule. */

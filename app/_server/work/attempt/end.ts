@@ -8,13 +8,14 @@ import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { tell } from '#domain/queue.ts';
+import { selectDueExam } from '#domain/work/access/read-hidings.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { selectDueExam } from '../visibility/hiding.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { examRefusal } from './exam-refusals.ts';
 import { lockAttempt } from './open.ts';
@@ -74,7 +75,7 @@ async function endNow(actor: Actor, request: EndRequest): Promise<Ended> {
   const row = await database().attempt.findUniqueOrThrow({ where: { id } });
   const attempt = await attemptDetail(row);
   // The end of an exam on an own kata closes its work, and anyone may repeat this call.
-  const isClosed = row.contract !== null && (await selectDueExam(actor, row.kata)) !== undefined;
+  const isClosed = row.contract !== null && (await selectDueExam(asViewer(actor), row.kata)) !== undefined;
   const work = { ...attempt.work, sources: {} };
   return { ...outcome, attempt: isClosed ? { ...attempt, draft: null, work } : attempt };
 }

@@ -3,23 +3,24 @@
  * stream adds what the learner's instructors announce, their unread comments, and the exams that are due. An editor
  * therefore needs no second connection.
  */
-import type { HotRequest } from '#contract/site/hot-route.ts';
-import { readDueMark } from '../visibility/due-exams.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
 import { attemptState, takesWork } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
-import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { awaitsOthers, maySeeOldWork } from '#domain/work/access/hiding.ts';
+import { knowsSubject } from '#domain/work/access/private-work.ts';
+import { listHidings, readDueMark } from '#domain/work/access/read-hidings.ts';
+import { selectWorkOwner } from '#domain/work/access/sharing.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing, json } from '#server/requests/request/answers.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { isUuid } from '#server/uuid.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
 import { listUnread } from '../conversation/lists.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { awaitsOthers, maySeeWork, maySeeOldWork } from '../visibility/policy.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
 
 /** Null if the actor may not see such an attempt now. */
@@ -45,11 +46,11 @@ export async function selectSessionNews(
 const isOwnAndOpen = (accountId: string, row: NewsRow): boolean => row.accountId === accountId && row.endedAt === null;
 
 async function newsFor(actor: Actor, id: string, row: NewsRow): Promise<AttemptNews | null> {
-  const owner = await selectAttemptOwner(actor, { id, accountId: row.accountId, kata: row.kata });
-  const seen = maySeeWork(actor, row, { shared: owner !== null });
-  if (seen.kind === 'denied') return null;
+  const viewer = asViewer(actor);
+  const isShared = async () => (await selectWorkOwner(viewer, row, null)) !== null && knowsSubject(viewer, row);
+  if (row.accountId !== actor.id && !(await isShared())) return null;
   // An exam's page must hear of the end that closes its kata. The news holds none of the work.
-  const hidings = isOwnAndOpen(actor.id, row) ? [] : (await listHidings(actor)).filter((one) => !awaitsOthers(one));
+  const hidings = isOwnAndOpen(actor.id, row) ? [] : (await listHidings(viewer)).filter((one) => !awaitsOthers(one));
   return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : newsOf(id, row);
 }
 
@@ -94,7 +95,7 @@ export async function attemptEvents(session: Session | null, given: string, requ
         cohorts: row.cohorts ?? undefined,
         unread: row.hasUnread ? await listUnread(row.accountId) : undefined,
         // A due exam hides an ended attempt, and so closes its stream without a word.
-        dueMark: row.endedAt === null ? await readDueMark(row.accountId, row.near) : undefined,
+        dueMark: row.endedAt === null ? await readDueMark(asViewer({ id: row.accountId }), row.near) : undefined,
       };
     },
     // An expired attempt continues in overtime, and another may follow it. An instructor may reopen any sitting.

@@ -1,8 +1,8 @@
 /** How exams restrict work: a sitting belongs to one session, and an exam that is due closes katas. */
+import { listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { mayPractise } from '#server/cohorts/assignment/lock.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { asViewer } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { closedByExam, examIsElsewhere } from '#server/requests/session/caller.ts';
@@ -19,18 +19,18 @@ export function seatRefusal({ seat, sessionId }: Actor, attempt: Attempt): Refus
 
 /** Null unless an exam that is due at `at` closes the attempt's kata. */
 export async function dueRefusal(
-  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
+  reading: Prisma.TransactionClient,
   attempt: Pick<Attempt, 'accountId' | 'kata'>,
   at: Date,
 ): Promise<Refused | null> {
-  const courses = ownCoursesOf(await readMemberships(reading, attempt.accountId));
+  const courses = ownCourses(await listMemberships(asViewer({ id: attempt.accountId }, reading)));
   const decision = mayPractise(courses, attempt.kata, at.getTime());
   return decision.kind === 'denied' ? refused(decision.message) : null;
 }
 
 /** Both of the above. An exam that is due never stops a sitting that is running. */
 export async function examRefusal(
-  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
+  reading: Prisma.TransactionClient,
   actor: Actor,
   attempt: Attempt,
   at: Date,

@@ -1,5 +1,5 @@
 /** The data behind an attempt's news. Every open editor reads it at each heartbeat, so reads share one statement. */
-import { nearWindows, type NearWindows } from '../visibility/due-exams.ts';
+import { nearWindows, type NearWindows } from '#domain/work/access/read-hidings.ts';
 import DataLoader from 'dataloader';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { HeardCohort } from '#contract/teaching/announcements.ts';
@@ -16,6 +16,8 @@ type Row = AttemptTimes &
   Pick<AttemptNews, 'minutesGranted'> & {
     accountId: string;
     kata: string;
+    examCohortId: string | null;
+    assignment: string | null;
     sitting: number | null;
     limitSeconds: number | null;
     cohorts: HeardCohort[] | null;
@@ -52,7 +54,7 @@ async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)
       ${column('attemptId')}::uuid[], ${column('id')}::uuid[], ${column('accountId')}::uuid[], ${column('version')}::int[]
     ) with ordinality as asked("attemptId", id, "accountId", version, place),
     lateral (
-      select "accountId", kata, sitting, "limitSeconds", "startedAt", "deadlineAt", "endedAt",
+      select "accountId", kata, "examCohortId", assignment, sitting, "limitSeconds", "startedAt", "deadlineAt", "endedAt",
         replace("end"::text, '-', '_') as "end", draft.*,
         ${heardCohorts(Prisma.sql`attempt."accountId"`, Prisma.sql`attempt.kata`)} as cohorts,
         ${hasUnread(Prisma.sql`attempt."accountId"`)} as "hasUnread",

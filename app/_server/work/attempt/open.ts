@@ -7,11 +7,11 @@ import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
 import { holdContract } from '#domain/kata/own-rows.ts';
 import { readAttemptTexts } from '#domain/kata/read-material.ts';
 import { tell } from '#domain/queue.ts';
+import { listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { mayOpenAttempt } from '#server/cohorts/assignment/lock.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { findExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
+import { asViewer } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 
 export interface Opening {
@@ -35,8 +35,8 @@ export async function openAttempt(
   { accountId, kata, mode, incident, at }: Opening,
   newest: Attempt | null,
 ): Promise<Opened> {
-  const memberships = await readMemberships(transaction, accountId);
-  const decision = mayOpenAttempt(ownCoursesOf(memberships), kata, at.getTime());
+  const memberships = await listMemberships(asViewer({ id: accountId }, transaction));
+  const decision = mayOpenAttempt(ownCourses(memberships), kata, at.getTime());
   if (decision.kind === 'denied') return refused(decision.message);
   if (newest !== null && newest.endedAt === null) {
     await transaction.attempt.update({ where: { id: newest.id }, data: { endedAt: at, end: 'abandoned' } });

@@ -6,13 +6,14 @@ import type { HotRequest } from '#contract/site/hot-route.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
 import { readKataPicture, readPictureList } from '#domain/kata/read-pictures.ts';
 import { readPicture, type StoredPicture } from '#domain/kata/stored-pictures.ts';
+import { maySeeKataTexts } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { type Actor, actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { maySeeKataTexts } from '../visibility/policy.ts';
 import { textsOnShow } from './policy.ts';
 import { readKataAttempts } from './rows.ts';
 
@@ -60,7 +61,7 @@ async function asReader(actor: Actor, slug: string, hash: string): Promise<Permi
 /** It must agree with `selectKataTexts`, and with what the workbench renders. */
 async function listSeenTexts(actor: Actor, kata: Kata): Promise<TextFile[]> {
   if (mayUseKata(kata).kind === 'denied') return [];
-  const [hidings, attempts] = await Promise.all([listHidings(actor), readKataAttempts(actor.id, kata.slug)]);
+  const [hidings, attempts] = await Promise.all([listHidings(asViewer(actor)), readKataAttempts(actor.id, kata.slug)]);
   return maySeeKataTexts(hidings, kata.slug).kind === 'denied' ? [] : textsOnShow(attempts[0]);
 }
 

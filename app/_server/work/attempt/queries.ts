@@ -11,15 +11,15 @@ import type { Language } from '#contract/language/languages.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { findHiding, maySeeKataTexts, maySeeOldWork, recalls } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { readsWork } from '../visibility/own-incident.ts';
-import { hidingOf, maySeeWork, maySeeKataTexts, maySeeOldWork, recalls } from '../visibility/policy.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { readAttempt, readKataAttempts } from './rows.ts';
+import { readKataAttempts } from './rows.ts';
 import { selectWork, untouchedWork } from './work.ts';
 
 export type { AttemptDetail } from './detail.ts';
@@ -31,20 +31,15 @@ export type { AttemptDetail } from './detail.ts';
 export async function selectOpenAttempt(actor: Actor, kata: string): Promise<AttemptDetail | null> {
   const [row] = await readKataAttempts(actor.id, kata);
   if (row === undefined || !takesWork(row)) return null;
-  return maySeeOldWork(await listHidings(actor), { kata, attempt: row.id }).kind === 'denied'
+  return maySeeOldWork(await listHidings(asViewer(actor)), { kata, attempt: row.id }).kind === 'denied'
     ? null
     : attemptDetail(row);
 }
 
 /** Null if the attempt does not exist or this actor may not see it now. */
 export async function selectOptionalAttempt(actor: Actor, id: string): Promise<AttemptDetail | null> {
-  if (!isUuid(id)) return null;
-  const row = await readAttempt(id);
-  if (row === null) return null;
-  const seen = maySeeWork(actor, row, { shared: await readsWork(actor, row) });
-  if (seen.kind === 'denied') return null;
-  const hidings = await listHidings(actor);
-  return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : attemptDetail(row);
+  const visibility = await visibilityOfAttempt(asViewer(actor), id);
+  return visibility.kind === 'shown' ? attemptDetail(visibility.work) : null;
 }
 
 export type SeenTexts =
@@ -63,7 +58,7 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
   const known = await selectKnownKata(actor, kata);
   const usable = mayUseKata(known);
   if (usable.kind === 'denied') return { kind: 'hidden', message: usable.message, signatures: {}, contracts: {} };
-  const [material, hidings] = await Promise.all([readMaterial(database(), known), listHidings(actor)]);
+  const [material, hidings] = await Promise.all([readMaterial(database(), known), listHidings(asViewer(actor))]);
   const { texts } = material;
   const decision = maySeeKataTexts(hidings, kata);
   if (decision.kind === 'denied') {
@@ -82,7 +77,7 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
  */
 export async function selectPracticeWork(actor: Actor, slug: string): Promise<Work> {
   const kata = await selectKnownKata(actor, slug);
-  if (mayUseKata(kata).kind === 'denied' || hidingOf(await listHidings(actor), slug))
+  if (mayUseKata(kata).kind === 'denied' || findHiding(await listHidings(asViewer(actor)), slug))
     return { language: kata.languages[0] ?? null, sources: {}, prose: null };
   const [{ texts }, attempts] = await Promise.all([readMaterial(database(), kata), readKataAttempts(actor.id, slug)]);
   return attempts.length === 0 ? untouchedWork(kata, texts, 'practice') : selectWork(actor.id, kata, texts, null);

@@ -1,16 +1,8 @@
 /** Reads attempts as Prisma would return them, for the pages that a whole class opens at once. Checks no policy. */
 import { cache } from 'react';
-import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { attemptColumns } from '#domain/work/access/visibility.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-
-/** Prisma spells these columns' values with underscores. */
-const enums: readonly string[] = ['mode', 'end'];
-
-export const attemptColumns = Prisma.raw(
-  Object.values(Prisma.AttemptScalarFieldEnum)
-    .map((name) => (enums.includes(name) ? `replace("${name}"::text, '-', '_') as "${name}"` : `"${name}"`))
-    .join(', '),
-);
 
 /** A learner's attempts at one kata, highest number first. Read once per page. */
 export const readKataAttempts = cache(

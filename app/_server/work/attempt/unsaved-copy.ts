@@ -6,11 +6,12 @@ import { z } from 'zod';
 import { draftLimitBytes, proseSchema, sameProse, type Prose } from '#contract/attempt/draft.ts';
 import { encodeText, decodeText } from '#contract/text/codec.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isActor, type Caller } from '#server/requests/session/caller.ts';
-import { visibilityOfAttempt } from '../visibility/visibility.ts';
 
 const copySchema = z.object({
   attempt: z.uuid(),
@@ -39,11 +40,11 @@ export async function askAboutCopy(actor: Caller, given: unknown): Promise<CopyK
 async function compare(actor: Actor, copy: UnsavedCopy): Promise<CopyKnown> {
   const { attempt, prose } = copy;
   if (actor.seat && actor.seat.attempt !== attempt) return { kind: 'hidden' };
-  const visibility = await visibilityOfAttempt(actor, attempt);
+  const visibility = await visibilityOfAttempt(asViewer(actor), attempt);
   if (visibility.kind === 'hidden') return { kind: 'hidden' };
-  if (visibility.kind === 'unknown' || visibility.owner !== actor.id) return { kind: 'refused' };
+  if (visibility.kind !== 'shown' || visibility.work.accountId !== actor.id) return { kind: 'refused' };
   const source = encodeText(copy.source);
-  const same = { source, attempt: { id: actor.seat?.attempt, accountId: actor.id, kata: visibility.kata } };
+  const same = { source, attempt: { id: actor.seat?.attempt, accountId: actor.id, kata: visibility.work.kata } };
   const [drafts, submissions, lastDraft, lastSubmission] = await Promise.all([
     database().draft.findMany({ where: same, select: { prose: true } }),
     database().submission.count({ where: same }),

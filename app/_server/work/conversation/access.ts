@@ -1,13 +1,14 @@
 /** A reader's access to the conversations on a submission. Every read and every change starts here. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Discussion, Side } from '#contract/teaching/conversation.ts';
-import { readsWorkOn } from '#server/cohorts/cohort/kept-work.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { hidingOfComments, type Hiding } from '#domain/work/access/hiding.ts';
+import { knowsSubject } from '#domain/work/access/private-work.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { hidingOfComments, type Hiding } from '../visibility/policy.ts';
 
 export interface ConversationAccess {
   submission: { id: string; accountId: string; kata: string };
@@ -27,8 +28,9 @@ export async function selectConversationAccess(actor: Actor, id: string): Promis
   });
   if (submission === null) return null;
   const side = submission.accountId === actor.id ? 'learner' : 'instructor';
-  const [cohorts, hidings] = await Promise.all([listCohorts(actor, submission), listHidings(actor)]);
-  if (side === 'instructor' && (cohorts.length === 0 || !(await readsWorkOn(actor, submission.kata)))) return null;
+  const [cohorts, hidings] = await Promise.all([listCohorts(actor, submission), listHidings(asViewer(actor))]);
+  if (side === 'instructor' && (cohorts.length === 0 || !(await knowsSubject(asViewer(actor), submission))))
+    return null;
   return { submission, side, cohorts, hiding: hidingOfComments(hidings, submission.kata) };
 }
 
@@ -55,6 +57,6 @@ export async function canAsk(actor: Actor, { own }: Pick<Kata, 'own'> = {}): Pro
   const cohorts = await listOwnCohorts(actor.id);
   return (
     cohorts.some(({ id, shares }) => shares && id === (own?.cohort ?? id)) &&
-    !hidingOfComments(await listHidings(actor))
+    !hidingOfComments(await listHidings(asViewer(actor)))
   );
 }

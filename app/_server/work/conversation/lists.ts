@@ -2,13 +2,14 @@
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { ConversationPlace, UnreadComment } from '#contract/teaching/conversation.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
+import { hidingOfComments } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { hidingOfComments } from '../visibility/policy.ts';
 import { openingOf } from './open-requests.ts';
 import { placeOf, type StoredPlace } from './stored-place.ts';
 
@@ -20,7 +21,7 @@ export const hasUnread = (accountId: Prisma.Sql): Prisma.Sql => Prisma.sql`exist
   where c."unreadSince" is not null and s."accountId" = ${accountId})`;
 
 async function withoutHidden<Row extends { kata: string }>(readerId: string, rows: Row[]): Promise<Row[]> {
-  const hidings = rows.length === 0 ? [] : await listHidings({ id: readerId });
+  const hidings = rows.length === 0 ? [] : await listHidings(asViewer({ id: readerId }));
   return rows.filter(({ kata }) => !hidingOfComments(hidings, kata));
 }
 

@@ -12,7 +12,7 @@ import {
 import { executionOf, traceOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
-import { examBehind, howLong } from '../visibility/policy.ts';
+import { examBehind, howLong } from '#domain/work/access/hiding.ts';
 import type { ConversationAccess } from './access.ts';
 
 export const missingSubmission = 'Submission not found.';

@@ -6,6 +6,7 @@ import type { HotRequest } from '#contract/site/hot-route.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import { keepingRun } from '#domain/attempt/spare-drafts.ts';
 import { now } from '#domain/clock.ts';
+import { isUuid } from '#domain/uuid.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
@@ -15,7 +16,6 @@ import { json, plain, turnAway } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { isUuid } from '#server/uuid.ts';
 import { seatRefusal } from '../attempt/exam-refusals.ts';
 import { readAttempt } from '../attempt/rows.ts';
 

@@ -6,15 +6,16 @@ import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { draftLimitBytes, draftTooLarge, type StandaloneText } from '#contract/attempt/draft.ts';
 import { decodeDraft, sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
+import { asViewer } from '#server/readers.ts';
 import { inWords } from '#server/requests/limit/in-words.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { admitDraft } from '#server/requests/limit/quota.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { closedByExam } from '#server/requests/session/caller.ts';
-import { visibilityOfAttempt } from '../visibility/visibility.ts';
 import { attemptTable, type AttemptTarget } from './attempt-table.ts';
 import { tellOfDraft } from './revisions.ts';
 import { standaloneTable } from './standalone-table.ts';
@@ -88,7 +89,7 @@ export async function saveDraft(
 /** An open attempt takes saves while an exam hides it, but a conflict's answer would show its text. */
 async function unlessHidden(actor: Actor, outcome: SaveOutcome): Promise<SaveOutcome> {
   if (outcome.kind !== 'diverged' || outcome.attempt === null) return outcome;
-  return (await visibilityOfAttempt(actor, outcome.attempt)).kind === 'hidden'
+  return (await visibilityOfAttempt(asViewer(actor), outcome.attempt)).kind === 'hidden'
     ? refused('hidden', 'Your work was changed elsewhere, and is hidden for now. Your text is kept in this browser.')
     : outcome;
 }

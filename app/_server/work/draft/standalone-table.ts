@@ -1,6 +1,7 @@
 /** Stores a standalone draft as one row per text, under a lock on the account's row. */
 import { standaloneSaveSchema, type StandaloneText } from '#contract/attempt/draft.ts';
-import { listHidings } from '../visibility/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { asViewer } from '#server/readers.ts';
 import {
   findStandaloneRow,
   maySeeStandalone,
@@ -16,7 +17,7 @@ const schema = standaloneSaveSchema.transform((save) => ({ ...save, language: nu
 export const standaloneTable = (text: StandaloneText): DraftTable => ({
   schema,
   async prepare(actor) {
-    const hidings = await listHidings(actor);
+    const hidings = await listHidings(asViewer(actor));
     return async (transaction) => {
       // Submitting and removing the account take the same lock, so a late save cannot bring a deleted draft back.
       const [account] = await transaction.$queryRaw<unknown[]>`

@@ -2,12 +2,10 @@
 import type { Assignment } from '#content/course/course.ts';
 import { examDeadlineMs } from '#content/course/exam.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
+import { ownCourses, ownExams, type OwnMembership } from '#domain/work/access/own-courses.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayPractise, zonedWords } from '#server/cohorts/assignment/lock.ts';
-import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
-import type { OwnMembership } from '#server/cohorts/cohort/own-memberships.ts';
 import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -47,14 +45,14 @@ export async function readAdmission(
   const assignment = assignments.find((one) => one.supervised && one.title === title);
   if (assignment === undefined) return noExam;
   // They may be a learner elsewhere, and a trial is practice.
-  const decision = mayPractise(ownCoursesOf(memberships), assignment.kata, at.getTime());
+  const decision = mayPractise(ownCourses(memberships), assignment.kata, at.getTime());
   if (decision.kind === 'denied') return refused(decision.message);
   const deadlineMs = at.getTime() + assignment.examMinutes! * minuteMs;
   return { kind: 'admitted', assignment, sitting: null, deadlineMs, closesMs: Infinity };
 }
 
 function admitLearner(membership: OwnMembership, title: string, nowMs: number): Admission | Refused {
-  const exam = ownExamsOf(ownCoursesOf([membership]), nowMs).find(({ assignment }) => assignment.title === title);
+  const exam = ownExams(ownCourses([membership]), nowMs).find(({ assignment }) => assignment.title === title);
   if (exam === undefined) return noExam;
   const { zone } = exam.course;
   switch (exam.state.kind) {

@@ -6,15 +6,14 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
-import { dateIn, listOwnCourses, type DateAt } from '#server/cohorts/assignment/own-course.ts';
-import { isStartable, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
-import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { readCourse } from '#domain/course/read-course.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { dateIn, isStartable, ownExams, type DateAt } from '#domain/work/access/own-courses.ts';
+import { listOwnCourses, listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
 import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
 import { asksForRoomCode } from './room-code.ts';
 
 export interface ExamOffer {
@@ -43,7 +42,7 @@ export interface ExamOffer {
 export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
   const courses = await listOwnCourses(learner.id);
   const nowMs = now().getTime();
-  const due = ownExamsOf(courses, nowMs).filter(isStartable);
+  const due = ownExams(courses, nowMs).filter(isStartable);
   return Promise.all(
     due.map(async ({ course, assignment, state, extraMinutes, closesMs }) => {
       const cohort = { id: course.enrolment.cohortId, name: course.cohort };

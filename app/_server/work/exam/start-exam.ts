@@ -5,11 +5,10 @@ import { findAssignment } from '#content/course/course.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { mayBeginKata } from '#domain/kata/policy.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
-import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -21,6 +20,8 @@ import { startLanguages } from './offer.ts';
 import { isSameTrial, openExam } from './open-exam.ts';
 import { roomCodeRefusal } from './room-code.ts';
 import { readAdmission } from './admission.ts';
+import { listMemberships } from '#domain/work/access/own-courses.ts';
+import { asViewer } from '#server/readers.ts';
 
 const examStartSchema = z.object({
   cohort: z.uuid().toLowerCase(),
@@ -61,7 +62,7 @@ async function startNow(actor: Actor, input: ExamStart): Promise<ExamStarted> {
 async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor, input: ExamStart): Promise<Outcome> {
   const running = await takeExamTurn(transaction, actor.id);
   if (running !== null) return resume(transaction, actor, running, input);
-  const memberships = await readMemberships(transaction, actor.id);
+  const memberships = await listMemberships(asViewer(actor, transaction));
   const starting = { actor, memberships, cohort: input.cohort, title: input.title, at: now() };
   const admission = await readAdmission(transaction, starting);
   if (admission.kind === 'refused') return admission;

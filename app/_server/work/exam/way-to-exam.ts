@@ -1,9 +1,9 @@
 /** When a kata's page, or the home page after a sign-in, gives way to the page that starts exams. */
-import { database } from '#server/database.ts';
-import { hasOpened, nearWindows, type NearWindows } from '../visibility/due-exams.ts';
 import { now } from '#domain/clock.ts';
-import { listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
-import { examClosing, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { examClosing, ownExams } from '#domain/work/access/own-courses.ts';
+import { hasOpened, nearWindows, type NearWindows } from '#domain/work/access/read-hidings.ts';
+import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
+import { database } from '#server/database.ts';
 import { runningExam, type Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalTrial } from './offer.ts';
 
@@ -17,7 +17,7 @@ export async function selectWayToExam(
   { exam, trial = exam, assignment = kata }: { exam?: unknown; trial?: unknown; assignment?: unknown },
 ): Promise<string | null> {
   if (actor.seat) return null;
-  const exams = ownExamsOf(await listOwnCourses(actor.id), now().getTime());
+  const exams = ownExams(await listOwnCourses(actor.id), now().getTime());
   if (examClosing(exams, kata)) return '/exam';
   const offer = await selectOptionalTrial(actor, trial, assignment);
   return offer && `/exam?trial=${offer.cohort.id}&assignment=${assignment as string}`;

@@ -1,7 +1,9 @@
 /** Finds the code that an argument argues about. */
-import { isKept, listKept } from '#server/cohorts/cohort/kept-work.ts';
-import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
+import { seesAllWork } from '#domain/work/access/sharing.ts';
+import { isSharedWith } from '#domain/work/access/visibility.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { WritingRow } from '../writing/queries.ts';
 
@@ -18,20 +20,13 @@ export async function selectArgumentCode(
   { kind, attemptId }: Pick<WritingRow, 'kind' | 'attemptId'>,
 ): Promise<ArgumentCode | null> {
   if (kind !== 'argument' || attemptId === null) return null;
-  const { accountId, submissions: all } = await database().attempt.findUniqueOrThrow({
-    where: { id: attemptId },
-    select: {
-      accountId: true,
-      submissions: {
-        select: { id: true, outcome: true, kata: true, createdAt: true },
-        orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
-      },
-    },
-  });
-  const shared = await seesWorkOf(actor, accountId);
-  const kept = shared ? [] : await listKept(actor, accountId);
-  const submissions = all.filter((one) => shared || kept.some((stay) => isKept(stay, one)));
-  if (!shared && submissions.length === 0) return { kind: 'not-shared' };
+  const viewer = asViewer(actor);
+  const { accountId } = await database().attempt.findUniqueOrThrow({ where: { id: attemptId } });
+  const submissions = await viewer.select<{ id: string; outcome: string | null }[]>`
+    select id, outcome from "Submission" s where "attemptId" = ${attemptId}::uuid and "accountId" <> ${viewer.id}::uuid
+      and ${isSharedWith(viewer, accountId, Prisma.sql`s."attemptId"`, Prisma.sql`s."createdAt"`)}
+    order by "createdAt" desc, id desc`;
+  if (submissions.length === 0 && !(await seesAllWork(viewer, accountId))) return { kind: 'not-shared' };
   const pass = submissions.find(({ outcome }) => outcome === 'passed');
   if (pass) return { kind: 'passed', submission: pass.id };
   return submissions[0] ? { kind: 'latest', submission: submissions[0].id } : { kind: 'none' };

@@ -3,11 +3,12 @@ import { gradesOf } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import type { InstructorReview, WorkItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
-import { readEnrolments } from '#domain/grade/read-enrolments.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { readWork } from '#domain/grade/read-work.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { WritingDetail } from '../writing/queries.ts';
 import type { CohortView } from '../writing/text-cohorts.ts';
 
@@ -35,7 +36,7 @@ async function costIn(
 ): Promise<ReturnCost | null> {
   const course = await readCourse(database(), id);
   if (!course.assignments.some((one) => one.kata === kata && !one.supervised)) return null;
-  const enrolments = await readEnrolments(database(), { id, zone: course.zone }, [writerId]);
+  const enrolments = await readEnrolments(asCohort(id), course.zone, [writerId]);
   const enrolment = enrolments.get(writerId);
   if (enrolment === undefined || enrolment.examsOnly) return null;
   const versions = await readVersions(database(), [writerId]);

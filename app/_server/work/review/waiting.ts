@@ -1,8 +1,8 @@
 /** The texts that await an instructor's review. Each function is one statement, however long the queue is. */
 import { listsSectionSql } from '#domain/cohort/lists-section.ts';
+import { reviewableIn } from '#domain/work/access/private-work.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { reviewableIn } from '#server/cohorts/incident/policy.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { QueueFilter } from './queue-filter.ts';

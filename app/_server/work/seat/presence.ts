@@ -3,8 +3,8 @@ import { silentAfterMs, waitingForMs, type Presence } from '#contract/exam/prese
 import { pagesChannel } from '#contract/job/queue.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
 import { now } from '#domain/clock.ts';
+import type { StoredNotice } from '#domain/work/access/own-courses.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import type { StoredNotice } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain } from '#server/requests/request/answers.ts';

@@ -1,8 +1,9 @@
 /** Reads what the solutions' policy needs. The levels of Break it open with them, so they ask here too. */
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { selectLearnerWork } from '../standing/work.ts';
-import { listHidings } from '../visibility/hiding.ts';
 import { accessToSolutions, type SolutionAccess } from './policy.ts';
 
 /** Resolves to a function, so that one read serves several katas. */
@@ -10,7 +11,7 @@ export async function selectSolutionAccess(account: { id: string }): Promise<(ka
   const [work, places, hidings, leftStrictCohort] = await Promise.all([
     selectLearnerWork(account),
     listOwnMemberships(account.id),
-    listHidings(account),
+    listHidings(asViewer(account)),
     hasLeftStrictCohort(account.id),
   ]);
   return (kata) => {

@@ -3,13 +3,9 @@ import { isGivenUp } from '#content/standing/evidence.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import {
-  learnsIn,
-  onlyTeaches,
-  type OwnMembership,
-  type BriefMembership,
-} from '#server/cohorts/cohort/own-memberships.ts';
-import { examBehind, hidingOf, howLong, type Hiding } from '../visibility/policy.ts';
+import { examBehind, findHiding, howLong, type Hiding } from '#domain/work/access/hiding.ts';
+import { learnsIn, type OwnMembership, type BriefMembership } from '#domain/work/access/own-courses.ts';
+import { onlyTeaches } from '#server/cohorts/cohort/own-memberships.ts';
 
 export type SolutionAccess =
   /** `pass` is the latest one. An instructor may have none. */
@@ -42,7 +38,7 @@ export function accessToSolutions(
   places: readonly PlaceWithRule[],
   hidings: readonly Hiding[],
 ): SolutionAccess {
-  const hiding = hidingOf(hidings, kata);
+  const hiding = findHiding(hidings, kata);
   if (hiding && examBehind(hiding)) return { kind: 'exam', until: howLong(hiding) };
   const attempt = clockInFamily(kata, attempts, hidings);
   if (attempt) return { kind: 'attempt-open', attempt };

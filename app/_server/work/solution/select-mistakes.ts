@@ -5,11 +5,12 @@ import { decodeText } from '#contract/text/codec.ts';
 import { type Execution, executionOf } from '#contract/verdict/execution.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import { maySeeOldWork } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readVerdictMaterial } from '../submission/rule-titles.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork } from '../visibility/policy.ts';
 import { failuresBefore, mistakesIn, type Mistake, type Try } from './mistakes.ts';
 
 /** The database unpacks each verdict whole, so only this many of the latest failures are read. */
@@ -21,7 +22,7 @@ const picturesMax = 8;
 export async function listMistakes(actor: Actor, attempt: string, work: readonly WorkItem[]): Promise<Mistake[]> {
   const failures = failuresBefore(attempt, work);
   if (failures.length === 0) return [];
-  const hidings = await listHidings(actor);
+  const hidings = await listHidings(asViewer(actor));
   const seen = failures.filter(
     (item) => maySeeOldWork(hidings, { kata: item.kata, attempt: item.attempt.id }).kind === 'allowed',
   );

@@ -1,7 +1,8 @@
 /** What one kata's pages say about a learner's points. */
 import { now } from '#domain/clock.ts';
-import { assignmentsOn, listOwnCourses } from '#server/cohorts/assignment/own-course.ts';
+import { assignmentsOn } from '#domain/work/access/own-courses.ts';
 import { isWorthShowing, ownGradesOf, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectKataWork } from './work.ts';

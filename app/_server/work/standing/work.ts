@@ -7,13 +7,13 @@ import type { Standing } from '#content/standing/standing.ts';
 import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { endOf } from '#domain/attempt/mode.ts';
+import { maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
+import { isOfCohort } from '#domain/work/access/sharing.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
-import { isOfCohort } from '#server/cohorts/cohort/sharing.ts';
 import { database } from '#server/database.ts';
 import { attemptFields } from '../attempt/detail.ts';
 import { summaryOf, rulesForUntitled } from '../submission/summary.ts';
-import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { selfAcceptance, withMiss, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
 import { readWorkRows, type SubmissionRow, type WorkRows, type WritingRow } from './work-rows.ts';
 

@@ -2,19 +2,20 @@
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { jobKinds, type Job } from '#contract/job/queue.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { maySeeOldWork } from '#domain/work/access/hiding.ts';
+import { hidingColumn, listHidings, type HidingRow } from '#domain/work/access/read-hidings.ts';
+import type { WorkOwner } from '#domain/work/access/sharing.ts';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { selectSubmitter } from '#server/cohorts/cohort/kept-work.ts';
-import type { WorkOwner } from '#server/cohorts/cohort/sharing.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { answerWithStream, type Streamed } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
 import { actorOf, sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { isUuid } from '#server/uuid.ts';
 import { hasJoined } from '../announcement/audience.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { hidingColumn, hidingsFrom, type HidingRow } from '../visibility/hiding.ts';
-import { maySeeOldWork } from '../visibility/policy.ts';
 import { placeOf } from './line.ts';
 import { shownState, shownRunState, withoutChanges, type ShownRow, type RunRow } from './state.ts';
 
@@ -109,15 +110,16 @@ const tables = {
  * statement checks all that. A place in the queue is no older than `placeSince` (line.ts).
  */
 async function selectJobState(session: Session, { kind, id }: Job, placeSince: number): Promise<JobState | null> {
+  const viewer = asViewer({ id: session.accountId });
   const [row] = await database().$queryRaw<Row[]>`
-    select job.*, ${hidingColumn(session.accountId)} from (${tables[kind]}) as job
+    select job.*, ${hidingColumn(viewer)} from (${tables[kind]}) as job
     where job.id = ${id}::uuid and ${sessionHolds(session, Prisma.sql`exam.kata = job.kata`)}`;
   if (row === undefined) return null;
   const isOwn = row.accountId === session.accountId;
   const learner = isOwn ? null : await selectLearner(session, row);
   if (!isOwn && learner === null) return null;
   const { kata, createdAt } = row;
-  const hidings = await hidingsFrom(session.accountId, row);
+  const hidings = await listHidings(viewer, row);
   const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
   if (maySeeOldWork(hidings, work).kind === 'denied') return null;
   if (row.kind === 'run') return shownRunState(row, hidings, placeSince);
@@ -130,5 +132,6 @@ async function selectLearner(session: Session, row: Row): Promise<WorkOwner | nu
   // A run never counts, so it is never shared.
   if (row.kind === 'run') return null;
   const actor = await actorOf(session);
-  return actor && selectSubmitter(actor, row);
+  const visibility = actor && (await visibilityOfSubmission(asViewer(actor), row.id));
+  return visibility?.kind === 'shown' ? visibility.learner : null;
 }

@@ -5,10 +5,12 @@ import { readLanguages } from '#domain/attempt/exam-languages.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { isResit, starterTest } from '#domain/attempt/untouched.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
+import { listDueHidings, nearWindows, type NearWindows } from '#domain/work/access/read-hidings.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { quotaRefusal } from '#server/requests/limit/quota.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -16,7 +18,6 @@ import { closedByExam } from '#server/requests/session/caller.ts';
 import { dueRefusal, seatRefusal } from '../attempt/exam-refusals.ts';
 import { attemptForWork, lockAttempt, type Opened } from '../attempt/open.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
-import { listDueHidings, nearWindows, type NearWindows } from '../visibility/due-exams.ts';
 import { openAttemptFor, writeJob, type NewJob } from './write-job.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -32,7 +33,7 @@ export async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?:
   const exam = meant?.examCohortId && (believed !== undefined || arrivedDuring(meant, createdAt)) ? meant : null;
   const usable = mayUseKata(kata);
   if (!exam?.sitting && usable.kind === 'denied') return stillInEditor(usable.message);
-  const isAnyDue = !exam?.sitting && (await listDueHidings(actor.id, near)).length > 0;
+  const isAnyDue = !exam?.sitting && (await listDueHidings(asViewer(actor), near)).length > 0;
   const closed = isAnyDue ? await dueRefusal(database(), job, createdAt) : null;
   if (closed !== null) return closed;
 

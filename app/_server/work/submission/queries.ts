@@ -7,18 +7,17 @@ import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import { showsOthersWork } from '#domain/kata/policy.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { listHidings, readUnhidden } from '#domain/work/access/read-hidings.ts';
+import type { WorkOwner } from '#domain/work/access/sharing.ts';
+import { visibilityOfSubmission, isSharedWith } from '#domain/work/access/visibility.ts';
 import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
-import { selectSubmitter, whereStaying } from '#server/cohorts/cohort/kept-work.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
-import { seesWorkOf, type WorkOwner } from '#server/cohorts/cohort/sharing.ts';
-import { selectKatas, selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
+import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { listHidings, readSeenSubmissions } from '../visibility/hiding.ts';
-import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { shownState, withoutChanges } from './state.ts';
 import { leadColumn, stepsColumn, summaryOf, rulesForUntitled, withNextSteps, type Gist } from './summary.ts';
 
@@ -46,15 +45,13 @@ export type { SubmissionRow };
 
 /** Null if the submission does not exist or this actor may not see it now. */
 export async function selectOptionalSubmission(actor: Actor, id: string): Promise<SubmissionDetail | null> {
-  if (!isUuid(id)) return null;
-  const row = await database().submission.findUnique({ where: { id }, include: { attempt: true } });
-  if (row === null) return null;
-  const learner = await selectSubmitter(actor, row);
-  if (maySeeWork(actor, row, { shared: learner !== null }).kind === 'denied') return null;
-  const hidings = await listHidings(actor);
-  const old = maySeeOldWork(hidings, { kata: row.kata, attempt: row.attemptId });
-  if (old.kind === 'denied') return null;
-  const { attempt } = row;
+  const viewer = asViewer(actor);
+  const visibility = await visibilityOfSubmission(viewer, id);
+  if (visibility.kind !== 'shown') return null;
+  const { learner } = visibility;
+  const { attempt } = visibility.work;
+  const row = await database().submission.findUniqueOrThrow({ where: { id } });
+  const hidings = await listHidings(viewer);
   const shown = await shownState(row, hidings);
   const state = learner?.left ? withoutChanges(shown) : shown;
   const isTaught = row.accountId === actor.id && (await listOwnCohorts(actor.id)).length > 0;
@@ -106,8 +103,8 @@ export async function listSubmissions(
   { owner = actor.id, kata, attempt, before, limit, forWorkbench }: Listing,
 ): Promise<SubmissionRow[]> {
   if (attempt !== undefined && !isUuid(attempt)) return [];
-  const seen = await whereSeen(actor, owner);
-  if (seen === null) return [];
+  const viewer = asViewer(actor);
+  const seen = isSharedWith(viewer, owner, Prisma.sql`"Submission"."attemptId"`, Prisma.sql`"Submission"."createdAt"`);
   // Each mention of `verdict` unpacks it again, traces and all, so it is mentioned once, and only for the listed rows.
   const read = (unhidden: Prisma.Sql, column: Prisma.Sql) => database().$queryRaw<ListedRow[]>`
     select id, kata, language, "createdAt", state::text as state, outcome,
@@ -130,22 +127,11 @@ export async function listSubmissions(
       violations jsonb, rules jsonb, stages jsonb, steps jsonb, unfinished boolean, part text,
       error text, message text, resource text, schedules int) on true
     order by "createdAt" desc, id desc`;
-  const rows = await readSeenSubmissions(actor.id, read);
+  const rows = await readUnhidden(viewer, read);
   const today = await rulesForUntitled(rows);
   const listed = rows.map(({ part, unfinished, stages, steps, lead, ...row }) => ({
     ...row,
     ...summaryOf({ outcome: row.outcome, part, unfinished, stages, steps, lead }, today[row.kata]),
   }));
   return withNextSteps(listed, rows.length < limit);
-}
-
-/** Matches the owner's submissions that the actor may see. Null if the owner shows the actor no work at all. */
-export async function whereSeen(actor: Actor, owner: string): Promise<Prisma.Sql | null> {
-  if (owner === actor.id) return Prisma.sql`true`;
-  const shared = (await seesWorkOf(actor, owner)) ? Prisma.sql`true` : await whereStaying(actor, owner);
-  if (shared === null) return null;
-  const readable = (await selectKatas(actor)).all.flatMap((kata) =>
-    showsOthersWork(kata.slug, kata) ? kata.slug : [],
-  );
-  return Prisma.sql`(${shared} and (kata = any(${readable}::text[]) or kata not in (select slug from "OwnKata")))`;
 }

@@ -2,10 +2,11 @@
 import type { ReplayChoice, ReplayOrder } from '#contract/verdict/replay.ts';
 import { asLesson } from '#contract/verdict/steps.ts';
 import { type Counterexample, type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
+import { maySeeOldWork } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork } from '../visibility/policy.ts';
 
 /**
  * Null unless the submission is the actor's own, belongs to `kata`, is neither hidden nor older than a running
@@ -27,7 +28,8 @@ export async function selectOptionalReplayOrder(
     select: { attemptId: true, verdict: true, attempt: { select: { mode: true } } },
   });
   if (row === null) return null;
-  if (maySeeOldWork(await listHidings(actor), { kata, attempt: row.attemptId }).kind === 'denied') return null;
+  if (maySeeOldWork(await listHidings(asViewer(actor)), { kata, attempt: row.attemptId }).kind === 'denied')
+    return null;
   const verdict = verdictSchema.safeParse(row.verdict).data;
   const isLesson = ofStep && row.attempt.mode === 'practice';
   const counterexample = verdict && counterexampleOf(isLesson ? asLesson(verdict) : verdict, rule);

@@ -16,9 +16,9 @@ import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/int
 import { asLesson } from '#contract/verdict/steps.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import { readSolutionCosts } from '#domain/kata/read-solution-costs.ts';
+import { maySeeKataTexts, maySeeRules, type Hiding } from '#domain/work/access/hiding.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { maySeeKataTexts, maySeeRules, type Hiding } from '../visibility/policy.ts';
 import { selectHeadway } from './headway.ts';
 import { placeOf } from './line.ts';
 import { readVerdictMaterial } from './rule-titles.ts';

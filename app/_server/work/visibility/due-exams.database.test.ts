@@ -2,8 +2,10 @@
 import { expect, it } from 'vitest';
 import { judgedKatas } from '#content/catalogue.ts';
 import { withClock } from '#domain/clock.ts';
+import { listHidings, selectDueExam } from '#domain/work/access/read-hidings.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { exportOwnData } from '#server/summaries/own-data/download.ts';
@@ -11,15 +13,14 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { selectKataTexts, selectOpenAttempt } from '../attempt/queries.ts';
+import { canAsk } from '../conversation/access.ts';
 import { selectDiscussion } from '../conversation/discussion.ts';
 import { listUnread } from '../conversation/lists.ts';
-import { canAsk } from '../conversation/access.ts';
 import { answerLevel } from '../level/requests.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import { listSubmissions } from '../submission/queries.ts';
 import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
-import { listHidings, selectDueExam } from './hiding.ts';
 import { everyWay, families, waysTo, workIn } from './testing/earlier-work.ts';
 
 withServerDatabase();
@@ -36,7 +37,7 @@ const katasOf = (rows: readonly { kata: string }[]): string[] => rows.map(({ kat
 
 async function closedAt(learner: Actor, minutes: number[]): Promise<number[]> {
   const due = await Promise.all(
-    minutes.map((one) => withClock(examMinute(one), () => selectDueExam(learner, examKata))),
+    minutes.map((one) => withClock(examMinute(one), () => selectDueExam(asViewer(learner), examKata))),
   );
   return minutes.filter((_minute, index) => due[index]);
 }
@@ -128,14 +129,14 @@ it('each of two exams on one kata closes every code kata in its own window', asy
   await storeSitting(learner, cohortId, { endedAt: examMinute(10), end: 'handed_in' });
   const week = 7 * 24 * 60;
   expect(await closedAt(learner, [11, week - 1, week, week + 60])).toEqual([week]);
-  const hidings = await withClock(examMinute(week), () => listHidings(learner));
+  const hidings = await withClock(examMinute(week), () => listHidings(asViewer(learner)));
   expect(katasOf(hidings)).toEqual(judgedKatas.map(({ slug }) => slug).toSorted());
 });
 
 it('an exam costs no statement before its window, or days after it', async () => {
   const { learner } = await candidate();
   await workIn(await pastAttempt(learner));
-  const read = () => Promise.all([listHidings(learner), listSubmissions(learner, { limit: 9 })]);
+  const read = () => Promise.all([listHidings(asViewer(learner)), listSubmissions(learner, { limit: 9 })]);
   for (const minute of [-1, 48 * 60])
     expect(await statementsOf(() => withClock(examMinute(minute), read))).toHaveLength(2);
 });

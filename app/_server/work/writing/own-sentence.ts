@@ -2,9 +2,10 @@
 import type { ExplanationTask } from '#content/kata-definition/kata.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
 import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
+import { maySeeOldWork } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork } from '../visibility/policy.ts';
 import { explanationOf, findExplanationTask, nextText } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
 import { listWritings, selectOptionalWriting, type WritingDetail } from './queries.ts';
@@ -34,7 +35,7 @@ const shown = 10;
 export async function selectOptionalSentence(actor: Actor, kata: string): Promise<OwnSentence | null> {
   const task = findExplanationTask(kata);
   if (task === undefined) return null;
-  const seen = maySeeOldWork(await listHidings(actor), { kata, attempt: null });
+  const seen = maySeeOldWork(await listHidings(asViewer(actor)), { kata, attempt: null });
   if (seen.kind === 'denied') return { kata, task, writings: [], now: { kind: 'hidden', message: seen.message } };
   const rows = await listWritings(actor, { kind: 'explanation', kata });
   const read = await Promise.all(rows.slice(0, shown).map(({ id }) => selectOptionalWriting(actor, id)));

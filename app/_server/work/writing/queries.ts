@@ -1,21 +1,23 @@
 /** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
 import { bareRubricOf, type Marks, type Rubric } from '#content/prose/rubric.ts';
 import { now } from '#domain/clock.ts';
+import { isUuid } from '#domain/uuid.ts';
+import { knowsSubject } from '#domain/work/access/private-work.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { seesAllWork } from '#domain/work/access/sharing.ts';
+import { sharingOfWriting } from '#domain/work/access/visibility.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { noteKeyShown } from '#domain/writing/seen-keys.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
 import type { Attempt, Writing } from '#prisma/generated/client.ts';
-import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { knowsIncident, readsWriting } from '../visibility/own-incident.ts';
 import { isHidden } from './hidden.ts';
 import { listLaterVersions } from './next-version.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
-import { seesWriting } from './sees-writing.ts';
 import { relationshipOf } from './relationship.ts';
+import { seesWriting } from './sees-writing.ts';
 import { hasSeenKey, isKeyClosed, selectRubric } from './select-key.ts';
 import {
   selfAcceptance,
@@ -87,10 +89,15 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     include: { ...withReviews, account: { select: { name: true } }, attempt: true },
   });
   if (row === null) return null;
-  const relationship = { ...(await relationshipOf(actor, row)), shared: await readsWriting(actor, row) };
+  const relationship = {
+    ...(await relationshipOf(actor, row)),
+    shared: (await sharingOfWriting(asViewer(actor), row)) === 'shown',
+  };
   if (maySeeWriting(actor, row, relationship).kind === 'denied') return null;
   // An instructor may go on reviewing during an attempt from memory.
-  const hidings = (await listHidings(actor)).filter(({ kind }) => kind !== 'from-memory' || row.accountId === actor.id);
+  const hidings = (await listHidings(asViewer(actor))).filter(
+    ({ kind }) => kind !== 'from-memory' || row.accountId === actor.id,
+  );
   if (isHidden(row, hidings)) return null;
   const reviews = detailsOf(row);
   const cohortIds = idsOf(relationship.cohorts);
@@ -180,7 +187,7 @@ export async function listWritings(
     attemptId,
   }: { owner?: string; kind?: WritingKind; kata?: string; attemptId?: string } = {},
 ): Promise<WritingRow[]> {
-  const shared = await seesWorkOf(actor, owner);
+  const shared = await seesAllWork(asViewer(actor), owner);
   if (maySeeWriting(actor, { accountId: owner }, { instructs: false, shared }).kind === 'denied') return [];
   const rows = await database().writing.findMany({
     where: { accountId: owner, kind, kata, attemptId },
@@ -188,9 +195,9 @@ export async function listWritings(
     omit: { text: true },
     include: withReviews,
   });
-  const hidings = await listHidings(actor);
+  const hidings = await listHidings(asViewer(actor));
   // A row holds its reviewer's reasons, which may retell an own incident.
-  const readable = await Promise.all(rows.map(async (row) => owner === actor.id || knowsIncident(actor, row)));
+  const readable = await Promise.all(rows.map(async (row) => owner === actor.id || knowsSubject(asViewer(actor), row)));
   const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
   // The cohorts matter only for a miss, and for a return that a second review may hide.
   const cohorts = seen.some(({ miss, reviews }) => miss !== null || reviews.length > 1)

@@ -15,13 +15,11 @@ type Judged = {
   createdAt: Date;
 };
 
-type Source = Pick<Prisma.TransactionClient, '$queryRaw' | 'attempt'>;
-
 /** The actor's relationship to a text's writer, and the text's cohorts. Inside a transaction, pass it as `from`. */
 export async function relationshipOf(
   actor: Actor,
   writing: Judged,
-  from: Source = database(),
+  from: Prisma.TransactionClient = database(),
 ): Promise<Relationship & { cohorts: WritersCohort[] }> {
   const cohorts = cohortsOf(writing, await readWritersCohorts(from, actor.id, [writing.accountId]));
   const attemptOpen = await isAttemptOpen(writing, from);
@@ -32,6 +30,9 @@ export async function relationshipOf(
  * An explanation's key helps no attempt, and practice hides nothing, because it has no end. As in `listHidings`, an
  * attempt is open until its row says otherwise.
  */
-const isAttemptOpen = async ({ kind, accountId, kata, incident }: Judged, from: Source): Promise<boolean> =>
+const isAttemptOpen = async (
+  { kind, accountId, kata, incident }: Judged,
+  from: Prisma.TransactionClient,
+): Promise<boolean> =>
   kind !== 'explanation' &&
   (await from.attempt.count({ where: { accountId, kata, incident, mode: { not: 'practice' }, endedAt: null } })) > 0;

@@ -2,7 +2,7 @@
 import { closesKey } from '#content/course/incident-choice.ts';
 import { isPersonalIncident, isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Writing } from '#prisma/generated/client.ts';
 import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';

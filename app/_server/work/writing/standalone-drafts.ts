@@ -3,11 +3,12 @@ import { z } from 'zod';
 import { standaloneName, type Draft, type StandaloneText } from '#contract/attempt/draft.ts';
 import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
+import { maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { selectJudgementState, nextReview } from './judgement.ts';
 import { selectProseState, type StandaloneState } from './next-version.ts';
 
@@ -73,7 +74,7 @@ export type StandaloneDraftNow =
 export async function selectStandaloneDraft(actor: Actor, text: StandaloneText): Promise<StandaloneDraftNow> {
   const state = await selectStandaloneState(database(), actor, text);
   if (state.kind === 'ended') return { kind: 'ended' };
-  if (state.kind === 'unknown' || maySeeStandalone(await listHidings(actor), state).kind === 'denied')
+  if (state.kind === 'unknown' || maySeeStandalone(await listHidings(asViewer(actor)), state).kind === 'denied')
     return { kind: 'nothing' };
   const row = await findStandaloneRow(database(), actor.id, text);
   return row === null ? { kind: 'nothing' } : { kind: 'saved', draft: decodeDraft(row) };

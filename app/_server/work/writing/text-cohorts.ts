@@ -3,10 +3,10 @@ import { earnsPoints } from '#content/course/incident-choice.ts';
 import { ownIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
 import { decidingReview } from '#content/standing/cohort-count.ts';
 import { uuids, type Reading } from '#domain/bulk-sql.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
+import { isOfCohort } from '#domain/work/access/sharing.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Attempt, Writing } from '#prisma/generated/client.ts';
-import { isOfCohort } from '#server/cohorts/cohort/sharing.ts';
 import type { ReviewSummary } from './state.ts';
 
 /** An open cohort in which a writer is or was a learner. */

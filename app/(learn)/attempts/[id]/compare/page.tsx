@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listComparable } from '#server/summaries/history/comparable.ts';
 import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
-import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { CompareForm } from '#ui/history/compare-form.tsx';
 import { CompareView } from '#ui/history/compare-view.tsx';
@@ -28,16 +28,15 @@ export async function generateMetadata({ params }: ComparePageProps): Promise<Me
 
 export default async function ComparePage({ params, searchParams }: ComparePageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
-  const visibility = await visibilityOfAttempt(actor, id);
+  const visibility = await visibilityOfAttempt(asViewer(actor), id);
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
-  if (visibility.kind === 'unknown' || typeof query.left !== 'string' || typeof query.right !== 'string') notFound();
-  const here = { attempt: id, kata: visibility.kata, owner: visibility.owner };
-  const [left, right, others, timeline, learner] = await Promise.all([
+  if (visibility.kind !== 'shown' || typeof query.left !== 'string' || typeof query.right !== 'string') notFound();
+  const here = { attempt: id, kata: visibility.work.kata, owner: visibility.work.accountId };
+  const [left, right, others, timeline] = await Promise.all([
     selectOptionalSide(actor, here, query.left),
     selectOptionalSide(actor, here, query.right),
     listComparable(actor, id),
     selectOptionalTimeline(actor, id, { measure: () => ({ added: 0, removed: 0 }) }),
-    selectAttemptOwner(actor, { id, accountId: visibility.owner, kata: visibility.kata }),
   ]);
   if (left === null || right === null || timeline === null) notFound();
 
@@ -61,7 +60,7 @@ export default async function ComparePage({ params, searchParams }: ComparePageP
         {before.name} compared with {after.name}
       </h1>
       <div className="compare-top">
-        <Crumbs crumbs={[{ title, href: `/attempts/${id}` }, { title: 'Compare' }]} learner={learner} />
+        <Crumbs crumbs={[{ title, href: `/attempts/${id}` }, { title: 'Compare' }]} learner={visibility.learner} />
         <CompareForm
           key={`${left.id} ${right.id}`}
           action={`/attempts/${id}/compare`}

@@ -3,8 +3,8 @@ import { windowOf } from '#content/course/window.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { assignmentsOn, ownCourses, type OwnCourse } from '#domain/work/access/own-courses.ts';
 import { listSeenKeys } from '#domain/writing/seen-keys.ts';
-import { assignmentsOn, ownCoursesOf, type OwnCourse } from '#server/cohorts/assignment/own-course.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
 import { listPersonal } from '#server/cohorts/incident/select-personal.ts';
@@ -34,7 +34,7 @@ export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { 
     listSeenKeys(database(), actor.id),
   ]);
   const open = attempt?.state.kind === 'open' && attempt.incident !== null ? attempt : null;
-  const courses = ownCoursesOf(cohorts);
+  const courses = ownCourses(cohorts);
   const openings = assignmentsOn(courses, kata).map(
     (one) => windowOf(one.assignment, one.course.enrolment).opensMs ?? 0,
   );

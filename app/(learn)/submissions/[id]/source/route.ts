@@ -1,16 +1,17 @@
 import { fileNameIn } from '#contract/language/languages.ts';
+import { howLong } from '#domain/work/access/hiding.ts';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { asViewer } from '#server/readers.ts';
 import { turnAway } from '#server/requests/request/answers.ts';
 import { closedByExam, isActor } from '#server/requests/session/caller.ts';
 import { currentCaller, type Actor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { howLong } from '#server/work/visibility/policy.ts';
-import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
 async function whyMissing(actor: Actor | null, id: string): Promise<string> {
-  const visibility = actor && (await visibilityOfSubmission(actor, id));
+  const visibility = actor && (await visibilityOfSubmission(asViewer(actor), id));
   return visibility?.kind === 'hidden' && visibility.by.kind === 'exam-due'
     ? `Hidden ${howLong(visibility.by)}.`
     : 'Submission not found.';

@@ -1,7 +1,6 @@
 /** A learner's course for tests that need no database. */
 import type { StoredAssignment } from '#content/course/stored-assignment.ts';
-import type { OwnMembership } from '#server/cohorts/cohort/own-memberships.ts';
-import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
+import { ownCourses, type OwnCourse, type OwnMembership } from '#domain/work/access/own-courses.ts';
 
 /** `katas` holds the terms that an instructor has changed, by id. Those without a title have the earlier rules. Dates are in UTC, and the cohort's id is its name. */
 export function someCourse(
@@ -29,5 +28,5 @@ export function someCourse(
     extraPercent: 0,
     extraMinutes: 0,
   };
-  return ownCoursesOf([{ ...cohort, ...member, ...more } as OwnMembership])[0]!;
+  return ownCourses([{ ...cohort, ...member, ...more } as OwnMembership])[0]!;
 }

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, vi } from 'vitest';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { issuerOf } from '#domain/platform/identity.ts';
 import { linksOf } from '#domain/platform/links.ts';
 import { readSiteKey } from '#domain/platform/site-key.ts';

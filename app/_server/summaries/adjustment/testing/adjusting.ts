@@ -1,7 +1,7 @@
 /** Adjusts grades as the dialog does. */
 import { findAssignment } from '#content/course/course.ts';
 import { adjustmentSchema, type TypedAdjustment } from '#contract/teaching/adjustment.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

@@ -5,12 +5,12 @@ import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
-import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { SourceView } from '#ui/editor/source-view.tsx';
@@ -34,14 +34,14 @@ export async function generateMetadata({ params }: DraftPageProps): Promise<Meta
 
 export default async function DraftPage({ params }: DraftPageProps) {
   const [{ id, revision }, actor] = await Promise.all([params, requireActor()]);
-  const visibility = await visibilityOfAttempt(actor, id);
+  const visibility = await visibilityOfAttempt(asViewer(actor), id);
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
-  if (visibility.kind === 'unknown') notFound();
-  const [attempt, draft, drafts, learner] = await Promise.all([
+  if (visibility.kind !== 'shown') notFound();
+  const { learner } = visibility;
+  const [attempt, draft, drafts] = await Promise.all([
     selectOptionalAttempt(actor, id),
     selectOptionalDraft(actor, id, revisionOf(revision)),
     listDrafts(actor, id),
-    selectAttemptOwner(actor, { id, accountId: visibility.owner, kata: visibility.kata }),
   ]);
   if (attempt === null || draft === null) notFound();
   const previous = drafts.findLast((one) => one.revision < draft.revision)?.revision;

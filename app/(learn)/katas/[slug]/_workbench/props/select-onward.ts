@@ -3,13 +3,14 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { stepsReachedBy } from '#content/standing/family-steps.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { accessToSolutions } from '#server/work/solution/policy.ts';
 import { listMistakes } from '#server/work/solution/select-mistakes.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { listHidings } from '#server/work/visibility/hiding.ts';
 import { argumentSentence, reachedSentence } from './result.ts';
 
 export interface Onward {
@@ -31,7 +32,7 @@ export async function selectOnward(actor: Actor, kata: Kata, newest: AttemptRow 
   const [progress, places, hidings] = await Promise.all([
     selectProgress(actor),
     listOwnMemberships(actor.id),
-    listHidings(actor),
+    listHidings(asViewer(actor)),
   ]);
   const { read, standing, katas } = progress;
   const access = accessToSolutions(newest.kata, read, places, hidings);

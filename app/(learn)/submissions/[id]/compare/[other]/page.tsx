@@ -4,10 +4,11 @@ import { comparedSide } from '#app/(learn)/attempts/_history/compared-side.tsx';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { Crumbs, learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { comparisonTitle } from '#app/(learn)/submissions/titles.ts';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
-import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { CompareView } from '#ui/history/compare-view.tsx';
 import { compareLines } from '#ui/text/line-difference.ts';
 
@@ -24,7 +25,10 @@ export async function generateMetadata({ params }: { params: Params }): Promise<
 
 export default async function ComparePage({ params }: { params: Params }) {
   const [{ id, other }, actor] = await Promise.all([params, requireActor()]);
-  const visibilities = await Promise.all([visibilityOfSubmission(actor, id), visibilityOfSubmission(actor, other)]);
+  const visibilities = await Promise.all([
+    visibilityOfSubmission(asViewer(actor), id),
+    visibilityOfSubmission(asViewer(actor), other),
+  ]);
   if (visibilities.some(({ kind }) => kind === 'unknown')) notFound();
   const hidden = visibilities.find((visibility) => visibility.kind === 'hidden');
   if (hidden) return <HiddenPage by={hidden.by} />;

@@ -3,10 +3,12 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import SubmissionPage from '#app/(learn)/submissions/[id]/page.tsx';
 import { atWork, fail, minutesAgo, readThen } from '#app/(teach)/testing/work.ts';
 import { withClock } from '#domain/clock.ts';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { addLearner, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
 import { clientOf } from '#server/entrances/api/testing/client.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { etcd, explain, pass, someTerm } from '#server/summaries/gradebook/testing/term.ts';
@@ -17,7 +19,6 @@ import { sessionFor, someActor, withServerDatabase } from '#server/testing/datab
 import { selectArgumentCode } from '#server/work/review/argument-code.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { listEarlierVersions } from '#server/work/writing/earlier.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import LearnerPage from './page.tsx';
@@ -97,7 +98,7 @@ it('a former learner’s page has their points, and links only to the kept work'
 });
 
 it('a kept submission leads neither to its attempt nor to the other submissions in it', async () => {
-  expect(await visibilityOfAttempt(instructor, attemptId)).toEqual({ kind: 'unknown' });
+  expect(await visibilityOfAttempt(asViewer(instructor), attemptId)).toEqual({ kind: 'unknown' });
   const page = await readThen(SubmissionPage, instructor, { params: { id: kept[0]! } });
   expect(page.facts()).toMatchObject({ Learner: 'Ben' });
   expect(page.targets.join()).not.toContain('/attempts');

@@ -14,7 +14,9 @@ import { findRule } from '#content/kata-files/material.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { budgetIn, crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
 import { showsUnwritten } from '#contract/verdict/lesson.ts';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
@@ -22,7 +24,6 @@ import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { mayTakeOver } from '#server/work/submission/policy.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
 import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
-import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
@@ -58,7 +59,7 @@ interface ExecutionPageProps {
 
 export default async function ExecutionPage({ params, searchParams }: ExecutionPageProps) {
   const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
-  const visibility = await visibilityOfSubmission(actor, id);
+  const visibility = await visibilityOfSubmission(asViewer(actor), id);
   if (actor.seat && visibility.kind !== 'shown') redirect('/exam');
   if (visibility.kind === 'hidden')
     return (

@@ -1,9 +1,11 @@
-/** Reads what cohorts hold about their learners. Checks no policy. */
+/** What a cohort holds about a learner beside their work: dates, extra time, adjustments and sittings. */
 import type { Adjustment, Enrolment, OtherWindow } from '#content/course/enrolment.ts';
-import { Prisma } from '#prisma/generated/client.ts';
-import { isAmong, ms, readBulk, type Reading } from '../bulk-sql.ts';
 import { momentOf } from '#contract/teaching/moment-of.ts';
-import { datesOf, learnersWindows, windowPrecedence, type StoredWindow } from './other-windows.ts';
+import { isAmong, ms, readBulk } from '#domain/bulk-sql.ts';
+import { datesOf, learnersWindows, windowPrecedence, type StoredWindow } from '#domain/course/other-windows.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import type { CohortReader, Viewer } from './reader.ts';
+import { sharesGrades } from './sharing.ts';
 
 const { sql } = Prisma;
 
@@ -19,17 +21,15 @@ export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
 }
 
 /**
- * Of the memberships `m`, all of which belong to this cohort or account. Each list comes from an object that PostgreSQL
+ * An `EnrolmentRow` for the reader's memberships `m`. Each list comes from an object that PostgreSQL
  * builds once. With a join and outdated statistics, it would group a whole table again for each learner.
  */
-export function enrolmentColumns(
-  of: { cohortId: string; among?: readonly string[] } | { accountId: string },
-): Prisma.Sql {
+export function enrolmentColumns({ kind, id }: Viewer | CohortReader, among?: readonly string[]): Prisma.Sql {
   const scope =
-    'accountId' in of
-      ? sql`"accountId" = ${of.accountId}::uuid`
-      : sql`"cohortId" = ${of.cohortId}::uuid and ${isAmong('"accountId"', of.among)}`;
-  const key = 'accountId' in of ? sql`"cohortId"` : sql`"accountId"`;
+    kind === 'viewer'
+      ? sql`"accountId" = ${id}::uuid`
+      : sql`"cohortId" = ${id}::uuid and ${isAmong('"accountId"', among)}`;
+  const key = kind === 'viewer' ? sql`"cohortId"` : sql`"accountId"`;
   const listIn = (table: Prisma.Sql, items: Prisma.Sql): Prisma.Sql => sql`(
     select jsonb_object_agg(key, list)
     from (select ${key} as key, jsonb_agg(${items}) as list from ${table} where ${scope} group by 1) as lists
@@ -64,7 +64,7 @@ const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
   ) as accounts`;
 
 /** Converting a date is slow, and a whole section may have the same personal one. */
-export function enrolmentsOf(cohortId: string, zone: string, rows: readonly EnrolmentRow[]): Enrolment[] {
+export function parseEnrolments(cohortId: string, zone: string, rows: readonly EnrolmentRow[]): Enrolment[] {
   const dues = new Set(rows.flatMap(({ adjustments }) => adjustments ?? []).map(({ due }) => due));
   const duesMs = new Map([...dues].map((due) => [due, due === null ? null : momentOf(due, zone, 'due')]));
   const windows = new Map<string, OtherWindow>();
@@ -91,28 +91,26 @@ export function enrolmentsOf(cohortId: string, zone: string, rows: readonly Enro
  * anybody who has started one of its exams. `among` narrows them to some accounts.
  */
 export async function readEnrolments(
-  reading: Reading,
-  { id, zone }: { id: string; zone: string },
+  cohort: CohortReader,
+  zone: string,
   among?: readonly string[],
 ): Promise<Map<string, Enrolment>> {
+  const { database, id } = cohort;
   const rows = await readBulk<EnrolmentRow & { accountId: string; shares: boolean }>(
-    reading,
-    sql`select m."accountId", ${sharesGrades} as shares, ${enrolmentColumns({ cohortId: id, among })} from "Membership" m
+    database,
+    sql`select m."accountId", ${sharesGrades} as shares, ${enrolmentColumns(cohort, among)} from "Membership" m
       where m."cohortId" = ${id}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}
-        and (${sharesGrades} or m."accountId" in (${examinedIn(id, among)}))`,
+        and (${sharesGrades} or m."accountId" in (${examinedIn(cohort, among)}))`,
   );
   return new Map(
-    enrolmentsOf(id, zone, rows).map((enrolment, index) => {
+    parseEnrolments(id, zone, rows).map((enrolment, index) => {
       const { accountId, shares } = rows[index]!;
       return [accountId, shares ? enrolment : { ...enrolment, examsOnly: true }];
     }),
   );
 }
 
-/** Whether the cohort sees more of the membership `m` than its exams. */
-export const sharesGrades = sql`(m."sharesSince" is not null and (m."leftAt" is null or m."gradesStaySince" is not null))`;
-
 /** The ids of the accounts that have started one of the cohort's present exams. */
-export const examinedIn = (cohortId: string, among?: readonly string[]): Prisma.Sql => sql`
+export const examinedIn = ({ id: cohortId }: CohortReader, among?: readonly string[]): Prisma.Sql => sql`
   select "accountId" from ${sittings} join "Assignment" exam on (exam."cohortId", exam.id) = (sittings."cohortId", assignment)
   where exam."cohortId" = ${cohortId}::uuid and "isSet" and "examMinutes" is not null and ${isAmong('"accountId"', among)}`;

@@ -1,11 +1,7 @@
-/** Who may see which work, as pure functions. Every query for work checks them. */
+/** What an exam or an attempt from memory keeps from a viewer for now, whoever's work it is. Pure. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import type { Actor } from '#server/requests/session/actor.ts';
-
-/** Actors may see their own work, and that of learners who share it with them. cohort/sharing.ts computes `shared`. */
-export const maySeeWork = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
-  shared || owned.accountId === actor.id ? allowed : denied('Not found.');
+import { Prisma } from '#prisma/generated/client.ts';
 
 interface OpenAttempt {
   kata: string;
@@ -29,15 +25,15 @@ export type Hiding =
   | ({ kind: 'trial'; fromMemory: boolean } & OpenAttempt);
 
 /** The hidings that close pages. */
-export const closingOf = (hidings: readonly Hiding[]): Hiding[] => hidings.filter(({ kind }) => kind !== 'trial');
+export const closingHidings = (hidings: readonly Hiding[]): Hiding[] => hidings.filter(({ kind }) => kind !== 'trial');
 
 /** What hides the earlier work on a kata. */
-export const hidingOf = (hidings: readonly Hiding[], kata: string): Hiding | undefined =>
-  closingOf(hidings).find((hiding) => hiding.kind === 'sitting' || hiding.kata === kata);
+export const findHiding = (hidings: readonly Hiding[], kata: string): Hiding | undefined =>
+  closingHidings(hidings).find((hiding) => hiding.kind === 'sitting' || hiding.kata === kata);
 
 /** A comment on one kata may give away another, so an attempt hides them all. A due exam hides only those of the katas that it closes. */
 export const hidingOfComments = (hidings: readonly Hiding[], kata?: string): Hiding | undefined =>
-  closingOf(hidings).find((hiding) => hiding.kind !== 'exam-due' || hiding.kata === kata);
+  closingHidings(hidings).find((hiding) => hiding.kind !== 'exam-due' || hiding.kata === kata);
 
 /** Whether one of the learner's exams is behind a hiding. */
 export const examBehind = ({ kind }: Hiding): boolean => kind === 'exam-due' || kind === 'sitting';
@@ -47,7 +43,7 @@ export const awaitsOthers = (hiding: Hiding): boolean => hiding.kind === 'exam-d
 
 /** What closes something that covers every kata, such as the manual's pictures. Waiting for others closes only one. */
 export const hidingOfAll = (hidings: readonly Hiding[]): Hiding | undefined =>
-  closingOf(hidings).find((hiding) => !awaitsOthers(hiding));
+  closingHidings(hidings).find((hiding) => !awaitsOthers(hiding));
 
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
@@ -88,8 +84,18 @@ export function maySeeOldWork(
   hidings: readonly Hiding[],
   work: { kata: string } & ({ attempt: string | null } | { createdAt: Date }),
 ): Decision {
-  const hiding = hidingOf(hidings, work.kata);
+  const hiding = findHiding(hidings, work.kata);
   if (hiding?.kata !== work.kata || hiding.kind === 'exam-due') return unlessHidden(hiding);
   const isOfNow = 'attempt' in work ? work.attempt === hiding.attempt : work.createdAt >= hiding.since;
   return isOfNow ? allowed : unlessHidden(hiding);
+}
+
+/** `maySeeOldWork` as an SQL condition, on the columns that hold the work's kata and its attempt's id. */
+export function unhidden(hidings: readonly Hiding[], kata: Prisma.Sql, attempt: Prisma.Sql): Prisma.Sql {
+  const { sql } = Prisma;
+  const conditions = closingHidings(hidings).map((hiding) => {
+    const elsewhere = hiding.kind === 'sitting' ? sql`false` : sql`${kata} <> ${hiding.kata}`;
+    return hiding.kind === 'exam-due' ? elsewhere : sql`(${elsewhere} or ${attempt} = ${hiding.attempt}::uuid)`;
+  });
+  return conditions.length === 0 ? sql`true` : Prisma.join(conditions, ' and ');
 }

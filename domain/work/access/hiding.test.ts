@@ -1,17 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { maySeeKataTexts, maySeeOldWork, maySeeWork, type Hiding } from './policy.ts';
+import { maySeeKataTexts, maySeeOldWork, type Hiding } from './hiding.ts';
 
-const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
-const operator = { ...actor, id: 'o', operator: true };
 const since = new Date('2026-03-01T10:00:00Z');
 const hidings: Hiding[] = [{ kind: 'from-memory', kata: 'logical-clocks', attempt: 'now', since }];
-
-it('users see only their own and shared work, even if they are operators', () => {
-  expect(maySeeWork(actor, { accountId: 'a' }, { shared: false }).kind).toBe('allowed');
-  expect(maySeeWork(actor, { accountId: 'b' }, { shared: true }).kind).toBe('allowed');
-  expect(maySeeWork(actor, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
-  expect(maySeeWork(operator, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
-});
 
 describe('an open from-memory attempt', () => {
   it('a from-memory attempt hides only its own kata’s texts', () => {

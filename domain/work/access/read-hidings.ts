@@ -1,0 +1,188 @@
+/** Reads a viewer's hidings: their open attempts from memory, and the exams that are due, running or still on for others. */
+import { momentOf } from '#contract/teaching/moment-of.ts';
+import { minuteMs } from '#contract/time-units.ts';
+import { now } from '#domain/clock.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { closingHidings, maySeeOldWork, unhidden, type Hiding } from './hiding.ts';
+import {
+  assignmentsOn,
+  dueMark,
+  examClosing,
+  listMemberships,
+  ownCourses,
+  ownExams,
+  type OwnMembership,
+} from './own-courses.ts';
+import type { Viewer } from './reader.ts';
+
+/**
+ * At most one per kata. An attempt counts as open until its row says otherwise, so nothing has been revealed if time is
+ * granted at the last moment. It costs no statement if the caller's `row` has a `hidingColumn`.
+ */
+export const listHidings = (viewer: Viewer, row?: HidingRow): Promise<Hiding[]> =>
+  viewer.remember('hidings', async () => {
+    const { attempts, windows, sat } = (row ?? (await viewer.select<[HidingRow]>`select ${hidingColumn(viewer)}`)[0])
+      .hiding;
+    const open: Hiding[] = (attempts ?? []).map((one) => ({ ...one, since: new Date(one.since) }));
+    // A sitting hides more than all the others together, so it replaces them.
+    const sitting = open.find(({ kind }) => kind === 'sitting');
+    if (sitting) return [sitting];
+    const forOthers = stillOn(sat, now().getTime()).map(({ kata, exam }): ExamDue => ({
+      kind: 'exam-due',
+      kata,
+      exam,
+      forOthers: true,
+    }));
+    const due = new Map([...forOthers, ...(await listDueHidings(viewer, windows))].map((one) => [one.kata, one]));
+    return [...due.values(), ...open.filter(({ kata }) => !due.has(kata))];
+  });
+
+/** The exam that closes this kata until the viewer, or everyone, has sat it. */
+export const selectDueExam = async (viewer: Viewer, kata: string): Promise<ExamDue | undefined> =>
+  (await listHidings(viewer)).filter((hiding) => hiding.kind === 'exam-due').find((hiding) => hiding.kata === kata);
+
+interface StoredAttempt {
+  kind: 'from-memory' | 'sitting' | 'trial';
+  kata: string;
+  attempt: string;
+  since: string;
+  fromMemory: boolean;
+}
+
+export interface HidingRow {
+  hiding: { attempts: StoredAttempt[] | null; windows: NearWindows; sat: SatExams };
+}
+
+/** Selects a `HidingRow`, within a statement that a hot route makes anyway. */
+export const hidingColumn = ({ id }: Viewer): Prisma.Sql => Prisma.sql`json_build_object(
+  'windows', ${nearWindows(id)}, 'sat', ${satExams(id)},
+  'attempts', (
+    select json_agg(json_build_object('kata', kata, 'attempt', id, 'since', "startedAt", 'fromMemory', mode = 'from-memory',
+      'kind', case when sitting is not null then 'sitting' when "examCohortId" is not null then 'trial' else 'from-memory' end))
+    from "Attempt" where "accountId" = ${id}::uuid and "endedAt" is null
+      and (mode = 'from-memory' or "examCohortId" is not null))) as hiding`;
+
+/**
+ * Lists the submissions that no hiding closes, in one statement unless a hiding closes one of those that it found.
+ * `read` must apply `condition` to its `"Submission"`, and select `column`.
+ */
+export async function readUnhidden<Row extends { kata: string; attempt: string }>(
+  viewer: Viewer,
+  read: (condition: Prisma.Sql, column: Prisma.Sql) => Promise<(Row & Partial<HidingRow>)[]>,
+): Promise<Row[]> {
+  let rows = await read(Prisma.sql`true`, hidingColumn(viewer));
+  const hidings = rows[0] ? await listHidings(viewer, rows[0] as HidingRow) : [];
+  if (rows.some(({ kata, attempt }) => maySeeOldWork(hidings, { kata, attempt }).kind === 'denied'))
+    rows = await read(unhidden(hidings, Prisma.sql`kata`, Prisma.sql`"attemptId"`), Prisma.sql`null as hiding`);
+  for (const row of rows) delete row.hiding;
+  return rows;
+}
+
+/** `maySeeOldWork` as a condition on attempts. */
+export const seenAttempts = (hidings: readonly Hiding[]): Prisma.AttemptWhereInput => ({
+  NOT: closingHidings(hidings).map((hiding) => ({
+    ...(hiding.kind !== 'sitting' && { kata: hiding.kata }),
+    ...(hiding.kind !== 'exam-due' && { id: { not: hiding.attempt } }),
+  })),
+});
+
+export type ExamDue = Extract<Hiding, { kind: 'exam-due' }>;
+
+/** One for each kata that is closed now. */
+function dueHidings(memberships: readonly OwnMembership[]): ExamDue[] {
+  const courses = ownCourses(memberships);
+  const exams = ownExams(courses, now().getTime());
+  const set = courses.flatMap(({ assignments }) => assignments.map(({ kata }) => kata));
+  const known = set.filter((kata) => assignmentsOn(courses, kata).length > 0);
+  return [...new Set([...publicKatas.all.map(({ slug }) => slug), ...known])].flatMap((kata) => {
+    const exam = examClosing(exams, kata);
+    return exam ? { kind: 'exam-due', kata, exam: exam.assignment.title } : [];
+  });
+}
+
+/** Null if there are none. */
+export type NearWindows = { opens: string; zone: string }[] | null;
+
+/**
+ * The windows in which the learner may have an exam to start, for a statement that a route makes anyway. It only spares
+ * everybody else a read of their courses, so it may find too many. Its margins cover any zone.
+ * It finds none during a sitting, which another cohort's exam must not hide.
+ */
+export const nearWindows = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`(
+  select json_agg(json_build_object('opens', w.opens, 'zone', c."timeZone"))
+  from "Membership" m join "Cohort" c on c.id = m."cohortId"
+    join "Assignment" a on a."cohortId" = c.id and a."examMinutes" is not null,
+    lateral (
+      select a.opens, a.due as closes, 1 as sitting
+      union all select opens, closes, sitting from "ExamWindow"
+      where "cohortId" = c.id and kata = a.id and ("accountId" = m."accountId" or section is not null)) as w
+  where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is null
+    and ${now()}::timestamptz at time zone 'UTC' between w.opens::timestamp - interval '1 day'
+      and w.closes::timestamp + make_interval(days => 1, mins => m."extraMinutes" + a."examMinutes" * m."extraPercent" / 100)
+    and not exists (select from "Attempt"
+      where "accountId" = m."accountId" and sitting is not null
+        and ("endedAt" is null or "examCohortId" = c.id and assignment = a.id and sitting >= w.sitting)))`;
+
+export const hasOpened = (near: NearWindows): boolean =>
+  near?.some(({ opens, zone }) => momentOf(opens, storedZone(zone), 'opens') <= now().getTime()) ?? false;
+
+/** Reads nothing unless one of the windows has opened. */
+export const listDueHidings = async (viewer: Viewer, near: NearWindows): Promise<ExamDue[]> =>
+  hasOpened(near) ? dueHidings(await listMemberships(viewer)) : [];
+
+/** As in contract/exam/due.ts. It too reads nothing unless a window has opened. */
+export const readDueMark = async (viewer: Viewer, near: NearWindows): Promise<string> =>
+  hasOpened(near) ? (dueMark(ownCourses(await listMemberships(viewer)), now().getTime()) ?? '') : '';
+
+/** An exam on an own kata that the learner has finished, and that others may still write. */
+export interface SatExam {
+  kata: string;
+  /** Its title. */
+  exam: string;
+  /** The close of its last window, in `zone`, and the most extra time that any of its learners has. */
+  closes: string;
+  zone: string;
+  extraMinutes: number;
+  /** A sitting may outlast every window, with granted minutes or after a reopening. */
+  isBeingWritten: boolean;
+}
+
+/** Null if there are none. */
+type SatExams = SatExam[] | null;
+
+/**
+ * A column for a statement that is made anyway. It may find too many, as its margin covers any zone and extra time. It
+ * follows the account's sittings rather than its memberships, so leaving the cohort opens nothing.
+ */
+const satExams = (accountId: string): Prisma.Sql => Prisma.sql`(
+  select json_agg(json_build_object('kata', exam.kata, 'exam', exam.title, 'closes', state.closes, 'zone', c."timeZone",
+    'isBeingWritten', state."isBeingWritten", 'extraMinutes', (
+      select coalesce(max("extraMinutes" + ceil(exam."examMinutes" * "extraPercent" / 100.0)), 0) from "Membership"
+      where "cohortId" = c.id and role = 'learner' and "leftAt" is null)))
+  from (
+    select "examCohortId", kata from "Attempt"
+    where "accountId" = ${accountId}::uuid and sitting is not null and contract is not null
+    group by 1, 2 having bool_and("endedAt" is not null)
+  ) as sat
+  join "Cohort" c on c.id = sat."examCohortId" and c."closedAt" is null
+  join "Assignment" exam on exam."cohortId" = c.id and exam.kata = sat.kata and exam."isSet" and exam."examMinutes" is not null,
+  lateral (select
+    greatest(exam.due, (select max(closes) from "ExamWindow" where "cohortId" = c.id and kata = exam.id)) as closes,
+    exists (select from "Attempt"
+      where "examCohortId" = c.id and assignment = exam.id and sitting is not null and "endedAt" is null) as "isBeingWritten"
+  ) as state
+  where state."isBeingWritten" or state.closes::timestamp + interval '3 days' > ${now()}::timestamptz at time zone 'UTC')`;
+
+const stillOn = (exams: SatExams, nowMs: number): SatExam[] =>
+  (exams ?? []).filter(
+    ({ closes, zone, extraMinutes, isBeingWritten }) =>
+      isBeingWritten || nowMs < momentOf(closes, storedZone(zone), 'due') + extraMinutes * minuteMs,
+  );
+
+/** It costs a page another statement, so ask only for someone who has work on an own kata. */
+export async function listStillOn(viewer: Viewer): Promise<SatExam[]> {
+  const [{ sat }] = await viewer.select<[{ sat: SatExams }]>`select ${satExams(viewer.id)} as sat`;
+  return stillOn(sat, now().getTime());
+}
