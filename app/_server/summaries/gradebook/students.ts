@@ -1,10 +1,11 @@
 /** Decides who has a row in a gradebook: learners, former learners whose grades stay, and the rest of the roster. */
 import type { IdStretch } from '#contract/api/paging.ts';
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
-import { examinedIn } from '#domain/grade/read-enrolments.ts';
+import { examinedIn } from '#domain/work/access/enrolments.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { byName, hasGrades, type Members } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Student, Ungraded } from './gradebook.ts';
 
 export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded });
@@ -107,7 +108,7 @@ const { sql, empty } = Prisma;
 export async function pageStudentIds(cohortId: string, { after, take }: IdStretch): Promise<string[]> {
   const here = sql`"cohortId" = ${cohortId}::uuid`;
   const learners = sql`select "accountId" as id from "Membership" m where ${here} and role = 'learner'
-    and ("leftAt" is null or "gradesStaySince" is not null or exists (${examinedIn(cohortId)} and "accountId" = m."accountId"))`;
+    and ("leftAt" is null or "gradesStaySince" is not null or exists (${examinedIn(asCohort(cohortId))} and "accountId" = m."accountId"))`;
   const joined = sql`select "accountId" as id from "Invitation" i where ${here} and "unlistedAt" is null
     and "accountId" is not null and (select role from "Membership"
       where ${here} and "accountId" = i."accountId" and "leftAt" is null) is distinct from 'instructor'`;
