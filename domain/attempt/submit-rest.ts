@@ -8,7 +8,7 @@ import type { Obstacle } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
 import { readKata } from '../kata/own-rows.ts';
-import { withinLimits, submitWriting } from '../writing/submit.ts';
+import { withinLimits, submitWriting } from '../work/writing/submit.ts';
 import { readLanguages } from './exam-languages.ts';
 import { decodeProse } from './stored-prose.ts';
 import { readCodeLeft, submitCodeLeft, type Sender } from './submit-code.ts';

@@ -1,7 +1,7 @@
 /** Why a timed analysis without a reviewer cannot be accepted, and the way on. */
 import { X } from 'lucide-react';
 import { barSentence } from '#content/katas/outage-postmortem/claims.ts';
-import type { WritingState } from '#server/work/writing/state.ts';
+import type { WritingState } from '#domain/work/writing/state.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';

@@ -3,7 +3,7 @@ import { Check, RotateCcw } from 'lucide-react';
 import type { Marks, Rubric } from '#content/prose/rubric.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { ReviewDetail } from '#server/work/writing/state.ts';
+import type { ReviewDetail } from '#domain/work/writing/state.ts';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 

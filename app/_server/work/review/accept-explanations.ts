@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { now } from '#domain/clock.ts';
+import { changeSince, type ChangeSince } from '#domain/work/writing/state.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
@@ -10,7 +11,6 @@ import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { mayReview } from '../writing/policy.ts';
-import { changeSince, type ChangeSince } from '../writing/state.ts';
 import { announceReviews } from './announce.ts';
 import { readExplanations, type Explanation } from './explanation-versions.ts';
 

@@ -1,9 +1,9 @@
 /** Reads a page of explanations with their other versions, in a fixed number of statements. */
 import { standaloneName } from '#contract/attempt/draft.ts';
+import { detailsOf, withReviews, writingState } from '#domain/work/writing/state.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { reviewAfter } from '../writing/judgement.ts';
-import { detailsOf, withReviews, writingState } from '../writing/state.ts';
 import { cohortsOf, idsOf, readWritersCohorts, reviewingIn } from '../writing/text-cohorts.ts';
 
 export type Explanation = Awaited<ReturnType<typeof readExplanations>>[number];

@@ -3,6 +3,7 @@ import type { z } from 'zod';
 import type { Rubric } from '#content/prose/rubric.ts';
 import { now } from '#domain/clock.ts';
 import type { Decision } from '#domain/decision.ts';
+import { detailsOf, writingState, withMiss, withReviews, type remarksSchema } from '#domain/work/writing/state.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -10,9 +11,8 @@ import { refused, changedElsewhere, missing, type Refused } from '#server/refusa
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listLaterVersions } from '../writing/next-version.ts';
 import type { Relationship } from '../writing/policy.ts';
-import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import { relationshipOf } from '../writing/relationship.ts';
-import { detailsOf, writingState, withMiss, withReviews, type remarksSchema } from '../writing/state.ts';
+import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import { idsOf, listMarking, reviewingIn } from '../writing/text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;

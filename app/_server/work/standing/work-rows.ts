@@ -4,10 +4,10 @@ import type { SubmissionItem } from '#content/standing/work.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { earningMarks, sameAsColumn } from '#domain/grade/work-rows.ts';
 import { attemptColumns } from '#domain/work/access/visibility.ts';
+import type { ReviewSummary } from '#domain/work/writing/state.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { leadColumn, stepsColumn, type Gist } from '../submission/summary.ts';
-import type { ReviewSummary } from '../writing/state.ts';
 import type { WinRow } from './scores.ts';
 
 export type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished' | 'steps'> &

@@ -9,12 +9,18 @@ import { usedMs } from '#contract/attempt/used-time.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
 import { isOfCohort } from '#domain/work/access/sharing.ts';
+import {
+  selfAcceptance,
+  withMiss,
+  writersState,
+  writingState,
+  type ReviewSummary,
+} from '#domain/work/writing/state.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { attemptFields } from '../attempt/detail.ts';
 import { summaryOf, rulesForUntitled } from '../submission/summary.ts';
-import { selfAcceptance, withMiss, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
 import { readWorkRows, type SubmissionRow, type WorkRows, type WritingRow } from './work-rows.ts';
 
 export interface LearnerWork {

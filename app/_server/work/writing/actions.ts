@@ -1,6 +1,6 @@
 'use server';
 /** The server actions for written work. Refusals are values, so that a redirect never loses a text. */
-import type { WritingResult } from '#domain/writing/submit.ts';
+import type { WritingResult } from '#domain/work/writing/submit.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
 import { giveFeedback, type FeedbackGiven } from './feedback.ts';
 import { receiveExplanation, receiveRevision } from './submit.ts';

@@ -1,10 +1,10 @@
 /** The earlier versions of a writing that answers a return. */
+import { detailsOf, withReviews, type ReviewDetail } from '#domain/work/writing/state.ts';
 import { decodeWriting, type WritingText } from '#domain/writing/texts.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { WritingDetail } from './queries.ts';
 import { seesWriting } from './sees-writing.ts';
-import { detailsOf, withReviews, type ReviewDetail } from './state.ts';
 
 export type EarlierVersion = { id: string; createdAt: Date; text: WritingText; reviews: ReviewDetail[] };
 

@@ -5,7 +5,8 @@ import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { analysisSchema, isAnswered, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { now } from '#domain/clock.ts';
-import { noteKeyShown } from '#domain/writing/seen-keys.ts';
+import { noteKeyShown } from '#domain/work/writing/seen-keys.ts';
+import { detailsOf, withReviews, writersState } from '#domain/work/writing/state.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
@@ -13,7 +14,6 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { readAttempt } from '../attempt/rows.ts';
 import { isKeyClosed, selectRubric } from './select-key.ts';
-import { detailsOf, withReviews, writersState } from './state.ts';
 import { cohortsOf, idsOf, readWritersCohorts } from './text-cohorts.ts';
 
 type PracticeKey = { kind: 'open'; keys: readonly QuestionKey[] } | { kind: 'closed' } | { kind: 'none' };

@@ -1,11 +1,11 @@
 /** An unsent review or self-assessment: which text it is, who writes it, and whether it can still be edited. */
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
+import { detailsOf, withMiss, withReviews, writingState } from '#domain/work/writing/state.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listLaterVersions, type StandaloneState, type ProseText } from './next-version.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { relationshipOf } from './relationship.ts';
-import { detailsOf, withMiss, withReviews, writingState } from './state.ts';
 import { reviewingIn } from './text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;

@@ -5,9 +5,9 @@
 import type { ExplanationTask } from '#content/kata-definition/kata.ts';
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { detailsOf, withMiss, withReviews, writersState, type WritingState } from '#domain/work/writing/state.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { detailsOf, withMiss, withReviews, writersState, type WritingState } from './state.ts';
 import { cohortsOf, idsOf, readWritersCohorts } from './text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { writingState, type ReviewSummary, type WritingState } from '#domain/work/writing/state.ts';
 import { mayResubmit, mayReview, maySeeKey, maySelfAssess } from './policy.ts';
-import { writingState, type ReviewSummary, type WritingState } from './state.ts';
 
 const writer = { id: 'ada', name: 'Ada', email: 'ada@example.test', operator: false };
 const reader = { ...writer, id: 'ben' };

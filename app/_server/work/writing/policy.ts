@@ -1,8 +1,8 @@
 /** Who may review prose, and who may see its key, as pure functions. */
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import type { WritingState } from '#domain/work/writing/state.ts';
 import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import type { WritingState } from './state.ts';
 
 /** The actor's relationship to the writer of a text. */
 export type Relationship = {

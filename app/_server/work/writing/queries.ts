@@ -6,8 +6,17 @@ import { knowsSubject } from '#domain/work/access/private-work.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { seesAllWork } from '#domain/work/access/sharing.ts';
 import { sharingOfWriting } from '#domain/work/access/visibility.ts';
+import { noteKeyShown } from '#domain/work/writing/seen-keys.ts';
+import {
+  selfAcceptance,
+  writersState,
+  withMiss,
+  withReviews,
+  detailsOf,
+  type WritingState,
+  type ReviewDetail,
+} from '#domain/work/writing/state.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import { noteKeyShown } from '#domain/writing/seen-keys.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
 import type { Attempt, Writing } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -19,15 +28,6 @@ import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts'
 import { relationshipOf } from './relationship.ts';
 import { seesWriting } from './sees-writing.ts';
 import { hasSeenKey, isKeyClosed, selectRubric } from './select-key.ts';
-import {
-  selfAcceptance,
-  writersState,
-  withMiss,
-  withReviews,
-  detailsOf,
-  type WritingState,
-  type ReviewDetail,
-} from './state.ts';
 import {
   cohortsOf,
   cohortViewOf,

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
-import { submitWriting, type WritingResult } from '#domain/writing/submit.ts';
+import { submitWriting, type WritingResult } from '#domain/work/writing/submit.ts';
 import { database } from '#server/database.ts';
 import { refused, changedElsewhere, missing } from '#server/refusal.ts';
 import { quotaRefusal } from '#server/requests/limit/quota.ts';

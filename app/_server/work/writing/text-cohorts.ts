@@ -5,9 +5,9 @@ import { decidingReview } from '#content/standing/cohort-count.ts';
 import { uuids, type Reading } from '#domain/bulk-sql.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { isOfCohort } from '#domain/work/access/sharing.ts';
+import type { ReviewSummary } from '#domain/work/writing/state.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Attempt, Writing } from '#prisma/generated/client.ts';
-import type { ReviewSummary } from './state.ts';
 
 /** An open cohort in which a writer is or was a learner. */
 export interface WritersCohort {

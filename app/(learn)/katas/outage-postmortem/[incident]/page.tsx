@@ -1,7 +1,7 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
-import { listSeenKeys } from '#domain/writing/seen-keys.ts';
+import { listSeenKeys } from '#domain/work/writing/seen-keys.ts';
 import { database } from '#server/database.ts';
 import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import type { Metadata } from 'next';

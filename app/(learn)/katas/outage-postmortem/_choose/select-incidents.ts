@@ -4,7 +4,7 @@ import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { assignmentsOn, ownCourses, type OwnCourse } from '#domain/work/access/own-courses.ts';
-import { listSeenKeys } from '#domain/writing/seen-keys.ts';
+import { listSeenKeys } from '#domain/work/writing/seen-keys.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
 import { listPersonal } from '#server/cohorts/incident/select-personal.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { AttemptState } from '#domain/attempt/state.ts';
-import type { WritingState } from '#server/work/writing/state.ts';
+import type { WritingState } from '#domain/work/writing/state.ts';
 import { howItEnded } from './how-it-ended.ts';
 
 const ended = (end: Extract<AttemptState, { kind: 'ended' }>['end']) => ({

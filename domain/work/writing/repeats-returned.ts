@@ -1,7 +1,7 @@
 /** A new argument earns points without a review, so a returned one must not pass for new. */
 import { isStandingReturn } from '#content/standing/cohort-count.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Prisma, Writing } from '#prisma/generated/client.ts';
-import { decodeWriting } from './texts.ts';
 
 /** Whether it has the words of a returned version in its own attempt, or of a cohort's standing return in another. */
 export async function repeatsReturned(

@@ -3,10 +3,10 @@ import { countClaims, meetsBar } from '#content/katas/outage-postmortem/claims.t
 import { isNearCopy } from '#content/katas/outage-postmortem/near-copy.ts';
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
+import { findRubric } from '#domain/writing/rubric-of.ts';
+import { decodeAnalysis } from '#domain/writing/texts.ts';
 import type { Attempt, Miss, Prisma, Writing } from '#prisma/generated/client.ts';
-import { findRubric } from './rubric-of.ts';
 import { listSeenKeys } from './seen-keys.ts';
-import { decodeAnalysis } from './texts.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -6,10 +6,10 @@ import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
 import { argumentLimit } from '#content/prose/argument.ts';
 import { cutToLimit } from '#content/prose/cut-to-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
+import { parseText, encodeWriting, type WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma, Writing } from '#prisma/generated/client.ts';
 import { copiesAnother, missOf } from './miss.ts';
 import { repeatsReturned } from './repeats-returned.ts';
-import { parseText, encodeWriting, type WritingKind } from './texts.ts';
 
 export type SentWriting = {
   accountId: string;
