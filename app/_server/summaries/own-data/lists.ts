@@ -8,6 +8,7 @@ import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { withShownSteps } from '#domain/work/access/verdicts.ts';
 import { decodeAnalysis } from '#domain/writing/texts.ts';
 import type { Draft } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -187,16 +188,10 @@ async function* submissions(accountId: string, closed: string[] = []): AsyncIter
         attempt: { select: { mode: true } },
       },
     });
-    for (const { attempt, ...row } of rows) {
-      const verdict = attempt.mode === 'practice' ? row.verdict : withoutSteps(row.verdict);
-      yield { ...row, source: decodeText(row.source), verdict };
-    }
+    for (const { attempt, ...row } of rows)
+      yield { ...row, source: decodeText(row.source), verdict: withShownSteps(row.verdict, attempt) };
   }
 }
-
-/** Only practice shows steps. The rest stays as it is stored, even if today's schema cannot read it. */
-const withoutSteps = (verdict: unknown): unknown =>
-  typeof verdict === 'object' && verdict !== null ? { ...verdict, steps: undefined } : verdict;
 
 /** Those on the account's own submissions. What it wrote as an instructor is about other people's work. */
 async function conversations(accountId: string, closed: string[] = []): Promise<object[]> {
