@@ -2,15 +2,10 @@
  * The settings that the site reads at request time. The launcher validates them (ops/server/settings.ts) and passes
  * them down.
  */
-import { readSignOnSettings, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { siteStartVariable } from '#contract/site/site-process.ts';
 
 /** Sign-up is open unless SIGN_UP is `closed`. */
 export const signUpSetting = (): 'open' | 'closed' => (process.env['SIGN_UP'] === 'closed' ? 'closed' : 'open');
-
-/** Null if single sign-on is off. */
-export const signOnSettings = (): SignOnSettings | null =>
-  process.env['SIGN_ON_ISSUER'] ? readSignOnSettings() : null;
 
 /** Whether the site uses the database that the launcher starts. */
 export const isDatabaseBuiltIn = (): boolean => process.env['DATABASE_BUILT_IN'] === '1';

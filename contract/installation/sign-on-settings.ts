@@ -110,6 +110,10 @@ export const signOnEnvironment = (settings: SignOnSettings | null): Record<(type
   SIGN_ON_ONLY: settings?.only ? '1' : '0',
 });
 
+/** This process's settings, which the launcher has validated. Null if single sign-on is off. */
+export const signOnSettings = (): SignOnSettings | null =>
+  process.env['SIGN_ON_ISSUER'] ? readSignOnSettings() : null;
+
 /** It reads one variable, so it also serves the worker, which gets no client secret. */
 export const passwordsAreOff = (env: Environment = process.env): boolean => env['SIGN_ON_ONLY'] === '1';
 

@@ -1,7 +1,6 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
 import { closesAt, graceMs, settleMs } from '#contract/attempt/attempt.ts';
-import { submitRest } from '#domain/attempt/submit-rest.ts';
-import { tell } from '#domain/queue.ts';
+import { endAttempt, submitRest } from '#domain/work/attempt/end.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { givingWay, isBusy } from '#prisma/give-way.ts';
 
@@ -52,8 +51,7 @@ async function endIfDue(transaction: Prisma.TransactionClient, id: string, { now
   if (rest.kind === 'incomplete')
     throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
   if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);
-  await transaction.attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
-  await tell(transaction, { kind: 'attempt', id });
+  await endAttempt(transaction, id, 'expired', deadlineAt);
   return { kind: 'expired', submission: rest.submission, writing: rest.writing };
 }
 

@@ -1,6 +1,7 @@
 /** The way to the provider, if there is one. */
 import { signOnPath } from '#contract/account/sign-on-path.ts';
-import { publicUrl, signOnSettings } from '#server/settings.ts';
+import { signOnSettings } from '#contract/installation/sign-on-settings.ts';
+import { publicUrl } from '#server/settings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 
 /** With `reset`, a reset link's token, it links that link's account. */

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
+import { signOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { roleWords } from '#domain/account/role-words.ts';
 import { now } from '#domain/clock.ts';
@@ -10,7 +11,6 @@ import { selectOwnMail } from '#server/people/mail/queries.ts';
 import { mayUnlink } from '#server/people/sign-on/policy.ts';
 import { listOfferedScopes, listOwnTokens } from '#server/people/token/tokens.ts';
 import { ownSessions, requireActor } from '#server/requests/session/session.ts';
-import { signOnSettings } from '#server/settings.ts';
 import { ThemeChoice } from '#ui/theme/theme-choice.tsx';
 import { readTheme, themeCookie } from '#ui/theme/theme.ts';
 import { AccountDetails } from './account-details.tsx';

@@ -2,6 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { withClock } from '#domain/clock.ts';
+import { addMinutes } from '#domain/work/attempt/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -9,7 +10,6 @@ import { reopen } from '#server/summaries/room/reopen.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { addMinutes } from '#server/work/attempt/grant-statement.ts';
 import { noteHint } from '#server/work/attempt/open-hint.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { saveDraft } from '#server/work/draft/save.ts';

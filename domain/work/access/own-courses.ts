@@ -86,6 +86,9 @@ export const dateIn = ({ zone, cohort }: Pick<OwnCourse, 'zone' | 'cohort'>, atM
   cohort,
 });
 
+export const earliest = (dates: readonly (DateAt | null)[]): DateAt | null =>
+  dates.filter((one) => one !== null).toSorted((one, other) => one.atMs - other.atMs)[0] ?? null;
+
 export interface OwnAssignment {
   course: OwnCourse;
   assignment: Assignment;

@@ -20,6 +20,7 @@ import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { rejectionReasons, resources, verdictSchema } from '#contract/verdict/verdict.ts';
+import { dailyBytes } from '#domain/work/attempt/quota.ts';
 import { usualCeiling } from '#grader/kit/event-limits.ts';
 import { eventsPerReport } from '#grader/kit/world/meter.ts';
 import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
@@ -35,7 +36,6 @@ import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
 import { exitCodes } from '#ops/commands/grade/exit-code.ts';
 import { environment, readSettings } from '#ops/server/settings.ts';
-import { dailyBytes } from '#server/requests/limit/quota.ts';
 import { keptPerMinute } from '#server/work/draft/revisions.ts';
 import { captures, codeIn, sectionOf, tableOf, textOf } from './testing/pages.ts';
 

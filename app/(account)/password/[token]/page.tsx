@@ -1,13 +1,12 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
-import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { mayUsePassword, signOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { database } from '#server/database.ts';
 import { mailsLinks, shutLinkWords } from '#server/people/account/password-links.ts';
 import { isLinked } from '#server/people/sign-on/identities.ts';
 import { linkToken } from '#server/requests/request/link-token.ts';
 import { optionalActor } from '#server/requests/session/session.ts';
-import { signOnSettings } from '#server/settings.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 import { NewPasswordForm } from '../../_enter/new-password-form.tsx';

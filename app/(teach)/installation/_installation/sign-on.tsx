@@ -1,8 +1,8 @@
 /** Whether single sign-on works, and whom it admits. */
+import { signOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { counted } from '#contract/text/counted.ts';
 import { redirectUri } from '#server/people/sign-on/provider.ts';
 import type { SignOnStatus } from '#server/people/sign-on/status.ts';
-import { signOnSettings } from '#server/settings.ts';
 import { Fact, Section } from './section.tsx';
 
 const words = {

@@ -4,6 +4,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { lockedUntil } from '#domain/work/access/kata-locks.ts';
 import {
   dueMark,
   examClosing,
@@ -14,7 +15,6 @@ import {
 } from '#domain/work/access/own-courses.ts';
 import { bestLanguages } from './earning-languages.ts';
 import type { ExamProgress } from './exam-progress.ts';
-import { lockedUntil } from './lock.ts';
 import { nextDateOf, type NextDate } from './next-date.ts';
 import { ownGradesOf, type OwnGrade } from './own-grade.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
+import { lockedUntil, mayOpenAttempt } from '#domain/work/access/kata-locks.ts';
 import type { OwnCourse } from '#domain/work/access/own-courses.ts';
-import { lockedUntil, mayOpenAttempt } from './lock.ts';
 import { someCourse } from './testing/some-course.ts';
 
 const raft = 'raft-election';

@@ -2,7 +2,7 @@
 import type { DateName } from '#content/course/terms.ts';
 import type { Lateness } from '#content/course/window.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
-import type { DateAt } from '#domain/work/access/own-courses.ts';
+import { earliest, type DateAt } from '#domain/work/access/own-courses.ts';
 import type { OwnGrade } from './own-grade.ts';
 
 /** How a learner stands with one homework's dates. */
@@ -18,9 +18,6 @@ export type NextDate = {
   /** The assignment's, as in an `OwnGrade`. */
   label: string | null;
 } & DateAt;
-
-export const earliest = (dates: readonly (DateAt | null)[]): DateAt | null =>
-  dates.filter((one) => one !== null).toSorted((one, other) => one.atMs - other.atMs)[0] ?? null;
 
 /**
  * The earliest date that still concerns a learner in a kata's assignments: missing work first, then work ahead, then

@@ -2,12 +2,12 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
+import { lockedUntil } from '#domain/work/access/kata-locks.ts';
 import { examsOver, nextTurn, ownExams, type DateAt, type Turn } from '#domain/work/access/own-courses.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listOwnCourses } from '../cohort/own-memberships.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
-import { lockedUntil } from './lock.ts';
 
 /** The date on which a kata's lock ends. */
 export type Lock = DateAt & Turn;

@@ -11,10 +11,16 @@ import { standard, standingOn } from '#content/standing/standard.ts';
 import type { Evidence, PlannedKata, RequirementStanding } from '#content/standing/standing.ts';
 import type { WorkItem, WritingItem } from '#content/standing/work.ts';
 import { mayBeginKata, mayUseKata } from '#domain/kata/policy.ts';
-import { assignmentsOn, isKnown, type OwnAssignment, type OwnCourse } from '#domain/work/access/own-courses.ts';
+import {
+  assignmentsOn,
+  earliest,
+  isKnown,
+  type OwnAssignment,
+  type OwnCourse,
+} from '#domain/work/access/own-courses.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
-import { earliest, inOrderOfDates } from './next-date.ts';
+import { inOrderOfDates } from './next-date.ts';
 import type { OwnGrade } from './own-grade.ts';
 
 export interface StudyPlan {

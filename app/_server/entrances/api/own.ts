@@ -1,8 +1,8 @@
 /** The operations about a token's owner. */
 import { pageOf, unknownCursor } from '#contract/api/paging.ts';
 import { now } from '#domain/clock.ts';
+import { lockedUntil } from '#domain/work/access/kata-locks.ts';
 import { ownCourses } from '#domain/work/access/own-courses.ts';
-import { lockedUntil } from '#server/cohorts/assignment/lock.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';

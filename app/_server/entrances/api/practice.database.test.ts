@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { lockNewest, openAttempt } from '#domain/work/attempt/open.ts';
+import { dailyBytes } from '#domain/work/attempt/quota.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
-import { dailyBytes } from '#server/requests/limit/quota.ts';
 import { raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { deadlineAt, queuedJobs, kata, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
-import { lockNewest, openAttempt } from '#server/work/attempt/open.ts';
 import { selectLastLanguage, selectWork } from '#server/work/attempt/work.ts';
 import { clientOf } from './testing/client.ts';
 

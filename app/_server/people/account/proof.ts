@@ -3,7 +3,7 @@
  * browser open cannot take over the account.
  */
 import { cache } from 'react';
-import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { mayUsePassword, signOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { verifyPassword } from '#domain/account/password.ts';
 import { now } from '#domain/clock.ts';
@@ -13,7 +13,6 @@ import { limits } from '#server/requests/limit/limits.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
 import type { Outcome } from '#server/requests/request/form-action.ts';
 import { currentSession } from '#server/requests/session/session.ts';
-import { signOnSettings } from '#server/settings.ts';
 
 const proofLastsMs = 5 * minuteMs;
 

@@ -5,11 +5,11 @@
 import { cookies } from 'next/headers';
 import { z } from 'zod';
 import { purposes } from '#contract/account/sign-on-path.ts';
+import { signOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { seal, unseal } from '#server/requests/session/sealed.ts';
 import { sessionCookie } from '#server/requests/session/session-cookie.ts';
 import { signOnCookieName } from '#server/requests/session/shared-computer.ts';
-import { signOnSettings } from '#server/settings.ts';
 import { personSchema } from './person.ts';
 import { whyNotAdmitted } from './policy.ts';
 

@@ -1,14 +1,13 @@
 /** How every successful sign-on or launch ends. */
 import { examSessionId } from '#server/requests/session/actor.ts';
 import { cookies } from 'next/headers';
-import { usualHours } from '#contract/installation/sign-on-settings.ts';
+import { signOnSettings, usualHours } from '#contract/installation/sign-on-settings.ts';
 import { hourMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { endSession } from '#server/requests/session/end-sessions.ts';
 import { beginSession, currentSession } from '#server/requests/session/session.ts';
 import { markSignedOut } from '#server/requests/session/shared-computer.ts';
-import { signOnSettings } from '#server/settings.ts';
 import { keepSignOn } from './identities.ts';
 import type { Person } from './person.ts';
 

@@ -1,10 +1,9 @@
 /** Whether sign-on works, for the Installation page. */
 import { setTimeout as wait } from 'node:timers/promises';
 import * as oidc from 'openid-client';
-import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
+import { dialectOf, signOnSettings, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
-import { signOnSettings } from '#server/settings.ts';
 import { withSecret } from './client-secret.ts';
 import { failureOf, redirectUri } from './provider.ts';
 

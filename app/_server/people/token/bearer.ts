@@ -1,14 +1,15 @@
 /** Finds out who sent a token. They become the same `Actor` as in a browser, so the same policies apply. */
 import { isToken, type Scope } from '#contract/api/token.ts';
+import { signOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { hashToken } from '#domain/hash-token.ts';
 import { onAPlatform } from '#domain/platform/identity.ts';
+import { sitsExam } from '#domain/work/access/session.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
-import { runningExam, type Actor } from '#server/requests/session/actor.ts';
-import { signOnSettings } from '#server/settings.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 
 export interface Bearer {
   kind: 'bearer';
@@ -43,7 +44,7 @@ export async function bearerOf(authorization: string | null): Promise<Bearer | R
 
 const selectRows = (text: string): Promise<Row[]> => database().$queryRaw<Row[]>`
   select token.id, token.name, scope::text, token."expiresAt", token."usedAt", ${tokensWork()} as works,
-    exists (select ${runningExam}) as "inExam",
+    ${sitsExam} as "inExam",
     json_build_object('id', "Account".id, 'name', "Account".name, 'email', email, 'operator', operator,
       'addedLanguages', array(select language from "AddedLanguage"),
       'siteHasOwnKatas', exists (select from "OwnKata")) as actor

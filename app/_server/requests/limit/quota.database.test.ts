@@ -2,7 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { hourMs, minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
+import { dailyBytes, selectQuota } from '#domain/work/attempt/quota.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
@@ -12,7 +14,6 @@ import type { SaveOutcome } from '#server/work/draft/table.ts';
 import { submitJob } from '#server/work/submission/submit.ts';
 import { receiveExplanation } from '#server/work/writing/submit.ts';
 import type { Actor } from '../session/actor.ts';
-import { dailyBytes, selectQuota } from './quota.ts';
 
 withServerDatabase();
 
@@ -98,7 +99,7 @@ describe('a used-up daily quota', () => {
     const { id } = await started(actor, 'practice');
     const late = after(startedAt, 24 * hourMs - 1);
     const next = after(startedAt, 24 * hourMs);
-    expect(await selectQuota(database(), actor.id, late)).toEqual({ kind: 'used-up', renewsInMs: 1 });
+    expect(await selectQuota(asViewer(actor), late)).toEqual({ kind: 'used-up', renewsInMs: 1 });
     for (let base = 0; base < 5; base += 1)
       expect(await save(actor, id, next, `${base}`, base)).toMatchObject({ kind: 'saved' });
     expect(await withClock(next, () => submitJob('submission', actor, solution))).toMatchObject({ kind: 'accepted' });
@@ -112,7 +113,7 @@ it('the quota counts every save in full, and verdicts too', async () => {
   const actor = await prolific(dailyBytes - 3 * size);
   const { id } = await started(actor, 'practice');
   const at = after(startedAt, minuteMs);
-  const isUsedUp = async () => (await selectQuota(database(), actor.id, at)).kind === 'used-up';
+  const isUsedUp = async () => (await selectQuota(asViewer(actor), at)).kind === 'used-up';
   await save(actor, id, at, 'a'.repeat(size), 0);
   await save(actor, id, at, 'b'.repeat(size), 1);
   expect(await isUsedUp()).toBe(false);

@@ -1,10 +1,6 @@
 /** The signed-in user, as policies see them. Cohort roles are not stored here: policies read them from the cohort. */
-import { graceMs } from '#contract/attempt/attempt.ts';
-import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
-import { now } from '#domain/clock.ts';
-import { Prisma } from '#prisma/generated/client.ts';
+import { ownsSession, seatColumn } from '#domain/work/access/session.ts';
 import { database } from '#server/database.ts';
-import { signOnSettings } from '#server/settings.ts';
 import type { Session } from './session-token.ts';
 
 export type Actor = {
@@ -49,9 +45,7 @@ export async function actorOf(session: Session | null, during: DuringExam = 'clo
   const [actor] = await database().$select<Actor[]>`
     select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages",
       exists (select from "OwnKata") as "siteHasOwnKatas", exists (select from "OwnIncident") as "siteHasOwnIncidents",
-      ${session.id}::text as "sessionId", (
-        select json_build_object('attempt', exam.id, 'kata', exam.kata,
-          'isHere', exam."sessionId" = ${session.id}::uuid) ${runningExam}) as seat
+      ${session.id}::text as "sessionId", ${seatColumn(session.id)} as seat
     from "Account" where ${ownsSession(session)}`;
   return actor && passesExamGate(actor, during) ? actor : null;
 }
@@ -63,46 +57,4 @@ export async function actorOf(session: Session | null, during: DuringExam = 'clo
 export async function examSessionId(session: Session | null, accountId: string): Promise<string | undefined> {
   const actor = await actorOf(session, 'open');
   return actor?.id === accountId && actor.seat?.isHere ? actor.sessionId : undefined;
-}
-
-/** The running exam of the row `"Account"`. The index `Attempt_running_exam_key` allows at most one, and finds it. */
-export const runningExam = Prisma.sql`from "Attempt" as exam
-  where exam."accountId" = "Account".id and exam.sitting is not null and exam."endedAt" is null`;
-
-/**
- * `actorOf` as an SQL condition, for a statement that checks the session and does its work in one. During an exam it
- * holds only for the exam's session, and only if `isOfExam` does: a condition on the attempt's row, named `exam`.
- */
-export const sessionHolds = (session: Session | SessionColumns, isOfExam = Prisma.sql`false`): Prisma.Sql =>
-  Prisma.sql`exists (select from "Account" where ${ownsSession(session)} and not exists (
-    select ${runningExam} and (exam."sessionId" = ${session.id}::uuid and (${isOfExam})) is not true))`;
-
-/** For a statement that checks many sessions. */
-type SessionColumns = Record<'id' | 'accountId' | 'version', Prisma.Sql>;
-
-export const ownsSession = ({ id, accountId, version }: Session | SessionColumns): Prisma.Sql => Prisma.sql`
-  id = ${accountId}::uuid and "sessionVersion" = ${version}::int and "removedAt" is null and ${sessionLasts(id)}`;
-
-/**
- * An SQL condition on the row `"Account"`: its session `id` was not signed out, and has not reached its end. Only a
- * timed attempt that was running at that end postpones it, or the session's own exam, so a chain of attempts cannot
- * keep a session alive.
- *
- * A sign-on session has that fixed end because a provider never tells us that it has disabled somebody.
- */
-export function sessionLasts(id: string | Prisma.Sql): Prisma.Sql {
-  const at = now();
-  const row = Prisma.sql`select from "Session" where id = ${id}::uuid and "accountId" = "Account".id`;
-  const lastsUntil = (end: Prisma.Sql) => Prisma.sql`not exists (${row} and (
-    "endedAt" is not null or (${end} <= ${at}::timestamptz and not exists (
-      select from "Attempt" as running
-      where running."accountId" = "Session"."accountId"
-        and (running."startedAt" <= ${end} or (running.sitting is not null and running."sessionId" = "Session".id))
-        and (running."endedAt" is null or running."endedAt" > ${end})
-        and running."deadlineAt" >= ${new Date(at.getTime() - graceMs)}::timestamptz))))`;
-  if (!passwordsAreOff()) return lastsUntil(Prisma.sql`"endsBy"`);
-  // A password session from before gets the same length. If it is too old to have a recorded start, it is over.
-  const end = Prisma.sql`coalesce("endsBy", case when not "Account".operator
-    then "Session"."startedAt" + make_interval(hours => ${signOnSettings()?.hours ?? 0}::int) end)`;
-  return Prisma.sql`("Account".operator or exists (${row} and "startedAt" is not null)) and ${lastsUntil(end)}`;
 }

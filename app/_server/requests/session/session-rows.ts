@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
 import { now } from '#domain/clock.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { sessionLasts } from './actor.ts';
 import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
+import { sessionLasts } from '#domain/work/access/session.ts';
 
 /** Turns a user agent into "Firefox on Windows". Returns an empty string if it recognises nothing. */
 export function browserName(userAgent: string | null | undefined): string {

@@ -1,6 +1,6 @@
 /** Stops the next person at a computer from continuing somebody else's sign-on. */
+import { signOnSettings } from '#contract/installation/sign-on-settings.ts';
 import type { CookieJar } from './cookie-jar.ts';
-import { signOnSettings } from '#server/settings.ts';
 import { sessionCookie } from './session-cookie.ts';
 import { sessionMaxAgeSeconds } from './session-token.ts';
 

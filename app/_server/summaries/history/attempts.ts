@@ -11,12 +11,12 @@ import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { maySeeOldWork } from '#domain/work/access/hiding.ts';
 import { listHidings, seenAttempts } from '#domain/work/access/read-hidings.ts';
+import { listOwnAttempts } from '#domain/work/attempt/own-attempts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
-import { readKataAttempts } from '#server/work/attempt/rows.ts';
 import { isProse } from '#server/work/draft/queries.ts';
 
 export type AttemptRow = AttemptSummary & {
@@ -94,7 +94,7 @@ export async function listAttempts(
 
 /** As `listAttempts`, from the rows that a kata's page has read anyway. A reopened exam comes first. */
 export async function listKataAttempts(actor: Actor, kata: string, limit: number): Promise<AttemptRow[]> {
-  const rows = await readKataAttempts(actor.id, kata);
+  const rows = await listOwnAttempts(asViewer(actor), kata);
   const hidings = await listHidings(asViewer(actor));
   const seen = rows.filter(({ id }) => maySeeOldWork(hidings, { kata, attempt: id }).kind !== 'denied');
   return withTotals(seen.slice(0, limit));

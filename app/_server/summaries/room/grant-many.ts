@@ -5,6 +5,7 @@ import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
+import { addMinutes, grantId } from '#domain/work/attempt/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { inRounds } from '#prisma/give-way.ts';
 import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
@@ -13,7 +14,6 @@ import { refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { addMinutes, grantId } from '#server/work/attempt/grant-statement.ts';
 import { archivedWords, findCohort, moreTimeSchema, type TimeGiven } from './more-time.ts';
 
 /** A request that repeats its `key` grants nothing more. */

@@ -8,11 +8,11 @@ import { breaksRules, type InstructorNote } from '#contract/teaching/announcemen
 import { isUuid } from '#domain/uuid.ts';
 import { hidingOfComments } from '#domain/work/access/hiding.ts';
 import { hidingColumn, listHidings, type HidingRow } from '#domain/work/access/read-hidings.ts';
+import { sessionHolds } from '#domain/work/access/session.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { answerNothing, json } from '#server/requests/request/answers.ts';
-import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { ownCohorts } from './audience.ts';
 

@@ -3,12 +3,12 @@ import { z } from 'zod';
 import { obstacles } from '#contract/attempt/attempt.ts';
 import { attemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
-import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import { tell } from '#domain/queue.ts';
 import { selectDueExam } from '#domain/work/access/read-hidings.ts';
+import { endAttempt, leavesCode, submitRest } from '#domain/work/attempt/end.ts';
+import { lockAttempt } from '#domain/work/attempt/open.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -18,7 +18,6 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { examRefusal } from './exam-refusals.ts';
-import { lockAttempt } from './open.ts';
 import { mayEndWithoutArgument, mayGiveUp, type PassAtRisk } from './policy.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -54,8 +53,7 @@ async function endNow(actor: Actor, request: EndRequest): Promise<Ended> {
     const decision = await mayEnd(transaction, attempt, request, at);
     if (decision.kind === 'denied') return refused(decision.message);
     if (as === 'abandoned') {
-      await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'abandoned' } });
-      await tell(transaction, { kind: 'attempt', id });
+      await endAttempt(transaction, id, 'abandoned', at);
       return nothing;
     }
     // An exam can't be repeated, so its learner must shorten code that is too large.
@@ -67,8 +65,7 @@ async function endNow(actor: Actor, request: EndRequest): Promise<Ended> {
       (await transaction.writing.count({ where: { attemptId: id } })) === 0
     )
       return refused('There’s nothing to submit yet. Write something first.');
-    await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'handed_in' } });
-    await tell(transaction, { kind: 'attempt', id });
+    await endAttempt(transaction, id, 'handed_in', at);
     return { kind: 'ended' as const, submission: rest.submission, writing: rest.writing };
   });
   if (outcome.kind === 'refused') return outcome;

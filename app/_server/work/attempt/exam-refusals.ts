@@ -1,7 +1,7 @@
 /** How exams restrict work: a sitting belongs to one session, and an exam that is due closes katas. */
+import { mayPractise } from '#domain/work/access/kata-locks.ts';
 import { listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { mayPractise } from '#server/cohorts/assignment/lock.ts';
 import { asViewer } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

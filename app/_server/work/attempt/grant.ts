@@ -3,6 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { addMinutes } from '#domain/work/attempt/clock.ts';
+import { lockAttempt } from '#domain/work/attempt/open.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
@@ -12,8 +14,6 @@ import { refused, missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { addMinutes } from './grant-statement.ts';
-import { lockAttempt } from './open.ts';
 import { mayGrant } from './policy.ts';
 
 const minutesAdvice = 'Enter a whole number of minutes from 1 to 240.';

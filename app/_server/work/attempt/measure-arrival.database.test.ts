@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { submitRest } from '#domain/attempt/submit-rest.ts';
+import { submitRest } from '#domain/work/attempt/end.ts';
 import { database } from '#server/database.ts';
 import { after, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

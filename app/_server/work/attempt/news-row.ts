@@ -7,10 +7,10 @@ import type { AttemptTimes } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { heardCohorts } from '../announcement/heard-cohorts.ts';
 import { hasUnread } from '../conversation/lists.ts';
+import { sessionHolds } from '#domain/work/access/session.ts';
 
 type Row = AttemptTimes &
   Pick<AttemptNews, 'minutesGranted'> & {

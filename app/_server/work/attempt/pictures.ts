@@ -8,6 +8,7 @@ import { readKataPicture, readPictureList } from '#domain/kata/read-pictures.ts'
 import { readPicture, type StoredPicture } from '#domain/kata/stored-pictures.ts';
 import { maySeeKataTexts } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { listOwnAttempts } from '#domain/work/attempt/own-attempts.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
@@ -15,7 +16,6 @@ import { asViewer } from '#server/readers.ts';
 import { type Actor, actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { textsOnShow } from './policy.ts';
-import { readKataAttempts } from './rows.ts';
 
 /**
  * An SVG file that is opened on its own is a document. The sandbox gives it an origin without cookies, and runs none of
@@ -61,7 +61,10 @@ async function asReader(actor: Actor, slug: string, hash: string): Promise<Permi
 /** It must agree with `selectKataTexts`, and with what the workbench renders. */
 async function listSeenTexts(actor: Actor, kata: Kata): Promise<TextFile[]> {
   if (mayUseKata(kata).kind === 'denied') return [];
-  const [hidings, attempts] = await Promise.all([listHidings(asViewer(actor)), readKataAttempts(actor.id, kata.slug)]);
+  const [hidings, attempts] = await Promise.all([
+    listHidings(asViewer(actor)),
+    listOwnAttempts(asViewer(actor), kata.slug),
+  ]);
   return maySeeKataTexts(hidings, kata.slug).kind === 'denied' ? [] : textsOnShow(attempts[0]);
 }
 

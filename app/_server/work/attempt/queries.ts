@@ -14,12 +14,12 @@ import { readMaterial } from '#domain/kata/read-material.ts';
 import { findHiding, maySeeKataTexts, maySeeOldWork, recalls } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { listOwnAttempts } from '#domain/work/attempt/own-attempts.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { readKataAttempts } from './rows.ts';
 import { selectWork, untouchedWork } from './work.ts';
 
 export type { AttemptDetail } from './detail.ts';
@@ -29,7 +29,7 @@ export type { AttemptDetail } from './detail.ts';
  * next work opens a practice attempt, unless an exam has closed the kata.
  */
 export async function selectOpenAttempt(actor: Actor, kata: string): Promise<AttemptDetail | null> {
-  const [row] = await readKataAttempts(actor.id, kata);
+  const [row] = await listOwnAttempts(asViewer(actor), kata);
   if (row === undefined || !takesWork(row)) return null;
   return maySeeOldWork(await listHidings(asViewer(actor)), { kata, attempt: row.id }).kind === 'denied'
     ? null
@@ -66,7 +66,7 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
     return { kind: 'hidden', message: decision.message, signatures: texts.signatures, contracts };
   }
   // An exam's page must not even carry hints that are off. Each exam has a hiding, so others need no statement.
-  const attempts = hidings.length > 0 ? await readKataAttempts(actor.id, kata) : [];
+  const attempts = hidings.length > 0 ? await listOwnAttempts(asViewer(actor), kata) : [];
   const off = attempts.some(({ endedAt, hintsOff }) => endedAt === null && hintsOff) && { hints: [] };
   return { kind: 'shown', ...texts, ...off, inWordsOf: (language) => ({ ...material.textsIn(language), ...off }) };
 }
@@ -79,7 +79,10 @@ export async function selectPracticeWork(actor: Actor, slug: string): Promise<Wo
   const kata = await selectKnownKata(actor, slug);
   if (mayUseKata(kata).kind === 'denied' || findHiding(await listHidings(asViewer(actor)), slug))
     return { language: kata.languages[0] ?? null, sources: {}, prose: null };
-  const [{ texts }, attempts] = await Promise.all([readMaterial(database(), kata), readKataAttempts(actor.id, slug)]);
+  const [{ texts }, attempts] = await Promise.all([
+    readMaterial(database(), kata),
+    listOwnAttempts(asViewer(actor), slug),
+  ]);
   return attempts.length === 0 ? untouchedWork(kata, texts, 'practice') : selectWork(actor.id, kata, texts, null);
 }
 

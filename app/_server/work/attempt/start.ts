@@ -7,6 +7,7 @@ import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { holdContract } from '#domain/kata/own-rows.ts';
+import { lockNewest, openAttempt } from '#domain/work/attempt/open.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayAnalyse, selectOptionalShown } from '#server/cohorts/incident/for-learner.ts';
 import { pairIncident } from '#server/cohorts/incident/pair.ts';
@@ -19,7 +20,6 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { examRefusal } from './exam-refusals.ts';
-import { lockNewest, openAttempt } from './open.ts';
 import { mayStart } from './policy.ts';
 
 const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;

@@ -4,12 +4,14 @@ import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
 import { byteLength } from '#contract/text/codec.ts';
-import { keepingRun } from '#domain/attempt/spare-drafts.ts';
 import { now } from '#domain/clock.ts';
-import { isUuid } from '#domain/uuid.ts';
+import { attemptLock } from '#domain/work/attempt/open.ts';
+import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
+import { keepingRun } from '#domain/work/attempt/spare-drafts.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
+import { waitingFor } from '#server/lock-waiters.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
@@ -17,7 +19,6 @@ import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { seatRefusal } from '../attempt/exam-refusals.ts';
-import { readAttempt } from '../attempt/rows.ts';
 
 const runSchema = z.object({
   language: languageSchema,
@@ -33,8 +34,8 @@ export async function answerLastRun(session: Session | null, id: string, request
   if (actor.seat && actor.seat.attempt !== id.toLowerCase()) return turnAway(closedByExam);
   if ((await limits.browserRuns.take(actor.id)).kind === 'exceeded')
     return plain(429, 'Too many runs. Try again in a minute.');
-  const attempt = isUuid(id) ? await readAttempt(id) : null;
-  if (attempt?.accountId !== actor.id) return plain(404, missing.attempt);
+  const attempt = await selectOwnAttempt(asViewer(actor), id);
+  if (attempt === null) return plain(404, missing.attempt);
   const refusal = seatRefusal(actor, attempt);
   if (refusal !== null) return plain(403, refusal.message);
   const run = runSchema.safeParse(await request.json().catch(() => undefined)).data;

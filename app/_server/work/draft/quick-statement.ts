@@ -1,11 +1,11 @@
 /** The statement behind quick saves. It writes each one that is still the usual case, and leaves the others out. */
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { keepingReplaced } from '#domain/attempt/spare-drafts.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
+import { sessionHolds } from '#domain/work/access/session.ts';
+import { countDrafts, hasQuotaLeft } from '#domain/work/attempt/quota.ts';
+import { keepingReplaced } from '#domain/work/attempt/spare-drafts.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { countDrafts, hasQuotaLeft } from '#server/requests/limit/quota.ts';
-import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import type { Head } from './heads.ts';
 import type { AttemptFacts, Revision } from './revisions.ts';

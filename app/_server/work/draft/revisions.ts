@@ -8,12 +8,12 @@ import { decodeText } from '#contract/text/codec.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
-import { keepingReplaced } from '#domain/attempt/spare-drafts.ts';
 import { sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { keepingReplaced } from '#domain/work/attempt/spare-drafts.ts';
 import { Prisma, type Attempt, type Draft } from '#prisma/generated/client.ts';
 import { siteNews } from '#server/requests/event-stream/news.ts';
 

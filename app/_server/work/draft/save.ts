@@ -7,9 +7,10 @@ import { draftLimitBytes, draftTooLarge, type StandaloneText } from '#contract/a
 import { decodeDraft, sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { attemptLock } from '#domain/work/attempt/open.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
+import { waitingFor } from '#server/lock-waiters.ts';
 import { asViewer } from '#server/readers.ts';
 import { inWords } from '#server/requests/limit/in-words.ts';
 import { limits } from '#server/requests/limit/limits.ts';

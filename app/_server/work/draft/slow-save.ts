@@ -5,9 +5,9 @@
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import type { NewDraft } from '#domain/attempt/stored-draft.ts';
-import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
+import { submitRest } from '#domain/work/attempt/end.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
 import { holdsSame } from './table.ts';
 

@@ -4,7 +4,8 @@
  */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import DataLoader from 'dataloader';
-import { attemptLock, mayWaitInDatabase, waitingFor } from '#server/lock-waiters.ts';
+import { attemptLock } from '#domain/work/attempt/open.ts';
+import { mayWaitInDatabase, waitingFor } from '#server/lock-waiters.ts';
 import { writeSaves, type QuickSave, type Written } from './quick-statement.ts';
 
 /** The least time between two batches, and so the most that a save waits. On a quiet site it does not wait. */

@@ -2,11 +2,11 @@
 import { now } from '#domain/clock.ts';
 import { dueMark } from '#domain/work/access/own-courses.ts';
 import { nearWindows, readDueMark, type NearWindows } from '#domain/work/access/read-hidings.ts';
+import { sessionHolds } from '#domain/work/access/session.ts';
 import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { answerNothing, json } from '#server/requests/request/answers.ts';
-import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 
 /** It costs a page no query. */

@@ -3,11 +3,10 @@ import { examModeOf } from '#content/course/course.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf, inTime } from '#domain/attempt/state.ts';
-import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { tell } from '#domain/queue.ts';
+import { submitRest } from '#domain/work/attempt/end.ts';
+import { createAttempt, findExtraMinutes } from '#domain/work/attempt/open.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { findExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
-import { createAttempt } from '../attempt/open.ts';
 import type { Admission, Starting } from './admission.ts';
 
 type Transaction = Prisma.TransactionClient;

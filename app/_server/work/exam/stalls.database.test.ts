@@ -1,6 +1,6 @@
 /** Requests that wait for a stalled process leave connections for everybody else. */
 import { expect, it } from 'vitest';
-import { keepingRun } from '#domain/attempt/spare-drafts.ts';
+import { keepingRun } from '#domain/work/attempt/spare-drafts.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { eventually } from '#prisma/testing/eventually.ts';

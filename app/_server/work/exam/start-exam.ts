@@ -13,7 +13,7 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { lockNewest, takeExamTurn } from '../attempt/open.ts';
+import { lockNewest, takeExamTurn } from '#domain/work/attempt/open.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
 import { begunPath, mayStartIn, type StartPosted } from '../attempt/start.ts';
 import { startLanguages } from './offer.ts';

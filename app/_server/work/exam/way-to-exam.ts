@@ -2,9 +2,10 @@
 import { now } from '#domain/clock.ts';
 import { examClosing, ownExams } from '#domain/work/access/own-courses.ts';
 import { hasOpened, nearWindows, type NearWindows } from '#domain/work/access/read-hidings.ts';
+import { sitsExam } from '#domain/work/access/session.ts';
 import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
-import { runningExam, type Actor } from '#server/requests/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalTrial } from './offer.ts';
 
 /**
@@ -26,7 +27,7 @@ export async function selectWayToExam(
 /** It may be true for a window that has just closed, or another section's. The exam's page then leads home. */
 export async function hasExamAhead(accountId: string): Promise<boolean> {
   const [row] = await database().$select<{ near: NearWindows; isSitting: boolean }[]>`
-    select ${nearWindows(accountId)} as near, exists (select ${runningExam}) as "isSitting"
+    select ${nearWindows(accountId)} as near, ${sitsExam} as "isSitting"
     from "Account" where id = ${accountId}::uuid`;
   return row !== undefined && (row.isSitting || hasOpened(row.near));
 }

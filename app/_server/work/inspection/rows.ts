@@ -4,9 +4,9 @@ import { lackedByAll } from '#contract/job/turns.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { encodeText } from '#contract/text/codec.ts';
+import { sessionHolds } from '#domain/work/access/session.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { sessionHolds } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 
 export interface Asked {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { withClock } from '#domain/clock.ts';
+import { submitRest } from '#domain/work/attempt/end.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, saved, started, startedAt } from '#server/testing/attempt.ts';

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
+import { lockAttempt } from '#domain/work/attempt/open.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
@@ -10,7 +11,6 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { lockAttempt } from '../attempt/open.ts';
 import { listWaiting } from './waiting.ts';
 
 const admissionSchema = z.object({ attempt: z.uuid(), session: z.uuid() });

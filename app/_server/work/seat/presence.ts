@@ -4,12 +4,12 @@ import { pagesChannel } from '#contract/job/queue.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
 import { now } from '#domain/clock.ts';
 import type { StoredNotice } from '#domain/work/access/own-courses.ts';
+import { ownsSession } from '#domain/work/access/session.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
-import { ownsSession } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { noticeOf } from '../announcement/heard-cohorts.ts';
 

@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { waitingForMs } from '#contract/exam/presence.ts';
 import { now } from '#domain/clock.ts';
+import { sessionLasts } from '#domain/work/access/session.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { sessionLasts } from '#server/requests/session/actor.ts';
 
 export interface WaitingBrowser {
   attempt: string;

@@ -4,10 +4,10 @@ import type { SubmitAnswer } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { ReplayOrder } from '#contract/verdict/replay.ts';
-import { keepingRun } from '#domain/attempt/spare-drafts.ts';
+import { hasQuotaLeft } from '#domain/work/attempt/quota.ts';
+import { keepingRun } from '#domain/work/attempt/spare-drafts.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { queueingJob } from '#prisma/queue/writes.ts';
-import { hasQuotaLeft } from '#server/requests/limit/quota.ts';
 
 export interface Work {
   accountId: string;

@@ -5,14 +5,15 @@ import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { analysisSchema, isAnswered, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { now } from '#domain/clock.ts';
+import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { noteKeyShown } from '#domain/work/writing/seen-keys.ts';
 import { detailsOf, withReviews, writersState } from '#domain/work/writing/state.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { readAttempt } from '../attempt/rows.ts';
 import { isKeyClosed, selectRubric } from './select-key.ts';
 import { cohortsOf, idsOf, readWritersCohorts } from './text-cohorts.ts';
 
@@ -53,7 +54,10 @@ export async function selectFeedback(
   { kata, incident }: { kata: string; incident: string },
   open: { id: string; analysis: Analysis } | null,
 ): Promise<Feedback> {
-  const [key, attempt] = await Promise.all([selectPracticeKey(actor, kata, incident), open && readAttempt(open.id)]);
+  const [key, attempt] = await Promise.all([
+    selectPracticeKey(actor, kata, incident),
+    open && selectOwnAttempt(asViewer(actor), open.id),
+  ]);
   if (key.kind !== 'open' || !open || attempt?.mode !== 'practice' || attempt.keyShownAt === null)
     return { kind: key.kind, shown: [] };
   const { claims, answers } = open.analysis;
@@ -80,8 +84,8 @@ async function answer(
   actor: Actor,
   { attempt: id, question, analysis }: z.infer<typeof askSchema>,
 ): Promise<FeedbackGiven> {
-  const attempt = await readAttempt(id);
-  if (attempt?.accountId !== actor.id || attempt.incident === null) return refused(missing.attempt);
+  const attempt = await selectOwnAttempt(asViewer(actor), id);
+  if (!attempt?.incident) return refused(missing.attempt);
   if (attempt.mode !== 'practice' || attempt.endedAt !== null) return refused('Only an open practice gives feedback.');
   if (!isAnswered(questions[question]!, analysis.claims, analysis.answers[question]!))
     return refused('Choose your claim and argue for it first.');

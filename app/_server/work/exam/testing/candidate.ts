@@ -1,6 +1,5 @@
 /** A person's browser around an exam, through the site's own ways in. Times are minutes from the window's opening. */
 import { attemptDetail } from '../../attempt/detail.ts';
-import { readAttempt } from '../../attempt/rows.ts';
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
@@ -17,6 +16,8 @@ import { answerLastRun } from '../../draft/last-run.ts';
 import { answerDraftSave } from '../../draft/requests.ts';
 import { answerSubmit } from '../../submission/requests.ts';
 import { startExam } from '../start-exam.ts';
+import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
+import { asViewer } from '#server/readers.ts';
 
 type ExamRow = Partial<Prisma.AssignmentUncheckedCreateInput>;
 type Place = Partial<Prisma.MembershipCreateManyCohortInput>;
@@ -59,7 +60,7 @@ export function browserOf(actor: Actor, cohort: string, kata = examKata, title =
     async sit(minute: number, over = {}) {
       const answer = await start(minute, over);
       if (answer.kind !== 'started') throw new Error(JSON.stringify(answer));
-      return at(minute, async () => attemptDetail((await readAttempt(answer.attempt.id))!));
+      return at(minute, async () => attemptDetail((await selectOwnAttempt(asViewer(actor), answer.attempt.id))!));
     },
     save: (minute: number, attempt: string, base: number, source: string, over = {}) =>
       send(minute, { ...usual, base, source, ...over }, (request) => answerDraftSave(session, { attempt }, request)),

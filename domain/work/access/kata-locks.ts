@@ -6,15 +6,7 @@ import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { mayBeginKata } from '#domain/kata/policy.ts';
-import {
-  assignmentsOn,
-  dateIn,
-  examClosing,
-  ownExams,
-  type DateAt,
-  type OwnCourse,
-} from '#domain/work/access/own-courses.ts';
-import { earliest } from './next-date.ts';
+import { assignmentsOn, dateIn, earliest, examClosing, ownExams, type DateAt, type OwnCourse } from './own-courses.ts';
 
 /** When the lock ends, which is when the first of the cohorts opens the kata. Null if it is not locked. */
 export function lockedUntil(courses: readonly OwnCourse[], kata: string, nowMs: number): DateAt | null {

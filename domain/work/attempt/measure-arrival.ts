@@ -2,9 +2,9 @@
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
+import { pastedPercentOf, type ArrivedText } from '#domain/attempt/pasted-percent.ts';
+import { readAttemptTexts } from '#domain/kata/read-material.ts';
 import type { Attempt, Prisma, Submission } from '#prisma/generated/client.ts';
-import { readAttemptTexts } from '../kata/read-material.ts';
-import { pastedPercentOf, type ArrivedText } from './pasted-percent.ts';
 
 type Transaction = Prisma.TransactionClient;
 

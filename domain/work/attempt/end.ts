@@ -1,19 +1,26 @@
 /**
- * Submits saved but unsubmitted work when an attempt ends. The site calls this if the learner ends the attempt, and a
- * worker if time runs out. A timely save that comes after the worker calls it once more.
+ * Ends an attempt, and submits its saved but unsubmitted work. The site does so if the learner ends the attempt, and a
+ * worker if time runs out. A timely save that comes after the worker submits once more.
  */
 import { proseLeft, type ProseLeft } from '#content/attempt/prose-left.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Obstacle } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
-import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
-import { readKata } from '../kata/own-rows.ts';
-import { withinLimits, submitWriting } from '../work/writing/submit.ts';
-import { readLanguages } from './exam-languages.ts';
-import { decodeProse } from './stored-prose.ts';
-import { readCodeLeft, submitCodeLeft, type Sender } from './submit-code.ts';
+import { readLanguages } from '#domain/attempt/exam-languages.ts';
+import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
+import { tell } from '#domain/queue.ts';
+import type { Attempt, AttemptEnd, Draft, Prisma } from '#prisma/generated/client.ts';
+import { withinLimits, submitWriting } from '../writing/submit.ts';
+import { readCodeLeft, submitCodeLeft, type Sender } from './code-left.ts';
 
 type Transaction = Prisma.TransactionClient;
+
+/** Call it with the attempt's row locked. It submits nothing. */
+export async function endAttempt(transaction: Transaction, id: string, end: AttemptEnd, endedAt: Date): Promise<void> {
+  await transaction.attempt.update({ where: { id }, data: { endedAt, end } });
+  await tell(transaction, { kind: 'attempt', id });
+}
 
 export interface Ending extends Sender {
   /** Nothing stops a deadline, so only a learner needs this. */
