@@ -12,7 +12,7 @@ import { requiredKatas } from '#content/standing/required-katas.ts';
 import { ownPrefix } from '#contract/folder/own-slug.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
-import type { Person, Viewer } from './reader.ts';
+import type { CohortReader, Person, Viewer } from './reader.ts';
 
 const { sql } = Prisma;
 
@@ -58,6 +58,13 @@ export const isManagedBy = ({ id, operator }: Person): Prisma.Sql => sql`exists 
       : sql`and id in (
         select "cohortId" from "Membership" where "accountId" = ${id}::uuid and role = 'instructor' and "leftAt" is null)`
   })`;
+
+/** A query for the ids of the learners who share their work with an open cohort, without removed accounts. */
+export const sharingIds = ({ id }: CohortReader): Prisma.Sql => sql`
+  select m."accountId" from "Membership" m
+  join "Cohort" c on c.id = m."cohortId" and c."closedAt" is null
+  join "Account" learner on learner.id = m."accountId" and learner."removedAt" is null
+  where m."cohortId" = ${id}::uuid and ${sharesWork}`;
 
 /** A learner whose work a viewer sees, and the cohort through which they see it. */
 export interface WorkOwner {

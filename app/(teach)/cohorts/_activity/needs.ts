@@ -1,8 +1,8 @@
 /** Sorts the learners who need an instructor by how soon. Each of them is in one group. Pure. */
 import { stuckThresholds } from '#content/trouble/stuck-thresholds.ts';
 import { hourMs } from '#contract/time-units.ts';
+import type { OpenRequest } from '#domain/work/conversation/conversations.ts';
 import type { Board, BoardRow } from '#server/summaries/board/board.ts';
-import type { OpenRequest } from '#server/work/conversation/open-requests.ts';
 import { hasNotStarted } from '../_board/board-view.ts';
 
 export interface StuckLearner {

@@ -3,13 +3,13 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { closingHidings } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { listOpenRequests } from '#domain/work/conversation/conversations.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { countUnjoined } from '#server/cohorts/roster/queries.ts';
-import { asViewer } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAtWork, type AtWork } from '#server/summaries/board/at-work.ts';
 import { selectCohortKatas, showsWorkOn } from '#server/summaries/board/cohort-katas.ts';
-import { listOpenRequests } from '#server/work/conversation/open-requests.ts';
 import type { NamedRequest } from './needs.ts';
 
 export interface Side {
@@ -24,7 +24,7 @@ export interface Side {
 export async function selectSide(actor: Actor, cohortId: string): Promise<Side> {
   const [atWork, asked, unjoined, titles, hidings] = await Promise.all([
     listAtWork(actor, cohortId),
-    listOpenRequests(cohortId),
+    listOpenRequests(asCohort(cohortId)),
     countUnjoined(cohortId),
     selectIncidentTitles(actor),
     listHidings(asViewer(actor)),

@@ -1,7 +1,8 @@
 /** The little that a cohort's subpages need to know about it, for its managers. */
 import { isUuid } from '#domain/uuid.ts';
-import { sharesWork } from '#domain/work/access/sharing.ts';
+import { sharingIds } from '#domain/work/access/sharing.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { mayLeadCohort, mayManageCohort } from './policy.ts';
@@ -44,7 +45,5 @@ export async function refusalToLead(actor: Actor, id: string): Promise<Refused |
 }
 
 /** Lists the learners who share their work here, by name, without removed accounts. Empty in an archived cohort. */
-export const listSharing = ({ id, archived }: ManagedCohort): Promise<SharingLearner[]> => database().$queryRaw`
-  select learner.id, name from "Membership" m join "Account" learner on learner.id = m."accountId"
-  where m."cohortId" = ${id}::uuid and ${sharesWork} and "removedAt" is null and not ${archived}::boolean
-  order by name, learner.id`;
+export const listSharing = ({ id }: ManagedCohort): Promise<SharingLearner[]> =>
+  database().$queryRaw`select id, name from "Account" where id in (${sharingIds(asCohort(id))}) order by name, id`;

@@ -3,7 +3,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
+import { canAsk, selectConversationAccess } from '#domain/work/access/conversations.ts';
 import { seesAllWork, seesSomeWork } from '#domain/work/access/sharing.ts';
+import { listConversations, listOpenRequests } from '#domain/work/conversation/conversations.ts';
 import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
 import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -21,7 +23,7 @@ import { lookUpInvitation } from '#server/cohorts/roster/look-up.ts';
 import { listPeople } from '#server/cohorts/roster/queries.ts';
 import { database } from '#server/database.ts';
 import { listPeople as listAccounts } from '#server/people/account/people.ts';
-import { asViewer } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { listBareRows, selectOptionalBoard } from '#server/summaries/board/select-board.ts';
@@ -31,9 +33,6 @@ import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts
 import { withServerDatabase } from '#server/testing/database.ts';
 import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { askAboutCopy } from '#server/work/attempt/unsaved-copy.ts';
-import { canAsk, selectConversationAccess } from '#server/work/conversation/access.ts';
-import { listConversationsOf } from '#server/work/conversation/lists.ts';
-import { listOpenRequests } from '#server/work/conversation/open-requests.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
 import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
@@ -103,7 +102,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['open a learner’s page', (one) => selectOptionalPlace(one, cohort, cast.learner.id), readers, []],
   [
     'read a learner’s conversations',
-    (one) => selectConversationAccess(one, cast.learner.submission),
+    (one) => selectConversationAccess(asViewer(one), cast.learner.submission),
     readers,
     ['learner'],
   ],
@@ -116,7 +115,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['show its instructor their work', ({ id }) => seesAllWork(asViewer(cast.instructor), id), ['learner'], []],
   [
     'show its instructor their comments',
-    (one) => selectConversationAccess(cast.instructor, one.submission),
+    (one) => selectConversationAccess(asViewer(cast.instructor), one.submission),
     ['instructor', 'learner'],
     ['instructor'],
   ],
@@ -130,7 +129,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['leave work with it', ({ id }) => keepsWork(cast.instructor, id), ['graded leaver'], []],
   ['see what a leaver left', (one) => keepsWork(one, cast['graded leaver'].id), managers, []],
   ['learn from its instructor', ({ id }) => instructsLearner(cast.instructor, id), learners, []],
-  ['can ask for help', canAsk, ['learner', 'other learner'], ['other learner']],
+  ['can ask for help', (one) => canAsk(asViewer(one)), ['learner', 'other learner'], ['other learner']],
   ['have a course', ({ id }) => listOwnCohorts(id), allLearners, ['other learner']],
   ['hear notices', hearsNotices, allLearners, ['other learner']],
   ['wait for an instructor’s review', awaitsInstructor, allLearners, ['other learner']],
@@ -154,7 +153,7 @@ describe('an open cohort', () => {
 
   it('a cohort’s lists show work only for learners who share it', async () => {
     expect(namesIn(await listSharing((await selectManagedCohort(cast.instructor, cohort))!))).toEqual(['learner']);
-    expect(ownersOf(await listOpenRequests(cohort))).toEqual(['learner']);
+    expect(ownersOf(await listOpenRequests(asCohort(cohort)))).toEqual(['learner']);
     expect((await selectOptionalBoard(cast.instructor, cohort))!.rows).toMatchObject([
       { name: 'graded leaver', atWork: false, work: { seenMs: null } },
       { name: 'learner', work: expect.anything() },
@@ -177,7 +176,7 @@ describe('an open cohort', () => {
   ] as const)('the %s opens the %s’s page with %j', async (reader, owner, rights, conversations) => {
     const place = await selectOptionalPlace(cast[reader], cohort, cast[owner].id);
     expect(place).toMatchObject(rights);
-    expect(await listConversationsOf(cast[reader], place!)).toHaveLength(conversations);
+    expect(await listConversations(asViewer(cast[reader]), place!.cohort.id, place!.id)).toHaveLength(conversations);
   });
 
   it('the lists of members keep removed accounts, and only People keeps a leaver with grades', async () => {
@@ -224,7 +223,7 @@ describe('an archived cohort', () => {
     const managed = (await selectManagedCohort(cast.instructor, cohort))!;
     expect(managed.archived).toBe(true);
     expect(await listSharing(managed)).toEqual([]);
-    expect(await listOpenRequests(cohort)).toEqual([]);
+    expect(await listOpenRequests(asCohort(cohort))).toEqual([]);
     expect(await selectOptionalPulse(cast.instructor, cohort)).toBe('archived');
     expect(await listOffers(cast.learner)).toEqual([]);
     expect(await whoOf(cast, (one) => lookUpJoinCode(one, joinCode))).toEqual([]);

@@ -23,7 +23,7 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { attemptDetail } from '#server/work/attempt/detail.ts';
 import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
-import { listUnread } from '#server/work/conversation/lists.ts';
+import { listUnread } from '#server/work/conversation/unread.ts';
 import { ownClass } from '#server/work/exam/testing/own-class.ts';
 import { listPublications } from '#server/work/publication/queries.ts';
 import { selectStanding } from '#server/work/standing/work.ts';

@@ -20,7 +20,7 @@ import { answerNothing, json } from '#server/requests/request/answers.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
-import { listUnread } from '../conversation/lists.ts';
+import { listUnread } from '../conversation/unread.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
 
 /** Null if the actor may not see such an attempt now. */

@@ -9,8 +9,8 @@ import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { heardCohorts } from '../announcement/heard-cohorts.ts';
-import { hasUnread } from '../conversation/lists.ts';
 import { sessionHolds } from '#domain/work/access/session.ts';
+import { hasUnread } from '#domain/work/conversation/conversations.ts';
 
 type Row = AttemptTimes &
   Pick<AttemptNews, 'minutesGranted'> & {

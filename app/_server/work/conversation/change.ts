@@ -2,11 +2,12 @@
 import type { Discussed } from '#contract/teaching/conversation.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
 import { tell } from '#domain/queue.ts';
+import type { ConversationAccess } from '#domain/work/access/conversations.ts';
+import { tellOpenAttempts } from '#domain/work/conversation/conversations.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import { readDiscussion } from './discussion.ts';
-import type { ConversationAccess } from './access.ts';
 
 export type Transaction = Prisma.TransactionClient;
 
@@ -24,9 +25,7 @@ export async function changeDiscussion(
     const decided = await change(transaction);
     if (decided.kind === 'denied') return decided;
     await tell(transaction, { kind: 'conversation', id });
-    // An attempt in overtime has ended, so its page hears of this at its next heartbeat.
-    const open = await transaction.attempt.findMany({ where: { accountId, endedAt: null }, select: { id: true } });
-    for (const attempt of open) await tell(transaction, { kind: 'attempt', id: attempt.id });
+    await tellOpenAttempts(transaction, accountId);
     return allowed;
   });
   if (decision.kind === 'denied') return refused(decision.message);

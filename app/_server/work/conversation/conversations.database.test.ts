@@ -3,10 +3,13 @@ import { randomUUID } from 'node:crypto';
 import { expect, it, vi } from 'vitest';
 import { commentsMax, conversationsMax, waitingMax, type Discussed } from '#contract/teaching/conversation.ts';
 import { tell } from '#domain/queue.ts';
+import { canAsk } from '#domain/work/access/conversations.ts';
+import { listConversations, listOpenRequests } from '#domain/work/conversation/conversations.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { database } from '#server/database.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import * as streams from '#server/requests/event-stream/answer-with-stream.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
@@ -15,11 +18,9 @@ import { sessionFor, someActor, withServerDatabase } from '#server/testing/datab
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { selectDiscussion, discussionEvents } from './discussion.ts';
-import { listConversationsOf, listUnread } from './lists.ts';
 import { closeRequest, markRead } from './marks.ts';
-import { listOpenRequests } from './open-requests.ts';
-import { canAsk } from './access.ts';
 import { someFailure } from './testing/request.ts';
+import { listUnread } from './unread.ts';
 import { writeComment } from './write-comment.ts';
 
 withServerDatabase();
@@ -62,7 +63,7 @@ async function someClass() {
       const { id, comments } = (await seenBy(learner))![0]!;
       return { conversation: id, seen: comments.at(-1)!.id };
     },
-    waiting: async () => (await listOpenRequests(cohort)).map(({ question }) => question),
+    waiting: async () => (await listOpenRequests(asCohort(cohort))).map(({ question }) => question),
   };
 }
 
@@ -72,7 +73,7 @@ it('a learner asks, the instructor answers, and the learner follows up', async (
   await write(learner, 'Why is\n`term` stale?');
   await write(learner, 'It was 3 before.');
   pulses.push(await selectOptionalPulse(instructor, cohort));
-  expect(await listOpenRequests(cohort)).toMatchObject([
+  expect(await listOpenRequests(asCohort(cohort))).toMatchObject([
     { accountId: learner.id, question: 'Why is `term` stale?', href: `/submissions/${submission}?line=2` },
   ]);
 
@@ -214,9 +215,9 @@ it('instructors cannot read a conversation from the learner’s other cohort', a
   const other = await cohortOf(learner);
   expect((await selectDiscussion(learner, submission))?.cohorts.map(({ id }) => id)).toEqual([other.cohort, cohort]);
   await write(learner, 'Why?');
-  expect([await seenBy(other.instructor), await listOpenRequests(other.cohort)]).toEqual([[], []]);
+  expect([await seenBy(other.instructor), await listOpenRequests(asCohort(other.cohort))]).toEqual([[], []]);
   const place = (await selectOptionalPlace(other.instructor, other.cohort, learner.id))!;
-  expect(await listConversationsOf(other.instructor, place)).toEqual([]);
+  expect(await listConversations(asViewer(other.instructor), place.cohort.id, place.id)).toEqual([]);
   expect(await write(other.instructor, 'Mine')).toBe('Conversation not found.');
   expect(messageOf(await closeRequest(other.instructor, await mark()))).toBe('Conversation not found.');
   expect(await write(other.instructor, 'Mine', { cohort: other.cohort })).toBe('done');
@@ -237,10 +238,10 @@ it.each(Object.keys(endings))(
     const { learner, instructor, cohort, write, waiting, seenBy } = await someClass();
     await write(instructor, 'Look here.');
     await write(learner, 'Why?');
-    expect(await canAsk(learner)).toBe(true);
+    expect(await canAsk(asViewer(learner))).toBe(true);
     await endings[ending]!(cohort, learner.id);
     expect([await seenBy(instructor), await seenBy(await someActor(true))]).toEqual([undefined, undefined]);
-    expect([await waiting(), await canAsk(learner)]).toEqual([[], false]);
+    expect([await waiting(), await canAsk(asViewer(learner))]).toEqual([[], false]);
     expect(await write(instructor, 'Because.')).toBe('Submission not found.');
     expect(await write(learner, 'Hello?')).toMatch(/^You can ask only in an open cohort/);
     const kept = [{ comments: [{ text: 'Look here.' }, { text: 'Why?' }] }];
@@ -259,8 +260,10 @@ it('a from-memory attempt at any kata hides every comment until it ends', async 
   const hidden = { side: 'learner', cohorts: [], conversations: [], hidden: true };
   expect(await selectDiscussion(learner, submission)).toEqual(hidden);
   const place = (await selectOptionalPlace(learner, cohort, learner.id))!;
-  expect([await listUnread(learner.id), await listConversationsOf(learner, place)]).toEqual([[], []]);
-  expect(await canAsk(learner)).toBe(false);
+  expect([await listUnread(learner.id), await listConversations(asViewer(learner), place.cohort.id, place.id)]).toEqual(
+    [[], []],
+  );
+  expect(await canAsk(asViewer(learner))).toBe(false);
   const marks = [await markRead(learner, before), await closeRequest(learner, before)];
   for (const message of [await write(learner, 'Psst'), ...marks.map(messageOf)])
     expect(message).toBe('Comments are hidden until your from-memory attempt ends.');
@@ -270,7 +273,9 @@ it('a from-memory attempt at any kata hides every comment until it ends', async 
 
   await database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'abandoned' } });
   expect(await seenBy(learner)).toMatchObject([{ unread: true, comments: [{}, { text: 'The secret' }] }]);
-  expect(await listConversationsOf(learner, place)).toMatchObject([{ opening: 'The secret' }]);
+  expect(await listConversations(asViewer(learner), place.cohort.id, place.id)).toMatchObject([
+    { opening: 'The secret' },
+  ]);
 });
 
 it('the site streams a question to the instructor’s page, and the answer to the learner’s attempt alone', async () => {
@@ -293,7 +298,7 @@ it('one statement lists a cohort’s help requests, oldest first and without rem
   const { learner, cohort, submission, write, waiting } = await someClass();
   await write(learner, 'First', { place: step(0) });
   await write(learner, `\u202eSecond ${'long '.repeat(100)}`);
-  const [first, second] = await listOpenRequests(cohort);
+  const [first, second] = await listOpenRequests(asCohort(cohort));
   expect(first?.href).toBe(`/submissions/${submission}/executions/some-rule?at=0&comments`);
   expect(second?.question).toMatch(/^⟨U\+202E⟩Second .{100,140}…$/);
   expect(await statementsOf(waiting)).toHaveLength(1);

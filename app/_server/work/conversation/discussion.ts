@@ -2,18 +2,19 @@
 import type { HotRequest } from '#contract/site/hot-route.ts';
 import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { selectConversationAccess, type ConversationAccess } from '#domain/work/access/conversations.ts';
+import { conversationPlace } from '#domain/work/conversation/conversations.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { examWordsOf } from './policy.ts';
-import { selectConversationAccess, type ConversationAccess } from './access.ts';
-import { placeOf } from './stored-place.ts';
 
 /** Null if the actor may not see the submission, or sits an exam. `submission` may be any string. */
 export async function selectDiscussion(actor: Actor, submission: string): Promise<Discussion | null> {
-  const access = actor.seat ? null : await selectConversationAccess(actor, submission);
+  const access = actor.seat ? null : await selectConversationAccess(asViewer(actor), submission);
   return access && readDiscussion(access);
 }
 
@@ -38,7 +39,7 @@ async function listConversations({ submission, side, cohorts }: ConversationAcce
   });
   return rows.map((row) => ({
     id: row.id,
-    place: placeOf(row),
+    place: conversationPlace(row),
     cohort: row.cohort,
     waiting: row.waitingSince !== null,
     unread: own && row.unreadSince !== null,
@@ -65,7 +66,7 @@ export async function discussionEvents(session: Session | null, id: string, requ
     // Checked on every read, because a learner may leave or start an attempt from memory.
     async read() {
       const actor = await actorOf(session);
-      const access = actor && (await selectConversationAccess(actor, id));
+      const access = actor && (await selectConversationAccess(asViewer(actor), id));
       if (access === null) return null;
       const version = await versionOf(access);
       if (last?.version !== version) last = { version, discussion: await readShared(version, access) };

@@ -3,14 +3,15 @@ import { z } from 'zod';
 import type { Discussed } from '#contract/teaching/conversation.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { allowed, denied } from '#domain/decision.ts';
+import { selectConversationAccess } from '#domain/work/access/conversations.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { changeDiscussion, type Transaction } from './change.ts';
 import { oldestFirst } from './discussion.ts';
 import { mayRead, mayWrite, missingConversation } from './policy.ts';
-import { selectConversationAccess } from './access.ts';
 
 /** `seen` is the last comment on the reader's page, so that a mark never covers one that crossed it. */
 const schema = z.object({ conversation: z.uuid(), seen: z.uuid() });
@@ -18,7 +19,7 @@ type Mark = z.infer<typeof schema>;
 
 async function findConversation(actor: Actor, { conversation: id }: Mark) {
   const row = await database().conversation.findUnique({ where: { id } });
-  const access = row && (await selectConversationAccess(actor, row.submissionId));
+  const access = row && (await selectConversationAccess(asViewer(actor), row.submissionId));
   return access && { ...access, cohort: row.cohortId };
 }
 

@@ -12,8 +12,8 @@ import {
 import { executionOf, traceOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
+import type { ConversationAccess } from '#domain/work/access/conversations.ts';
 import { examBehind, howLong } from '#domain/work/access/hiding.ts';
-import type { ConversationAccess } from './access.ts';
 
 export const missingSubmission = 'Submission not found.';
 export const missingConversation = 'Conversation not found.';

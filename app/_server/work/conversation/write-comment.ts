@@ -8,14 +8,15 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
 import { queueAnswerNotice } from '#domain/mail/outbox.ts';
+import { selectConversationAccess, type ConversationAccess } from '#domain/work/access/conversations.ts';
+import { countWaitingRequests, storedPlace } from '#domain/work/conversation/conversations.ts';
+import { asViewer } from '#server/readers.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { changeDiscussion, type Transaction } from './change.ts';
 import { oldestFirst } from './discussion.ts';
 import { mayAdd, mayStartAt, mayWrite, missingSubmission } from './policy.ts';
-import { selectConversationAccess, type ConversationAccess } from './access.ts';
-import { storedPlace } from './stored-place.ts';
 
 const writtenSchema = z.object({
   submission: z.uuid(missingSubmission),
@@ -34,7 +35,7 @@ export const writeComment = (caller: Caller, given: unknown): Promise<Discussed>
     {
       schema: writtenSchema,
       find: {
-        subject: (actor, { submission }) => selectConversationAccess(actor, submission),
+        subject: (actor, { submission }) => selectConversationAccess(asViewer(actor), submission),
         orSay: missingSubmission,
       },
       may: (_actor, { cohort }, access) => mayWrite(access, cohort),
@@ -66,13 +67,12 @@ async function add(
 
   const placed = before ? allowed : await checkPlace(transaction, written);
   if (placed.kind === 'denied') return placed;
-  const others = { cohortId, id: { not: before?.id }, submission: { accountId: submission.accountId } };
   const fits = mayAdd(side, {
     comments: before?.comments.length ?? 0,
     isAsked: Boolean(before?.waitingSince),
     allComments: await transaction.comment.count({ where: { conversation: { submissionId: submission.id } } }),
     conversations: await transaction.conversation.count({ where: { cohortId, submissionId: submission.id } }),
-    waiting: await transaction.conversation.count({ where: { ...others, waitingSince: { not: null } } }),
+    waiting: await countWaitingRequests(transaction, { cohortId, accountId: submission.accountId, except: before?.id }),
   });
   if (fits.kind === 'denied') return fits;
 

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { judgedKatas } from '#content/catalogue.ts';
 import { withClock } from '#domain/clock.ts';
+import { canAsk } from '#domain/work/access/conversations.ts';
 import { listHidings, selectDueExam } from '#domain/work/access/read-hidings.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
@@ -13,9 +14,8 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { selectKataTexts, selectOpenAttempt } from '../attempt/queries.ts';
-import { canAsk } from '../conversation/access.ts';
 import { selectDiscussion } from '../conversation/discussion.ts';
-import { listUnread } from '../conversation/lists.ts';
+import { listUnread } from '../conversation/unread.ts';
 import { answerLevel } from '../level/requests.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
@@ -66,7 +66,7 @@ it.each(families)('a due exam on $exam closes its whole family, and no other kat
     expect(katasOf(await listAttempts(learner, { limit: 99 }))).toEqual(open);
     expect(katasOf(await listWritings(learner))).toEqual(open);
     expect(katasOf(await listUnread(learner.id))).toEqual(open);
-    expect(await canAsk(learner)).toBe(true);
+    expect(await canAsk(asViewer(learner))).toBe(true);
   }),
 );
 

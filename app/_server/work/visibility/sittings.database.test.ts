@@ -1,7 +1,9 @@
 /** What a sitting or a trial hides, and who sees a sitting. */
 import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { canAsk, selectConversationAccess } from '#domain/work/access/conversations.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
@@ -11,7 +13,6 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { failure, pastAttempt } from '#server/testing/stored-work.ts';
 import { selectKataTexts } from '../attempt/queries.ts';
-import { canAsk, selectConversationAccess } from '../conversation/access.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
@@ -48,7 +49,7 @@ it.each(families)('a sitting of $exam hides all other work until it ends', async
   expect(await selectKataTexts(seated, other)).toMatchObject({ message: 'Hidden until your exam ends.' });
   expect((await selectSolutionAccess(seated))(other)).toEqual({ kind: 'exam', until: 'until your exam ends' });
   expect(await withholdsRules(seated, sitting)).toBe(false);
-  expect(await canAsk(seated)).toBe(false);
+  expect(await canAsk(asViewer(seated))).toBe(false);
 
   await database().attempt.update({ where: { id: sitting.id }, data: ended });
   expect(await ways(learner)).toEqual([everyWay, everyWay, everyWay]);
@@ -79,7 +80,7 @@ it.each(families)('a trial of $exam from memory costs an instructor no other pag
   for (const work of [earlier, own]) expect(await waysTo(instructor, work)).toEqual(everyWay);
   expect(await withholdsRules(instructor, earlier)).toBe(false);
   expect((await selectSolutionAccess(instructor))(kata).kind).toBe('shown');
-  expect((await selectConversationAccess(instructor, earlier.submission))!.hiding).toBeUndefined();
+  expect((await selectConversationAccess(asViewer(instructor), earlier.submission))!.hiding).toBeUndefined();
   expect(await whyNoDownload(instructor)).toBeNull();
 });
 

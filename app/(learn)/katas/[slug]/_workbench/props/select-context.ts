@@ -1,12 +1,13 @@
 /** What a kata's page shows around its attempt: texts, earlier work and the learner's courses. Server only. */
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { canAsk } from '#domain/work/access/conversations.ts';
 import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listKataAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectKataTexts, type AttemptDetail, type SeenTexts } from '#server/work/attempt/queries.ts';
-import { canAsk } from '#server/work/conversation/access.ts';
 import { selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
 import { listOwnGrades } from '#server/work/standing/own-grades.ts';
@@ -60,7 +61,7 @@ export async function selectContext(
     trial,
     teaches: kata.own ? isStaff : needsNoPass(places),
     solutionsOpen: isStaff || !mustPass(kata.slug, places),
-    canAsk: await canAsk(actor, kata),
+    canAsk: await canAsk(asViewer(actor), kata),
   };
 }
 

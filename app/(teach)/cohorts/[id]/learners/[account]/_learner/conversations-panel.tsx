@@ -3,10 +3,11 @@ import { Hourglass, MessageSquareText } from 'lucide-react';
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { placePath } from '#contract/teaching/conversation.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
+import { listConversations } from '#domain/work/conversation/conversations.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { showsWorkOn } from '#server/summaries/board/cohort-katas.ts';
-import { listConversationsOf } from '#server/work/conversation/lists.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { placeInKata } from '#ui/conversation/words.ts';
@@ -18,7 +19,7 @@ const waits: Sign = { tone: 'caution', glyph: Hourglass, word: 'Waiting for an a
 const rests: Sign = { tone: 'none', glyph: MessageSquareText, word: 'Not waiting' };
 
 export async function ConversationsPanel({ learner, katas }: { learner: LearnerPlace; katas: KnownKatas }) {
-  const all = await listConversationsOf(await requireActor(), learner);
+  const all = await listConversations(asViewer(await requireActor()), learner.cohort.id, learner.id);
   const conversations = all.filter((one) => showsWorkOn(katas, one));
   if (conversations.length === 0) return null;
   return (
