@@ -154,6 +154,7 @@ export default {
     // An uploaded folder is data to the site, which parses and stores it.
     { from: { path: ownKatas }, to: { path: folderFiles } },
     packages(domain, 'zod', '@node-rs/argon2'),
+    packages('^domain/work/judging/', 'pg-boss'),
     packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
     packages('^contract/teaching/', 'temporal-polyfill'),
     packages('^(domain/platform|app/_server/entrances/lti)/', 'jose', 'openid-client'),
@@ -203,9 +204,8 @@ export default {
     may(ops, contract, prisma, '^grader/', publicContent, folderFiles, domain, '^[^/]+[.]json$'),
     // One exception: the front is part of the site, and asks it which route is at an address, and who goes first.
     { from: { path: '^ops/server/front/' }, to: { path: `${hotRoutes}(find-route|goes-first)[.]ts$` } },
-    // The other: a benchmark times the worker's own way of taking a job.
+    // The other: a benchmark counts hits with a suite's own code.
     may('^ops/benchmarks/judge/count-hits[.]ts$', '^content/families/folder/suite/(kit/)?index[.]ts$'),
-    may('^ops/benchmarks/turns/', '^worker/jobs/take-turn[.]ts$'),
     // A live run checks arguments, hashes and charges with the judge's own code.
     may('^ops/commands/live/payments/', world),
     may(trials, keys, samples, levels, '^content/testing/'),

@@ -21,6 +21,9 @@ import { describeError } from '#contract/log/log-text.ts';
 import { createLog } from '#contract/log/log.ts';
 import { hourSeconds, minuteMs } from '#contract/time-units.ts';
 import { readSeedKey } from '#domain/seed-key.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { rejudgeDue, retryLapsed, sendLost } from '#domain/work/judging/lost-jobs.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import { createJudge } from '#grader/judge.ts';
 import { createPrisma } from '#prisma/client.ts';
@@ -29,9 +32,7 @@ import { sweepDeadlines } from './deadlines/expire.ts';
 import { startInspections, sweepInspections } from './inspections.ts';
 import { estimatePasting } from './jobs/estimate-pasting.ts';
 import { extraSlots, startSlots, type JobSlots } from './jobs/job-slots.ts';
-import { createJobStore } from './jobs/job-store.ts';
-import { judgeJob } from './jobs/judge-job.ts';
-import { buryDeadLetters, rejudgeDue, retryLapsed, sendLost } from './jobs/lost-jobs.ts';
+import { buryDeadLetters, judgeJob } from './jobs/judge-job.ts';
 import { startTasks } from './katas/tasks.ts';
 import { backoff } from './outage/backoff.ts';
 import { createQuietLog } from './outage/quiet-log.ts';
@@ -77,7 +78,8 @@ const alert = (line: string): void => logger.error(line);
 const log = createQuietLog((line) => logger.warn(line));
 
 const database = createPrisma(databaseUrl, 'worker');
-const store = createJobStore(database, workerId);
+const reader = unrestricted(database, 'worker');
+const store = createJobStore(reader, workerId);
 const katas = suiteFiles();
 const choice = { dataDir: settings.DATA_DIR, addedLanguages: settings.ADDED_LANGUAGES || undefined };
 const languages = watchLanguages({
@@ -110,7 +112,7 @@ const boss = new PgBoss({
 });
 boss.on('error', (error) => log(`worker: queue: ${error.message}`));
 
-const context = { database, boss, now: () => new Date(), log };
+const context = { database, reader, boss, now: () => new Date(), log };
 
 let slots: JobSlots | undefined;
 // At most half of the slots' cores, so that a job that arrives meanwhile finds one.
@@ -152,7 +154,7 @@ async function start(): Promise<void> {
   seedKey.resolve(await retrying(() => readSeedKey(database)));
   // Deadlines need no sandbox, whose children may take minutes to warm up on a busy machine.
   every(deadlinesMs, () => sweepDeadlines(context, stopping.signal));
-  every(lapsedMs, () => retryLapsed(database, boss));
+  every(lapsedMs, () => retryLapsed(reader, boss));
   await buryDeadLetters(boss, store, alert);
   await judge.warm();
   heartbeat.describe({ warm: true, walls: await judge.walls() });
@@ -160,7 +162,7 @@ async function start(): Promise<void> {
   await retrying(() => store.handBackAbandoned());
   await retrying(findLost);
   const { lookNow } = (slots = startSlots(children, {
-    database,
+    reader,
     workerId,
     languages,
     boss,

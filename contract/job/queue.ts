@@ -44,6 +44,9 @@ export const jobQueue = 'judging';
 /** Receives jobs that no worker could finish. Their verdict becomes an internal error. */
 export const deadJobQueue = 'judging-dead';
 
+/** How the name of an exam's group begins. The groups take turns at the judge. */
+export const examPrefix = 'exam/';
+
 /**
  * The wait before each further try of a submission that got an internal error: about a day in all. It waits outside
  * the queue, so that its learner can submit again meanwhile.

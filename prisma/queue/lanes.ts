@@ -3,7 +3,7 @@
  *
  * Jobs arrive *unsorted*, whoever sends them. Once they pile up, a worker sorts them into *lanes* by group, kind and
  * language, under the time when each is due. A job may fall due later than its lane says, so the worker works out the
- * front's true order (contract/job/shares.ts), and sorts again if a job further back could come first.
+ * front's true order (domain/work/queue/shares.ts), and sorts again if a job further back could come first.
  *
  * Only an account's first job enters a lane. Its others are *parked*, and each one that starts releases the next.
  * Otherwise every turn would put all their times out of date.
@@ -11,12 +11,14 @@
  * All this lives in two columns that pg-boss indexes, keeps through retries, and does not act on for our queue:
  * `priority` says whether a job is sorted and an exam's, and `singleton_key` holds its lane and time.
  */
-import { jobQueue } from '#contract/job/queue.ts';
-import { describedSql, examPrefix } from '#contract/job/turns.ts';
+import { examPrefix, jobQueue } from '#contract/job/queue.ts';
 import { optionalLanguages } from '#contract/language/languages.ts';
 import { Prisma } from '../generated/client.ts';
 
 const { raw, sql } = Prisma;
+
+/** `describedSql` in domain/work/queue/turns.ts, which knows each job's owner, group and due time. */
+type Describe = (jobs: string) => string;
 
 /** An earlier release sorted jobs under -1 and -2, into lanes without groups. Those count as unsorted. */
 const priorities = { unsorted: 0, unsortedMin: -2, cohort: -3, exam: -4 };
@@ -91,10 +93,10 @@ const sortedAtOnceMax = 10_000;
 const place = '(select places from sorted)->id::text';
 
 /** The jobs of `front` whose group or time is out of date, or whose account has another in the same lane. */
-const misplaced = raw(`
+const misplaced = (describe: Describe): string => `
   select id from (
-    select *, count(*) over (partition by ${ownLane}) as jobs from (${describedSql('select * from front')}) as job
-  ) as job where jobs > 1 or prefix <> ${lane} or key <> ${keyOf('"dueAt"')}`);
+    select *, count(*) over (partition by ${ownLane}) as jobs from (${describe('select * from front')}) as job
+  ) as job where jobs > 1 or prefix <> ${lane} or key <> ${keyOf('"dueAt"')}`;
 
 const sortingLock = `hashtextextended('sorting jobs', 0)`;
 /** If another worker is sorting, this waits for it to finish, and is then false. */
@@ -105,18 +107,18 @@ const isAlone = raw(`(select case when pg_try_advisory_xact_lock(${sortingLock})
  * Sorts the unsorted jobs, and the misplaced among the first `depth` of each lane. It locks no others, because workers
  * pass over a locked job.
  */
-export const sortingJobs = (depth: number): Prisma.Sql => sql`
+export const sortingJobs = (describe: Describe, depth: number): Prisma.Sql => sql`
   with front as (select job.*, prefix from (${raw(lanesSql)}) as lane, lateral (${firstIn(sql`prefix`, depth)}) as job),
   locked as materialized (
     select * from (
       select * from (${unsorted} limit ${sortedAtOnceMax} for update skip locked) as job
       union all
-      select job.* from (${misplaced}) as misplaced, lateral (
+      select job.* from (${raw(misplaced(describe))}) as misplaced, lateral (
         select ${raw(columns)} from pgboss.job where ${raw(isWaiting)} and id = misplaced.id for update skip locked) as job
     ) as job where ${isAlone}
   ) ${raw(`, ranked as (
     select *, row_number() over (partition by ${ownLane} order by "ownDueAt", id) = 1 as "isFirst"
-    from (${describedSql('select * from locked')}) as job
+    from (${describe('select * from locked')}) as job
   ), sorted as (
     select array_agg(id) as ids, jsonb_object_agg(id, jsonb_build_array(
       case when "isExam" then ${priorities.exam} else ${priorities.cohort} end,
@@ -140,8 +142,9 @@ const onceSorted = `
   from pgboss.job where ${isWaiting} and singleton_key is not null`;
 
 /** Releases parked jobs that have none ahead to do so, because that was swept, or taken by an older release. */
-export const releasingStranded = sql`${releasing} ${raw(`and id = any(array(
+export const releasingStranded = (describe: Describe): Prisma.Sql =>
+  sql`${releasing} ${raw(`and id = any(array(
   select id from (
-    select distinct on (${ownLane}) id, "isParked" from (${describedSql(onceSorted)}) as job
+    select distinct on (${ownLane}) id, "isParked" from (${describe(onceSorted)}) as job
     order by ${ownLane}, "ownDueAt", id
   ) as first where "isParked"))`)}`;

@@ -3,8 +3,6 @@
  * process, and from another snapshot than their rows.
  */
 import { deadJobQueue, jobQueue } from '#contract/job/queue.ts';
-import { orderedSql } from '#contract/job/shares.ts';
-import { describedSql, lackedByAll, turnsSql } from '#contract/job/turns.ts';
 
 /** Only a list of states matches pg-boss's index of unfinished jobs. */
 const isUnfinished = `state in ('created', 'retry', 'active')`;
@@ -13,15 +11,6 @@ const isUnfinished = `state in ('created', 'retry', 'active')`;
 export const unfinishedJobs = `
   select id, state = 'active' as "inHand", created_on as "queuedAt", started_on as "startedAt"
   from pgboss.job where name = '${jobQueue}' and ${isUnfinished}`;
-
-/** The queue, in the order in which workers take from it. */
-export const lineSql = (lacked: string): string =>
-  `with turns as materialized (${turnsSql(describedSql(unfinishedJobs), lacked)}) ${orderedSql('turns')}`;
-
-/** The unfinished jobs, in no order, without those that wait for a language that no live worker has. */
-export const servedJobs = `
-  select "inHand", "isExam" from (${describedSql(unfinishedJobs)}) as job
-  where "inHand" or (language = any(${lackedByAll})) is not true`;
 
 /** The jobs and dead letters whose worker has stopped renewing their heartbeat. */
 export const lapsedJobs = `

@@ -4,7 +4,9 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { applyVerdicts } from '#domain/regrade/apply.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
 import { spareSavesMax } from '#domain/work/attempt/spare-drafts.ts';
+import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
 import { findGains } from '#ops/commands/regrade/regrade.ts';
 import { database } from '#server/database.ts';
 import { holding } from '#server/summaries/gradebook/testing/exam-term.ts';
@@ -13,8 +15,7 @@ import { examKata as kata } from '#server/testing/exam.ts';
 import { failure, pass } from '#server/testing/stored-work.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { dueExam } from '#server/work/exam/testing/candidate.ts';
-import type { JobRunner } from '../jobs/judge-job.ts';
-import { bury, rejudgeDue } from '../jobs/lost-jobs.ts';
+import { bury, type JobRunner } from '../jobs/judge-job.ts';
 import { sit } from '../testing/examinee.ts';
 import { after, closed, expireAt, queue, save, startedAt, submissionsOf, timed } from '../testing/timed-attempts.ts';
 
@@ -149,7 +150,11 @@ it('a regrade that settles half a line leaves its fallback to a worker', async (
   const scope = { katas: [kata], since: null, signal: new AbortController().signal };
   await findGains({ ...ada.runner, ...scope });
   expect(await applyVerdicts(database(), [id])).toMatchObject({ settled: 1 });
-  await rejudgeDue({ database: database(), boss: await queue(), now: () => new Date('2100-01-01') });
+  await rejudgeDue({
+    reader: unrestricted(database(), 'worker'),
+    boss: await queue(),
+    now: () => new Date('2100-01-01'),
+  });
   expect(await ada.judgeAll()).toEqual(['half', 'right']);
 });
 

@@ -1,7 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { budgetMs } from '#contract/job/budget.ts';
 import { jobQueue } from '#contract/job/queue.ts';
-import { budgetMs } from '#contract/job/turns.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import {
@@ -20,7 +22,6 @@ import {
   workerId,
 } from '../testing/queue.ts';
 import { startSlots, type SlotContext } from './job-slots.ts';
-import { createJobStore } from './job-store.ts';
 
 withTestQueue();
 
@@ -36,7 +37,7 @@ describe('a worker’s slots', () => {
     return { begun, judge, endFirst: () => ends.shift()!() };
   }
   const slotsOf = (count: number, judge: SlotContext['judge']) =>
-    startSlots(count, { database, workerId, boss, judge, log: () => undefined });
+    startSlots(count, { reader: unrestricted(database, 'worker'), workerId, boss, judge, log: () => undefined });
 
   it('a newcomer waits for at most one of another learner’s endless loops per slot', async () => {
     const x = await learner('x');
@@ -63,7 +64,14 @@ describe('a worker’s slots', () => {
     const { begun, judge, endFirst } = held();
     const begunWhenIdle: number[] = [];
     const onIdle = () => begunWhenIdle.push(begun.length);
-    const slots = startSlots(1, { database, workerId, boss, judge, onIdle, log: () => undefined });
+    const slots = startSlots(1, {
+      reader: unrestricted(database, 'worker'),
+      workerId,
+      boss,
+      judge,
+      onIdle,
+      log: () => undefined,
+    });
     for (const count of [1, 2]) {
       await eventually(() => expect(begun).toHaveLength(count));
       expect([slots.idleCount(), begunWhenIdle]).toEqual([0, []]);
@@ -166,7 +174,7 @@ describe('a worker’s slots', () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());
     const id = await send(await learner('x'));
-    const store = createJobStore(database, workerId);
+    const store = createJobStore(unrestricted(database, 'worker'), workerId);
     const finished = Promise.withResolvers<void>();
     const statements = await statementsOf(async () => {
       const slots = slotsOf(4, async (job) => {
@@ -216,7 +224,13 @@ it('a job loses no retry, however often a worker stops while judging it', async 
     const begun = Promise.withResolvers<void>();
     const cut = Promise.withResolvers<void>();
     const judge = () => (begun.resolve(), cut.promise);
-    const slots = startSlots(1, { database, workerId, boss, judge, log: (line) => lines.push(line) });
+    const slots = startSlots(1, {
+      reader: unrestricted(database, 'worker'),
+      workerId,
+      boss,
+      judge,
+      log: (line) => lines.push(line),
+    });
     await begun.promise;
     await slots.stop(0);
     cut.reject(new Error('The judge is closed.'));

@@ -12,9 +12,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
 import { jobQueue, type Job } from '#contract/job/queue.ts';
+import type { JobInput } from '#domain/work/judging/job-store.ts';
+import { takeTurn, type Taking, type TakenJob, type Whose } from '#domain/work/judging/take-turn.ts';
 import { puttingBack } from '#prisma/queue/writes.ts';
-import type { JobInput } from './job-store.ts';
-import { takeTurn, type Taking, type TakenJob, type Whose } from './take-turn.ts';
 
 export interface SlotContext extends Taking {
   boss: Pick<PgBoss, 'complete' | 'fail' | 'touch'>;
@@ -152,7 +152,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
       wake();
       await unless(running, graceMs);
       handedBack = true;
-      await Promise.all([...inHand.keys()].map((job) => context.database.$executeRaw(puttingBack(job))));
+      await Promise.all([...inHand.keys()].map((job) => context.reader.database.$executeRaw(puttingBack(job))));
     },
   };
 }

@@ -4,15 +4,16 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore, type JobStore } from '#domain/work/judging/job-store.ts';
+import { retryLapsed, sendLost } from '#domain/work/judging/lost-jobs.ts';
+import { takeTurn } from '#domain/work/judging/take-turn.ts';
 import { createPrisma, type Database } from '#prisma/client.ts';
 import { lapseHeartbeat } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { createHeartbeat } from '../status/heartbeat.ts';
-import { createJobStore, type JobStore } from './job-store.ts';
-import { judgeJob } from './judge-job.ts';
-import { bury, retryLapsed, sendLost } from './lost-jobs.ts';
-import { takeTurn } from './take-turn.ts';
+import { bury, judgeJob } from './judge-job.ts';
 
 let database: Database;
 let boss: PgBoss;
@@ -42,7 +43,7 @@ interface Worker {
 /** A worker without its loop, so that a test can take each step itself. */
 function someWorker(): Worker {
   const id = randomUUID();
-  return { id, store: createJobStore(database, id) };
+  return { id, store: createJobStore(unrestricted(database, 'worker'), id) };
 }
 
 async function submitted(): Promise<Job> {
@@ -174,7 +175,7 @@ describe('the part that is judged', () => {
     const data = { accountId, kata, language: 'typescript', source: new Uint8Array(), createdAt: minutesAgo(10) };
     const submission = await database.submission.create({ data: { ...data, attemptId } });
     const run = await database.run.create({ data });
-    const store = createJobStore(database, randomUUID());
+    const store = createJobStore(unrestricted(database, 'worker'), randomUUID());
     expect((await store.take({ kind: 'submission', id: submission.id }))!.part).toBe(ofSubmission);
     expect((await store.take({ kind: 'run', id: run.id }))!.part).toBe(ofRun);
   });
@@ -198,11 +199,11 @@ describe('progress', () => {
 });
 
 describe('a dead worker’s job', () => {
-  const takeAs = ({ id }: Worker) => takeTurn('anybody', { database, workerId: id });
+  const takeAs = ({ id }: Worker) => takeTurn('anybody', { reader: unrestricted(database, 'worker'), workerId: id });
 
   /** What the surviving workers do periodically. */
   async function supervise(): Promise<void> {
-    await retryLapsed(database, boss);
+    await retryLapsed(unrestricted(database, 'worker'), boss);
     await Promise.all([someWorker(), someWorker()].map(({ store }) => store.handBackAbandoned()));
   }
 
@@ -222,7 +223,7 @@ describe('a dead worker’s job', () => {
     await takeAs(someWorker());
     await boss.deleteAllJobs(jobQueue);
     await supervise();
-    await sendLost({ database, boss, now: () => new Date('2100-01-01') });
+    await sendLost({ reader: unrestricted(database, 'worker'), boss, now: () => new Date('2100-01-01') });
     expect(await takeAs(someWorker())).toMatchObject({ input: job });
   });
 

@@ -1,20 +1,23 @@
-/** Judges a job that this worker has taken, and writes its progress and outcome. */
+/** Judges a job that this worker has taken, and writes its progress and outcome. Gives up on one that fails on every try. */
 import pRetry from 'p-retry';
+import type { PgBoss } from 'pg-boss';
+import { commandLine } from '#contract/command/command-line.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
-import type { Job } from '#contract/job/queue.ts';
+import { deadJobQueue, jobSchema, type Job } from '#contract/job/queue.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { replayOrderSchema } from '#contract/verdict/replay.ts';
 import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
+import type { Finished, JobInput, JobStore } from '#domain/work/judging/job-store.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ownJudgeFor } from '../katas/own-judge.ts';
 import { backoff } from '../outage/backoff.ts';
 import { fallBack } from './fall-back.ts';
-import type { Finished, JobInput, JobStore } from './job-store.ts';
 import { playAgain } from './play-again.ts';
 
 export interface JobRunner {
@@ -71,7 +74,35 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
   }
 }
 
-export const nameOf = ({ kind, id }: Job): string => `${kind} ${id}`;
+const nameOf = ({ kind, id }: Job): string => `${kind} ${id}`;
+
+/** Buries each job that reaches the dead-letter queue from now on. Polling is the fallback for NOTIFY. */
+export async function buryDeadLetters(boss: PgBoss, store: JobStore, alert: (line: string) => void): Promise<void> {
+  const options = { pollingIntervalSeconds: 2, notifyPollingIntervalSeconds: 2, batchSize: 1 };
+  await boss.work(deadJobQueue, options, async ([letter]) => {
+    const parsed = jobSchema.safeParse(letter?.data);
+    if (parsed.success) await bury(parsed.data, store, alert);
+  });
+}
+
+/** Ends a job that failed on every try as an internal error, unless it has an outcome, and alerts the operator. */
+export async function bury(job: Job, store: JobStore, alert: (line: string) => void): Promise<void> {
+  const task = await store.take(job);
+  if (task === null) return;
+  const about = { id: job.id, kata: task.kata };
+  const written = await store.finish(
+    job.kind === 'submission'
+      ? { kind: 'submission', id: job.id, verdict: internalErrorVerdict(about) }
+      : { kind: 'run', id: job.id, report: internalErrorReport(about) },
+  );
+  if (!written) return;
+  const failure = `ALERT internal-error ${job.id}: gave up judging ${nameOf(job)} (${task.kata}): every try failed to finish`;
+  const byHand = isOwnKata(task.kata)
+    ? 'After that, its instructors can choose Regrade on the kata’s page.'
+    : `To judge it yourself: ${commandLine('regrade', '--apply')}`;
+  const remedy = `Workers try again for about a day after the first failure. ${byHand}`;
+  alert(job.kind === 'submission' ? `${failure}. ${remedy}` : failure);
+}
 
 /** Validates the judge's answer again: a job whose row jsonb refuses, or no page can read, would never finish. */
 async function outcomeOf(

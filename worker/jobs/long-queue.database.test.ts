@@ -1,13 +1,17 @@
 import { expect, it } from 'vitest';
+import { budgetMs } from '#contract/job/budget.ts';
 import { jobQueue } from '#contract/job/queue.ts';
-import { groupRank, tiers } from '#contract/job/shares.ts';
-import { budgetMs, lackedWith } from '#contract/job/turns.ts';
 import { hourMs, minuteMs } from '#contract/time-units.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { sendLost } from '#domain/work/judging/lost-jobs.ts';
+import { type TakenJob, takeTurn, type Whose } from '#domain/work/judging/take-turn.ts';
+import { lineSql } from '#domain/work/queue/line.ts';
+import { groupRank, tiers } from '#domain/work/queue/shares.ts';
+import { lackedWith } from '#domain/work/queue/turns.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { type Burst, sendBurst, withQueue } from '#ops/benchmarks/turns/queue.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { lineSql } from '#prisma/queue/reads.ts';
 import { backdateJob, backdateStart, markCompleted } from '#prisma/queue/testing/jobs.ts';
 import { completingJob } from '#prisma/queue/writes.ts';
 import { scratchDatabase } from '#prisma/testing/scratch.ts';
@@ -24,8 +28,6 @@ import {
   withTestQueue,
   workerId,
 } from '../testing/queue.ts';
-import { type TakenJob, takeTurn, type Whose } from './take-turn.ts';
-import { sendLost } from './lost-jobs.ts';
 
 withTestQueue();
 
@@ -97,7 +99,7 @@ it('a learner’s jobs are still taken if the one ahead of them has vanished', a
   await flood(ada, 16);
   expect(await take('runners')).toBeNull();
   await markCompleted(database, first);
-  await sendLost({ database, boss, now: () => new Date(0) });
+  await sendLost({ reader: unrestricted(database, 'worker'), boss, now: () => new Date(0) });
   expect(await take()).toMatchObject({ id: second, more: true });
 });
 
@@ -114,7 +116,7 @@ it('ten times the queue costs each slot at most twice the rows, even with plans 
   const client = createPrisma(databaseUrl, 'worker', 1);
   async function rowsToTake(whose: Whose): Promise<number> {
     const before = await rowsRead(client);
-    const job = await takeTurn(whose, { database: client, workerId });
+    const job = await takeTurn(whose, { reader: unrestricted(client, 'worker'), workerId });
     if (job !== null) await client.$executeRaw(completingJob(job.id));
     return (await rowsRead(client)) - before;
   }

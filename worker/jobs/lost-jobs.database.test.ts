@@ -4,13 +4,14 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { passedWith } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { sendLost } from '#domain/work/judging/lost-jobs.ts';
+import { takeTurn } from '#domain/work/judging/take-turn.ts';
 import { createPrisma, type Database } from '#prisma/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { createJobStore } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
-import { sendLost } from './lost-jobs.ts';
-import { takeTurn } from './take-turn.ts';
 
 let database: Database;
 let boss: PgBoss;
@@ -53,7 +54,8 @@ async function waiting(kind: Job['kind'] = 'submission', { sent = false } = {}):
   return job;
 }
 
-const look = (at = minuteLater): Promise<number> => sendLost({ database, boss, now: () => at });
+const look = (at = minuteLater): Promise<number> =>
+  sendLost({ reader: unrestricted(database, 'worker'), boss, now: () => at });
 const fetch = async (): Promise<unknown> => (await boss.fetch(jobQueue))[0]?.data;
 
 it('a worker requeues a submission or run that has waited a minute without a job', async () => {
@@ -115,11 +117,11 @@ it('a replay stays a replay after a failed try and the loss of its job', async (
   const code = { kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
   const { id } = await database.run.create({ data: { accountId, ...code, report: order, createdAt: new Date(0) } });
   const workerId = randomUUID();
-  const store = createJobStore(database, workerId);
+  const store = createJobStore(unrestricted(database, 'worker'), workerId);
   const tryWith = async (grade: (request: object) => Promise<Verdict>): Promise<void> => {
     await boss.deleteAllJobs(jobQueue);
-    await sendLost({ database, boss, now: () => new Date(3_600_000) });
-    const turn = await takeTurn('anybody', { database, workerId });
+    await sendLost({ reader: unrestricted(database, 'worker'), boss, now: () => new Date(3_600_000) });
+    const turn = await takeTurn('anybody', { reader: unrestricted(database, 'worker'), workerId });
     const judge = { grade, run: vi.fn(), on: vi.fn() };
     await judgeJob(turn!.input!, { judge, database, store, workerId, log: () => {} });
   };

@@ -6,6 +6,10 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readPasses } from '#domain/grade/work-rows.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
+import { takeTurn } from '#domain/work/judging/take-turn.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
@@ -21,9 +25,7 @@ import {
   submit,
   timed,
 } from '../testing/timed-attempts.ts';
-import { createJobStore } from './job-store.ts';
-import { bury, rejudgeDue } from './lost-jobs.ts';
-import { takeTurn } from './take-turn.ts';
+import { bury } from './judge-job.ts';
 
 withServerDatabase();
 beforeEach(() => database().submission.deleteMany());
@@ -31,9 +33,10 @@ beforeEach(() => database().submission.deleteMany());
 const workerId = randomUUID();
 const submittedAt = after(startedAt, 60_000);
 const muchLater = new Date('2100-01-01');
-const store = () => createJobStore(database(), workerId);
-const take = () => takeTurn('anybody', { database: database(), workerId });
-const rejudgeAt = async (now: Date) => rejudgeDue({ database: database(), boss: await queue(), now: () => now });
+const store = () => createJobStore(unrestricted(database(), 'worker'), workerId);
+const take = () => takeTurn('anybody', { reader: unrestricted(database(), 'worker'), workerId });
+const rejudgeAt = async (now: Date) =>
+  rejudgeDue({ reader: unrestricted(database(), 'worker'), boss: await queue(), now: () => now });
 
 /** Fails every try that the queue hands out, and returns their number. Each kind of failure ends in `boss.fail`. */
 async function failEveryTry(): Promise<number> {

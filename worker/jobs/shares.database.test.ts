@@ -1,10 +1,13 @@
 /** How exams and cohorts share the judge. turns.database.test.ts has the order within one. */
 import { describe, expect, it } from 'vitest';
+import { budgetMs } from '#contract/job/budget.ts';
 import { jobQueue } from '#contract/job/queue.ts';
-import { budgetMs, lackedWith } from '#contract/job/turns.ts';
 import { hourMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { lineSql } from '#prisma/queue/reads.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { lineSql } from '#domain/work/queue/line.ts';
+import { lackedWith } from '#domain/work/queue/turns.ts';
 import { backdateJob, backdateStart, sortAsEarlierRelease } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import {
@@ -24,7 +27,6 @@ import {
   withTestQueue,
   workerId,
 } from '../testing/queue.ts';
-import { createJobStore } from './job-store.ts';
 
 withTestQueue();
 
@@ -48,7 +50,10 @@ async function judged(count: number, costsMs: Record<string, number>): Promise<s
     const { id, input } = (await take())!;
     const name = owners.get(id)!;
     const verdict = internalErrorVerdict(input!);
-    await createJobStore(database, workerId).finish({ kind: 'submission', id, verdict }, costsMs[name]);
+    await createJobStore(unrestricted(database, 'worker'), workerId).finish(
+      { kind: 'submission', id, verdict },
+      costsMs[name],
+    );
     names.push(name);
   }
   return names;

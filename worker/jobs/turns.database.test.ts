@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
+import { budgetMs } from '#contract/job/budget.ts';
 import { jobQueue } from '#contract/job/queue.ts';
-import { budgetMs, dueAfterMs } from '#contract/job/turns.ts';
+import { dueAfterMs } from '#domain/work/queue/turns.ts';
 import { backdateJob } from '#prisma/queue/testing/jobs.ts';
 import {
   boss,

@@ -7,6 +7,8 @@ import { afterRepairs, fiveBugs } from '#content/folder-files/testing/five-bugs.
 import { minuteMs } from '#contract/time-units.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { listFailuresLeft } from '#domain/regrade/own-kata.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
 import { judge, judgeWith } from '#grader/sandbox/testing/shared-judge.ts';
 import { prepareLanguage } from '#ops/commands/grade/prepare-language.ts';
 import { restoreBackup } from '#prisma/backup/restore.ts';
@@ -15,7 +17,6 @@ import { createPrisma } from '#prisma/client.ts';
 import { scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { rejudgeDue } from '../jobs/lost-jobs.ts';
 import { after, expireAt, queue, save, submissionsOf, text } from '../testing/timed-attempts.ts';
 import { ownJudgeFor } from './own-judge.ts';
 import { briefly, judged, ownCourse, right, sent, withRule } from './testing/own-course.ts';
@@ -24,7 +25,7 @@ withServerDatabase();
 
 const broken = withRule('throw new Error("The secret rule");');
 const rejudge = async () =>
-  rejudgeDue({ database: database(), boss: await queue(), now: () => after(new Date(), 1000) });
+  rejudgeDue({ reader: unrestricted(database(), 'worker'), boss: await queue(), now: () => after(new Date(), 1000) });
 const rowOf = ({ id }: { id: string }) => database().submission.findUniqueOrThrow({ where: { id } });
 
 test('two workers use a new version at once, and an attempt keeps its contract', async () => {

@@ -3,9 +3,9 @@
  * way to learners' jobs, except a check for a running exam, which also interrupts another task.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { examJobsInARow } from '#contract/job/shares.ts';
-import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { servedJobs } from '#prisma/queue/reads.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { jobWaits } from '#domain/work/queue/line.ts';
+import { examJobsInARow } from '#domain/work/queue/shares.ts';
 import { checkUpload } from './check-upload.ts';
 import { regradeKata } from './regrade-kata.ts';
 import {
@@ -113,7 +113,11 @@ async function seeThrough(
     while (!signal.aborted && !(await isUrgent(database, task))) {
       if (signal.aborted || (await doUrgent())) continue;
       const waitedMs = performance.now() - askedAtMs;
-      if (waitedMs >= examPatienceMs || !(await jobWaits(database, waitedMs < patienceMs ? 'any' : 'exam'))) break;
+      if (
+        waitedMs >= examPatienceMs ||
+        !(await jobWaits(unrestricted(database, 'queue'), waitedMs < patienceMs ? 'any' : 'exam'))
+      )
+        break;
       await pause(lookMs);
     }
     turnAtMs = performance.now();
@@ -131,13 +135,4 @@ async function seeThrough(
   } finally {
     clearInterval(renewing);
   }
-}
-
-/** Jobs that are being judged do not count, or a large site would never find a moment. Nor do those that no worker can take. */
-async function jobWaits(database: PrismaClient, which: 'any' | 'exam'): Promise<boolean> {
-  const [row] = await database.$queryRaw<{ waits: boolean }[]>`
-    select exists (
-      select from (${Prisma.raw(servedJobs)}) as job
-      where not "inHand" ${which === 'exam' ? Prisma.sql`and "isExam"` : Prisma.empty}) as waits`;
-  return row!.waits;
 }

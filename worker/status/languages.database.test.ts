@@ -3,14 +3,14 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Job } from '#contract/job/queue.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { queueJob } from '#domain/queue.ts';
-import { someoneWaits } from '#ops/commands/regrade/judge-again.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { takeTurn, type Whose } from '#domain/work/judging/take-turn.ts';
+import { readQueue } from '#domain/work/queue/figures.ts';
+import { readPlaceInLine, someoneWaits } from '#domain/work/queue/line.ts';
 import { emptyQueue } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
-import { readQueue } from '#server/summaries/installation/queue-figures.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { placeOf } from '#server/work/submission/line.ts';
-import { takeTurn, type Whose } from '../jobs/take-turn.ts';
 import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
 import { watchLanguages } from './languages.ts';
 
@@ -37,7 +37,8 @@ function someWorker(languages: Language[], isAlone = false) {
   const workerId = randomUUID();
   return {
     ...createHeartbeat(database(), workerId, { languages: () => languages, isAlone }),
-    take: (whose: Whose = 'anybody') => takeTurn(whose, { database: database(), workerId, languages: () => languages }),
+    take: (whose: Whose = 'anybody') =>
+      takeTurn(whose, { reader: unrestricted(database(), 'worker'), workerId, languages: () => languages }),
   };
 }
 
@@ -69,15 +70,18 @@ describe('a job in Go', () => {
     await someWorker([]).beat();
     const send = await learner();
     const go = await send('go');
-    expect(await readQueue()).toMatchObject({ oldestTurnSeconds: 0, lacking: [{ language: 'go', jobs: 1 }] });
-    expect(await someoneWaits(database())).toBe(false);
+    expect(await readQueue(unrestricted(database(), 'queue'))).toMatchObject({
+      oldestTurnSeconds: 0,
+      lacking: [{ language: 'go', jobs: 1 }],
+    });
+    expect(await someoneWaits(unrestricted(database(), 'queue'))).toBe(false);
     const python = await send('python');
-    expect(await placeOf(go)).toMatchObject({ lacks: 'go' });
-    expect(await placeOf(python)).toEqual({ kind: 'queued', ahead: 0 });
+    expect(await readPlaceInLine(unrestricted(database(), 'queue'), go)).toMatchObject({ lacks: 'go' });
+    expect(await readPlaceInLine(unrestricted(database(), 'queue'), python)).toEqual({ kind: 'queued', ahead: 0 });
 
     await someWorker(['go']).beat();
-    expect(await placeOf(go)).toEqual({ kind: 'queued', ahead: 0 });
-    expect(await readQueue()).toMatchObject({ lacking: [] });
+    expect(await readPlaceInLine(unrestricted(database(), 'queue'), go)).toEqual({ kind: 'queued', ahead: 0 });
+    expect(await readQueue(unrestricted(database(), 'queue'))).toMatchObject({ lacking: [] });
   });
 
   it('a Go job leaves the queue once its run has been swept', async () => {

@@ -4,10 +4,11 @@ import { expect } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
 import { database } from '#server/database.ts';
 import { examMinute } from '#server/testing/exam.ts';
 import type { dueExam } from '#server/work/exam/testing/candidate.ts';
-import { createJobStore } from '../jobs/job-store.ts';
 import { judgeJob, type JobRunner } from '../jobs/judge-job.ts';
 import { expireAt, submissionsOf, text } from './timed-attempts.ts';
 
@@ -19,7 +20,13 @@ export async function sit(
 ) {
   const { id, kata } = await ada.sit(from);
   const workerId = randomUUID();
-  const runner = { judge, database: database(), store: createJobStore(database(), workerId), workerId, log: () => {} };
+  const runner = {
+    judge,
+    database: database(),
+    store: createJobStore(unrestricted(database(), 'worker'), workerId),
+    workerId,
+    log: () => {},
+  };
   let minute = from;
   let base = 0;
   const next = (): number => (minute += 2 / 60);

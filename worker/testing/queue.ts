@@ -4,11 +4,12 @@ import { PgBoss } from 'pg-boss';
 import { beforeEach } from 'vitest';
 import { jobQueue, type Job } from '#contract/job/queue.ts';
 import { internalErrorReport } from '#contract/verdict/internal-error.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { takeTurn, type Whose } from '#domain/work/judging/take-turn.ts';
 import { createPrisma, type Database } from '#prisma/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { createJobStore } from '../jobs/job-store.ts';
-import { takeTurn, type Whose } from '../jobs/take-turn.ts';
 
 export let database: Database;
 export let boss: PgBoss;
@@ -83,7 +84,8 @@ export async function flood(who: Learner, jobs: number): Promise<void> {
 }
 
 export const workerId = randomUUID();
-export const take = (whose: Whose = 'anybody') => takeTurn(whose, { database, workerId });
+export const take = (whose: Whose = 'anybody') =>
+  takeTurn(whose, { reader: unrestricted(database, 'worker'), workerId });
 
 /** Returns the owners of the next jobs. Each job finishes before the next starts, unless it is `kept`. */
 export async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
@@ -102,5 +104,8 @@ export async function spend({ accountId }: Learner, cpuMs: number): Promise<void
     data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() },
   });
   const report = internalErrorReport({ id: run.id, kata: run.kata });
-  await createJobStore(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
+  await createJobStore(unrestricted(database, 'worker'), randomUUID()).finish(
+    { kind: 'run', id: run.id, report },
+    cpuMs,
+  );
 }

@@ -1,7 +1,7 @@
 /** Shows a job's place in the queue, then the judge's progress. The verdict replaces it. */
 import { CircleDashed } from 'lucide-react';
+import { budgetMs } from '#contract/job/budget.ts';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
-import { budgetMs } from '#contract/job/turns.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { Status } from '../signs/status.tsx';

@@ -29,10 +29,18 @@ export interface CohortReader extends Connection {
   id: string;
 }
 
+type Purpose =
+  /** Judges and ends everybody's work, and shows it to nobody. */
+  | 'worker'
+  /** Judges stored failures again, for an operator or for the instructors whose kata it is. */
+  | 'regrade'
+  /** Counts everybody's jobs and verdicts, for a place in the queue or the operator's figures. It names no learner. */
+  | 'queue';
+
 /** Sees everything, for one of these purposes. */
 export interface Unrestricted extends Connection {
   kind: 'unrestricted';
-  purpose: 'worker' | 'regrade';
+  purpose: Purpose;
 }
 
 declare const seen: unique symbol;
@@ -68,7 +76,7 @@ export const cohortReader = (database: Prisma.TransactionClient, id: string): Co
   id,
 });
 
-export const unrestricted = (database: Prisma.TransactionClient, purpose: Unrestricted['purpose']): Unrestricted => ({
+export const unrestricted = (database: Prisma.TransactionClient, purpose: Purpose): Unrestricted => ({
   kind: 'unrestricted',
   ...connection(database),
   purpose,

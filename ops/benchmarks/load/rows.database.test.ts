@@ -2,12 +2,13 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
-import { createJobStore } from '#worker/jobs/job-store.ts';
 import { countUnsubmitted } from './exam.ts';
 import { digestOf } from './people/ledger.ts';
 import { findFaults, sumJudging } from './people/tally.ts';
@@ -22,13 +23,13 @@ it('the load benchmark counts each time a worker takes a job, but not its progre
   const { id: attemptId, kata } = await someAttempt(database(), accountId);
   const data = { accountId, attemptId, kata, language: 'typescript', source: new Uint8Array() };
   const job = { kind: 'submission', id: (await database().submission.create({ data })).id } as const;
-  const worker = createJobStore(database(), randomUUID());
+  const worker = createJobStore(unrestricted(database(), 'worker'), randomUUID());
   await worker.take(job);
   await worker.progress(job, 1, 2);
   expect((await readStored(database(), learners)).jobs).toEqual([
     { id: job.id, digest: digestOf(''), kind: 'submission', outcome: null, taken: 1, finished: 0, cpuMs: 0 },
   ]);
-  await createJobStore(database(), randomUUID()).take(job);
+  await createJobStore(unrestricted(database(), 'worker'), randomUUID()).take(job);
   expect((await readStored(database(), learners)).jobs).toMatchObject([{ taken: 2 }]);
 });
 
@@ -59,7 +60,7 @@ it('the load benchmark tells a replaced draft from one that was never committed'
 it('the load benchmark tells a replay from a run, and knows what each cost the judge', async () => {
   const { learners } = await enrol(database(), 1);
   const data = { accountId: learners[0]!, kata: 'raft-election', language: 'python', source: new Uint8Array() };
-  const worker = createJobStore(database(), randomUUID());
+  const worker = createJobStore(unrestricted(database(), 'worker'), randomUUID());
   const report = { kind: 'ran' } as RunOutcome;
   const run = await database().run.create({ data });
   const replay = await database().run.create({ data: { ...data, report: { seed: 1 } } });

@@ -1,10 +1,11 @@
 /** What it costs to take a job from a long queue, compared with a shorter one. The target is a ratio of 2. */
 import { randomUUID } from 'node:crypto';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { takeTurn } from '#domain/work/judging/take-turn.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { completingJob } from '#prisma/queue/writes.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
-import { takeTurn } from '#worker/jobs/take-turn.ts';
 import { type Queue, sendBurst, withQueue } from './queue.ts';
 
 export interface Drain {
@@ -25,7 +26,7 @@ export async function measureTaking(): Promise<{ short: Drain; long: Drain; rati
 }
 
 async function drain(queue: Queue, waiting: number): Promise<Drain> {
-  const taking = { database: queue.database, workerId: randomUUID() };
+  const taking = { reader: unrestricted(queue.database, 'worker'), workerId: randomUUID() };
   // An idle worker has made its plans for an empty queue.
   await takeTurn('anybody', taking);
   for (let count = 0; count < cohorts; count += 1) {

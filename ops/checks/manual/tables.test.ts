@@ -15,7 +15,7 @@ import {
 } from '#contract/access/body-limits.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { draftLimitBytes } from '#contract/attempt/draft.ts';
-import { budgetMs } from '#contract/job/turns.ts';
+import { budgetMs } from '#contract/job/budget.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { fileLimitBytes } from '#contract/text/saved-report.ts';

@@ -3,9 +3,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { judgeOnceMore } from '#domain/regrade/judge-once-more.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { someoneWaits } from '#domain/work/queue/line.ts';
 import type { Judge } from '#grader/judge.ts';
-import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { servedJobs } from '#prisma/queue/reads.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { StoredFailure } from './stored-failures.ts';
 
 export interface Regrading {
@@ -14,6 +15,9 @@ export interface Regrading {
   /** Stops after the current submission. Finished results are kept. */
   signal: AbortSignal;
 }
+
+/** How often to check the queue while it holds learners' jobs. */
+const lookMs = 500;
 
 const suiteOf = (verdict: Verdict): string | null => (verdict.kind === 'internal-error' ? null : verdict.suite);
 
@@ -35,27 +39,9 @@ export async function judgeAgain(
   onJudged: (submission: string, outcome: string) => void,
 ): Promise<void> {
   for (const failure of failures) {
-    await untilNobodyWaits(database, signal);
+    while (!signal.aborted && (await someoneWaits(unrestricted(database, 'queue')))) await pause(lookMs);
     if (signal.aborted) return;
     const verdict = await judgeOnceMore(failure, { database, judge, suiteOf });
     if (verdict) onJudged(failure.id, verdict.kind);
   }
-}
-
-/** How often to check the queue while it holds learners' jobs. */
-const lookMs = 500;
-
-async function untilNobodyWaits(database: PrismaClient, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted && (await someoneWaits(database))) await pause(lookMs);
-}
-
-/**
- * Whether a run or submission is waiting or being judged. Without a live worker, jobs may stay queued for as long as
- * the site is stopped, and so may those in a language that no worker has.
- */
-export async function someoneWaits(database: PrismaClient): Promise<boolean> {
-  const [row] = await database.$queryRaw<{ waits: boolean }[]>`
-    select exists (select from (${Prisma.raw(servedJobs)}) as job)
-      and exists (select from "Worker" where "seenAt" > now() - interval '15 seconds') as waits`;
-  return row!.waits;
 }

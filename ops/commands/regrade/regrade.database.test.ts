@@ -8,6 +8,9 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readPasses } from '#domain/grade/work-rows.ts';
+import { applyVerdicts } from '#domain/regrade/apply.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { someoneWaits } from '#domain/work/queue/line.ts';
 import type { Judge } from '#grader/judge.ts';
 import { judge as sharedJudge } from '#grader/sandbox/testing/shared-judge.ts';
 import { root } from '#ops/build/root.ts';
@@ -21,8 +24,6 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { applyVerdicts } from '#domain/regrade/apply.ts';
-import { someoneWaits } from './judge-again.ts';
 import { findGains } from './regrade.ts';
 import { changedBy, type Report } from './report.ts';
 
@@ -244,11 +245,11 @@ it('an interrupted regrade resumes, and starts with the submissions that count',
 
 it('a regrade waits while a worker has somebody’s work to judge', async () => {
   // The earlier tests' submissions are still queued, and no worker is there to judge them.
-  expect(await someoneWaits(database())).toBe(false);
+  expect(await someoneWaits(unrestricted(database(), 'queue'))).toBe(false);
   const { id } = await database().worker.create({ data: { id: crypto.randomUUID() } });
-  expect(await someoneWaits(database())).toBe(true);
+  expect(await someoneWaits(unrestricted(database(), 'queue'))).toBe(true);
   await emptyQueue(database());
-  expect(await someoneWaits(database())).toBe(false);
+  expect(await someoneWaits(unrestricted(database(), 'queue'))).toBe(false);
   await database().worker.delete({ where: { id } });
 });
 

@@ -10,6 +10,8 @@ import { readGrades } from '#domain/grade/read-grades.ts';
 import { holdContract } from '#domain/kata/own-rows.ts';
 import { encodeFiles } from '#domain/kata/stored-files.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
 import type { Judge } from '#grader/judge.ts';
 import { judge as real } from '#grader/sandbox/testing/shared-judge.ts';
 import type { Database } from '#prisma/client.ts';
@@ -18,7 +20,6 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
 import { someActor } from '#server/testing/database.ts';
-import { createJobStore } from '../../jobs/job-store.ts';
 import { judgeJob, type JobRunner } from '../../jobs/judge-job.ts';
 import type { TaskContext } from '../task-work.ts';
 import { startTasks } from '../tasks.ts';
@@ -76,7 +77,7 @@ export async function sent(attempt: Attempt, source = right, over: { kind?: Job[
 /** A new worker judges the job. Resolves to the stored verdict or report. */
 export async function judged(job: Job, judge = briefly(), client: Database = database()): Promise<unknown> {
   const workerId = randomUUID();
-  const store = createJobStore(client, workerId);
+  const store = createJobStore(unrestricted(client, 'worker'), workerId);
   await judgeJob((await store.take(job))!, { judge, database: client, store, workerId, log() {} });
   const where = { id: job.id };
   return job.kind === 'run'

@@ -1,7 +1,7 @@
 /** Who waits, who judges, and where the judge's time goes: what an operator needs to see why the queue is slow. */
 import { counted } from '#contract/text/counted.ts';
+import { recentMinutes, type KataWork } from '#domain/work/queue/figures.ts';
 import type { Figures } from '#server/summaries/installation/figures.ts';
-import { recentMinutes, type KataWork } from '#server/summaries/installation/queue-figures.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { percent, spanWords } from './figure-words.ts';
 import { Fact, Section } from './section.tsx';

@@ -5,6 +5,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';
 import { readLedger } from '#domain/erasure/ledger.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
 import { keepErased } from '#ops/server/backup/keep-erased.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
@@ -13,7 +15,6 @@ import { database } from '#server/database.ts';
 import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { createJobStore } from '#worker/jobs/job-store.ts';
 import { selectOptionalCase, selectOwnRequest } from './queries.ts';
 import { askForErasure, declineRequest, mayAskForErasure, withdrawRequest } from './requests.ts';
 import { orderFor } from './testing/erasing.ts';
@@ -69,7 +70,7 @@ test('a removed account needs no request, and of two operators only one erases i
 test('an erasure survives a deadlock, and a late verdict brings nothing back', async () => {
   const person = await someActor();
   const { id, attempt } = await submitted(person, startedAt);
-  const store = createJobStore(database(), attempt);
+  const store = createJobStore(unrestricted(database(), 'worker'), attempt);
   await store.take({ kind: 'submission', id });
   const order = await orderFor(person);
   await withConnection(url(), async (writer) => {

@@ -3,12 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { readVerdicts } from '#domain/work/queue/figures.ts';
 import { addRetriedJob } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readFigures, type Figures } from './figures.ts';
-import { readVerdicts } from './verdict-figures.ts';
 
 withServerDatabase();
 const backups = (process.env['BACKUP_DIR'] = mkdtempSync(join(tmpdir(), 'quorum-dojo-figures-')));
@@ -122,10 +123,10 @@ it.each([
 ])('the operator hears of every internal error but an own kata’s failing suite: %s, %j', async (kata, more, added) => {
   const { id: accountId } = await someActor();
   const { id: attemptId } = await someAttempt(database(), accountId);
-  const before = (await readVerdicts()).internalErrors;
+  const before = (await readVerdicts(unrestricted(database(), 'queue'))).internalErrors;
   const result = { kind: 'internal-error', ...more };
   const row = { ...work, kata, accountId, state: 'done' } as const;
   await database().submission.create({ data: { ...row, attemptId, verdict: result, judgedAt: ago(0) } });
   await database().run.create({ data: { ...row, report: result } });
-  expect((await readVerdicts()).internalErrors).toBe(before + added);
+  expect((await readVerdicts(unrestricted(database(), 'queue'))).internalErrors).toBe(before + added);
 });

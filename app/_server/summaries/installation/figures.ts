@@ -8,6 +8,15 @@ import { join } from 'node:path';
 import { readAddedLanguages } from '#contract/command/added-languages.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import {
+  readQueue,
+  readRecentJobs,
+  readVerdicts,
+  type Queue,
+  type RecentJobs,
+  type Verdicts,
+} from '#domain/work/queue/figures.ts';
 import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 import { database } from '#server/database.ts';
 import { readMailFigures, type MailFigures } from '#server/people/mail/queries.ts';
@@ -16,8 +25,6 @@ import { readBackup, type Backup } from './backup.ts';
 import { databaseBytes, readDisk, type Disk } from './disk.ts';
 import { messageOf, timeoutMs, selectHealth } from './health.ts';
 import { readMigrationGap, installationStatus, type MigrationGap, type Wall } from './queries.ts';
-import { readQueue, readRecentJobs, type Queue, type RecentJobs } from './queue-figures.ts';
-import { readVerdicts, type Verdicts } from './verdict-figures.ts';
 
 export interface Figures {
   atMs: number;
@@ -64,8 +71,13 @@ async function gather(): Promise<Figures | null> {
   const health = await selectHealth();
   if (health === 'unavailable') return null;
   const status = await installationStatus();
+  const reader = unrestricted(database(), 'queue');
   // Three queries at a time, to leave most of the pool's ten connections to learners.
-  const [queue, recent, verdicts] = await Promise.all([readQueue(), readRecentJobs(), readVerdicts()]);
+  const [queue, recent, verdicts] = await Promise.all([
+    readQueue(reader),
+    readRecentJobs(reader),
+    readVerdicts(reader),
+  ]);
   const [bytes, gap, counts] = await Promise.all([databaseBytes(), readMigrationGap(), readCounts()]);
   const [disk, backup, version] = await Promise.all([readDisk(), readBackup(), readVersion()]);
   return {

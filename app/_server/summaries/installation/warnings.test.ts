@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { KataWork } from '#domain/work/queue/figures.ts';
 import { hoursAgo, waitingFor, well } from '#server/testing/figures.ts';
 import type { Figures } from './figures.ts';
-import type { KataWork } from './queue-figures.ts';
 import { readinessOf } from './readiness.ts';
 import { warningsOf } from './warnings.ts';
 import { whySlow } from './why-slow.ts';

@@ -1,6 +1,6 @@
 /** The likeliest reason why people wait for the judge. */
+import type { KataWork } from '#domain/work/queue/figures.ts';
 import type { Figures } from './figures.ts';
-import type { KataWork } from './queue-figures.ts';
 
 export type SlowCause =
   /** Workers are alive but judging nothing. */

@@ -1,10 +1,10 @@
 /** The site's statements on a learner's `Inspection` row. worker/inspections.ts has the worker's. */
 import { jobChannel } from '#contract/job/queue.ts';
-import { lackedByAll } from '#contract/job/turns.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { sessionHolds } from '#domain/work/access/session.ts';
+import { lackedByAll } from '#domain/work/queue/turns.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Session } from '#server/requests/session/session-token.ts';

@@ -2,6 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import type { Job } from '#contract/job/queue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { takeTurn } from '#domain/work/judging/take-turn.ts';
 import { emptyQueue } from '#prisma/queue/testing/jobs.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
@@ -10,8 +13,6 @@ import type { Session } from '#server/requests/session/session-token.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
-import { createJobStore } from '#worker/jobs/job-store.ts';
-import { takeTurn } from '#worker/jobs/take-turn.ts';
 import { jobEvents } from './events.ts';
 import { submitJob } from './submit.ts';
 
@@ -19,9 +20,13 @@ withServerDatabase();
 beforeEach(() => emptyQueue(database()));
 
 const workerId = randomUUID();
-const take = () => takeTurn('anybody', { database: database(), workerId });
+const take = () => takeTurn('anybody', { reader: unrestricted(database(), 'worker'), workerId });
 const finish = (id: string) =>
-  createJobStore(database(), workerId).finish({ kind: 'submission', id, verdict: internalErrorVerdict({ id, kata }) });
+  createJobStore(unrestricted(database(), 'worker'), workerId).finish({
+    kind: 'submission',
+    id,
+    verdict: internalErrorVerdict({ id, kata }),
+  });
 
 async function ask(actor: Actor, id: string, kind: Job['kind'] = 'submission'): Promise<Response> {
   const { sessionVersion: version } = await database().account.findUniqueOrThrow({ where: { id: actor.id } });
@@ -45,7 +50,7 @@ it('a page hears of its job’s start and progress without a read, and of its re
   const statements = await statementsOf(async () => {
     await take();
     expect(await states.next()).toEqual({ kind: 'running', schedules: 0, of: 0 });
-    await createJobStore(database(), workerId).progress({ kind: 'submission', id }, 40, 1000);
+    await createJobStore(unrestricted(database(), 'worker'), workerId).progress({ kind: 'submission', id }, 40, 1000);
     expect(await states.next()).toEqual({ kind: 'running', schedules: 40, of: 1000 });
     await finish(id);
     expect(await states.next()).toMatchObject({ kind: 'done' });

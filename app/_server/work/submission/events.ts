@@ -5,9 +5,11 @@ import type { HotRequest } from '#contract/site/hot-route.ts';
 import { isUuid } from '#domain/uuid.ts';
 import { maySeeOldWork } from '#domain/work/access/hiding.ts';
 import { hidingColumn, listHidings, type HidingRow } from '#domain/work/access/read-hidings.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
 import { sessionHolds } from '#domain/work/access/session.ts';
 import type { WorkOwner } from '#domain/work/access/sharing.ts';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { readPlaceInLine } from '#domain/work/queue/line.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -17,7 +19,6 @@ import { actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { hasJoined } from '../announcement/audience.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { placeOf } from './line.ts';
 import { shownState, shownRunState, withoutChanges, type ShownRow, type RunRow } from './state.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
@@ -57,7 +58,7 @@ function watching(session: Session, job: Job): Streamed<JobState> {
     // A budget that renews also changes the order, without any news.
     const since = Math.max(movedAt, at - checkMs);
     hasMoved = false;
-    if (onlyPlace) return placeOf(job.id, since);
+    if (onlyPlace) return readPlaceInLine(unrestricted(database(), 'queue'), job.id, since);
     checkedAt = at;
     isQueued = false;
     const state = await selectJobState(session, job, since);

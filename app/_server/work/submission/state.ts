@@ -17,10 +17,11 @@ import { asLesson } from '#contract/verdict/steps.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import { readSolutionCosts } from '#domain/kata/read-solution-costs.ts';
 import { maySeeKataTexts, maySeeRules, type Hiding } from '#domain/work/access/hiding.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { readPlaceInLine } from '#domain/work/queue/line.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { selectHeadway } from './headway.ts';
-import { placeOf } from './line.ts';
 import { readVerdictMaterial } from './rule-titles.ts';
 
 export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'attemptId' | 'createdAt' | 'language'>;
@@ -83,12 +84,12 @@ export type RunRow = Pick<Run, 'id' | 'kata' | 'state' | 'report'>;
 
 /**
  * Hides nothing: pages use `shownState`. An unreadable verdict is logged and reported as an internal error.
- * `placeSince` is for `placeOf`.
+ * `placeSince` is for `readPlaceInLine`.
  */
 export async function submissionState(row: StateRow, placeSince?: number): Promise<SubmissionState> {
   switch (row.state) {
     case 'queued':
-      return placeOf(row.id, placeSince);
+      return readPlaceInLine(unrestricted(database(), 'queue'), row.id, placeSince);
     case 'running':
       return { kind: 'running', schedules: row.schedulesExplored, of: row.schedulesPlanned };
     case 'done': {
@@ -112,7 +113,7 @@ export async function shownRunState(row: RunRow, hidings: readonly Hiding[], pla
 async function runState(row: RunRow, placeSince?: number): Promise<RunState> {
   switch (row.state) {
     case 'queued':
-      return placeOf(row.id, placeSince);
+      return readPlaceInLine(unrestricted(database(), 'queue'), row.id, placeSince);
     case 'running':
       return { kind: 'running', schedules: 0, of: 0 };
     case 'done': {

@@ -1,16 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { budgetMs } from '#contract/job/turns.ts';
+import { budgetMs } from '#contract/job/budget.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { queueJob } from '#domain/queue.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { readPlaceInLine } from '#domain/work/queue/line.ts';
 import { emptyQueue, markCompleted, whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { queuedJobs } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { placeOf } from './line.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { submissionState } from './state.ts';
 import { submitJob } from './submit.ts';
@@ -150,7 +151,7 @@ describe('a submission', () => {
     const { attemptId } = await database().submission.findUniqueOrThrow({
       where: { id: await submit(await someActor()) },
     });
-    const place = () => placeOf((run as { id: string }).id);
+    const place = () => readPlaceInLine(unrestricted(database(), 'queue'), (run as { id: string }).id);
     expect(await place()).toEqual({ kind: 'queued', ahead: 0 });
     const { id: examCohortId } = await database().cohort.create({ data: { name: 'Autumn', joinCode: randomUUID() } });
     const clock = { mode: 'timed', limitSeconds: 1200, deadlineAt: new Date('2100-01-01') } as const;

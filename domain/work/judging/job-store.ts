@@ -3,19 +3,19 @@
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
 import { pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews } from '#contract/job/queue.ts';
-import { describedSql } from '#contract/job/turns.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { hourMs } from '#contract/time-units.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { versionFor } from '#domain/kata/own-rows.ts';
 import { tell } from '#domain/queue.ts';
-import { sweepSpareDrafts } from '#domain/work/attempt/spare-drafts.ts';
-import type { Database } from '#prisma/client.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { unfinishedJobs } from '#prisma/queue/reads.ts';
 import { completingJob } from '#prisma/queue/writes.ts';
-import { unlessMended } from '../katas/unless-mended.ts';
+import type { Unrestricted } from '../access/reader.ts';
+import { sweepSpareDrafts } from '../attempt/spare-drafts.ts';
+import { describedSql } from '../queue/turns.ts';
 
 export interface JobInput extends Job {
   kata: string;
@@ -31,28 +31,8 @@ export type Finished =
   | { kind: 'submission'; id: string; verdict: Verdict }
   | { kind: 'run'; id: string; report: RunOutcome };
 
-export interface JobStore {
-  /** Marks the job's row as being judged by this worker. Returns null if the row is already done or was swept. */
-  take(job: Job): Promise<JobInput | null>;
-  /** Records a job's progress. Does nothing once the submission is done or another worker has it. */
-  progress(job: Job, schedules: number, of: number): Promise<void>;
-  /**
-   * Writes the outcome unless there already is a real one, and returns whether it did. Only then is the CPU time
-   * charged to the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
-   */
-  finish(finished: Finished, cpuMs?: number): Promise<boolean>;
-  /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
-  handBack(workerId: string, job?: Job): Promise<Job[]>;
-  /**
-   * Marks rows as queued again if their jobs are no longer in progress, as after a lapsed heartbeat. Pages then show the
-   * wait, workers wake, and `sendLost` replaces a job that is missing.
-   */
-  handBackAbandoned(): Promise<void>;
-  /** Deletes runs, worker rows and expired counts that are an hour old, and spare drafts that no attempt needs. */
-  sweep(): Promise<void>;
-}
-
-const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"` };
+const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"`, inspection: Prisma.sql`"Inspection"` };
+type Kind = keyof typeof tables;
 
 const telling = (news: PieceOfNews): Prisma.Sql =>
   Prisma.sql`pg_notify(${pagesChannel}, ${JSON.stringify(news)})::text`;
@@ -65,14 +45,34 @@ export const withoutFlush = Prisma.sql`set_config('synchronous_commit', 'off', t
 
 export type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
 
-/** The mode of a row's attempt. For a run, that is the attempt that was open or in overtime when it was sent. */
-const attemptMode = {
-  submission: Prisma.sql`select mode from "Attempt" where id = "Submission"."attemptId"`,
-  run: Prisma.sql`
-    select case when "endedAt" is null or "end" = 'expired' or "endedAt" > "Run"."createdAt" then mode end
-    from "Attempt" where "accountId" = "Run"."accountId" and kata = "Run".kata and "startedAt" <= "Run"."createdAt"
-    order by number desc limit 1`,
-};
+/**
+ * Selects a column of the attempt of a row in `kind`'s table. A run's or an inspection's is the attempt that was open or
+ * in overtime when it was sent, if there was one.
+ */
+function attemptColumn(kind: Kind, name: 'mode' | 'contract'): Prisma.Sql {
+  const [row, column] = [tables[kind], Prisma.raw(name)];
+  if (kind === 'submission') return Prisma.sql`select ${column} from "Attempt" where id = ${row}."attemptId"`;
+  const sentAt = kind === 'run' ? Prisma.sql`${row}."createdAt"` : Prisma.sql`now()`;
+  return Prisma.sql`
+    select case when "endedAt" is null or "end" = 'expired' or "endedAt" > ${sentAt} then ${column} end
+    from "Attempt" where "accountId" = ${row}."accountId" and kata = ${row}.kata and "startedAt" <= ${sentAt}
+    order by number desc limit 1`;
+}
+
+export interface JudgedWork {
+  kind: Kind;
+  id: string;
+  kata: string;
+}
+
+/** The number of the version that judges work on an own kata. Throws if the kata is gone. */
+export async function selectJudgingVersion(worker: Unrestricted, { kind, id, kata }: JudgedWork): Promise<number> {
+  const contract = Prisma.sql`(select (${attemptColumn(kind, 'contract')}) from ${tables[kind]} where id = ${id}::uuid)`;
+  const [row] = await worker.database.$queryRaw<{ version: number }[]>`
+    select ${versionFor(contract)} as version from "OwnKata" k where slug = ${kata} and version is not null`;
+  if (row === undefined) throw new Error(`The kata ${kata} no longer exists.`);
+  return row.version;
+}
 
 /** A statement that gives the unfinished row `id` to a worker, and returns a `TakenRow`. */
 export const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
@@ -80,7 +80,7 @@ export const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): 
     ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
   where id = ${id} and state <> 'done'
   returning ${kind}::text as kind, kata, language, source,
-    (${attemptMode[kind]}) is not distinct from 'from-memory' as "fromMemory",
+    (${attemptColumn(kind, 'mode')}) is not distinct from 'from-memory' as "fromMemory",
     ${kind === 'run' ? Prisma.sql`report` : Prisma.sql`null::jsonb`} as "order",
     pg_notify(${pagesChannel}, json_build_object(
       'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
@@ -144,32 +144,64 @@ const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
   select ${telling({ kind: finished.kind, id: finished.id })}, ${finished.kind === 'run' ? withoutFlush : Prisma.sql`null`}
   from done`;
 
-export function createJobStore(database: Database, ownId: string): JobStore {
+/**
+ * A new version of an own kata sends the finished internal errors back to the judge, and this covers one that finishes
+ * after it. If a later version would now judge the submission, that gets it at once, with all its tries.
+ */
+async function finishUnlessMended(
+  transaction: Prisma.TransactionClient,
+  statement: Prisma.Sql,
+  id: string,
+  { kata, version }: Verdict,
+): Promise<number> {
+  // `addVersion` locks this row too, so either it sees our error, or we see its version.
+  await transaction.$executeRaw`select from "OwnKata" where slug = ${kata} for key share`;
+  const count = await transaction.$executeRaw(statement);
+  await transaction.$executeRaw`
+    update "Submission" s set "rejudgeAt" = now(), rejudgings = 0 from "Attempt" a
+    where s.id = ${id}::uuid and s.outcome = 'internal-error' and a.id = s."attemptId" and exists (
+      select from "KataVersion" where kata = ${kata} and contract = a.contract and number > ${version}::int)`;
+  return count;
+}
+
+export type JobStore = ReturnType<typeof createJobStore>;
+
+export function createJobStore(worker: Unrestricted, ownId: string) {
+  const { database } = worker;
   return {
-    async take({ kind, id }) {
+    /** Marks the job's row as being judged by this worker. Returns null if the row is already done or was swept. */
+    async take({ kind, id }: Job): Promise<JobInput | null> {
       const [row] = await database.$queryRaw<TakenRow[]>(takingRow(kind, Prisma.sql`${id}::uuid`, ownId));
       return row === undefined ? null : takenInput(id, row);
     },
 
-    async progress({ kind, id }, schedules, of) {
+    /** Does nothing once the submission is done or another worker has it. */
+    async progress({ kind, id }: Job, schedules: number, of: number): Promise<void> {
       if (kind === 'run') return;
-      await database.$select`
+      await worker.select`
         update "Submission" set "schedulesExplored" = ${schedules}::int, "schedulesPlanned" = ${of}::int
         where id = ${id}::uuid and state = 'running' and "workerId" = ${ownId}::uuid
         returning ${telling({ kind, id, progress: { schedules, of } })}, ${withoutFlush}`;
     },
 
-    async finish(finished, cpuMs = 0) {
+    /**
+     * Writes the outcome unless there already is a real one, and returns whether it did. Only then is the CPU time
+     * charged to the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
+     */
+    async finish(finished: Finished, cpuMs = 0): Promise<boolean> {
       const statement = finishing(finished, Math.round(cpuMs));
       const failed = finished.kind === 'submission' && finished.verdict.kind === 'internal-error' && finished.verdict;
       const count =
         failed && failed.version !== undefined
-          ? await unlessMended(database, statement, { id: finished.id, kata: failed.kata, version: failed.version })
-          : (await database.$send(statement)).rows.length;
+          ? await database.$transaction((transaction) =>
+              finishUnlessMended(transaction, statement, finished.id, failed),
+            )
+          : (await worker.select<unknown[]>`${statement}`).length;
       return count > 0;
     },
 
-    handBack: (workerId, job) =>
+    /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
+    handBack: (workerId: string, job?: Job): Promise<Job[]> =>
       database.$transaction(async (transaction) => {
         const where = { workerId, state: 'running' as const, ...(job && { id: job.id }) };
         const data = { state: 'queued' as const, workerId: null };
@@ -186,8 +218,12 @@ export function createJobStore(database: Database, ownId: string): JobStore {
         return jobs;
       }),
 
-    async handBackAbandoned() {
-      const rows = await database.$select<(Job & { workerId: string })[]>`
+    /**
+     * Marks rows as queued again if their jobs are no longer in progress, as after a lapsed heartbeat. Pages then show the
+     * wait, workers wake, and `sendLost` replaces a job that is missing.
+     */
+    async handBackAbandoned(): Promise<void> {
+      const rows = await worker.select<(Job & { workerId: string })[]>`
         select kind, id, "workerId" from (
           select 'submission' as kind, id, "workerId" from "Submission" where state = 'running'
           union all select 'run', id, "workerId" from "Run" where state = 'running'
@@ -197,7 +233,8 @@ export function createJobStore(database: Database, ownId: string): JobStore {
       for (const { workerId, ...job } of rows) await this.handBack(workerId, job);
     },
 
-    async sweep() {
+    /** Deletes runs, worker rows and expired counts that are an hour old, and spare drafts that no attempt needs. */
+    async sweep(): Promise<void> {
       const hourAgo = new Date(Date.now() - hourMs);
       await database.run.deleteMany({ where: { createdAt: { lt: hourAgo } } });
       await database.worker.deleteMany({ where: { seenAt: { lt: hourAgo } } });

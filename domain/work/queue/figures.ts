@@ -1,10 +1,11 @@
-/** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
+/** The judge's queue, its recent work and its verdicts. Ages use the database's clock, which all machines share. */
 import { ownPrefix } from '#contract/folder/own-slug.ts';
-import { describedSql, lackedByAll, turnsSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { finishedJobs } from '#prisma/queue/reads.ts';
-import { database } from '#server/database.ts';
+import type { Unrestricted } from '../access/reader.ts';
+import { describedSql, lackedByAll, turnsSql } from './turns.ts';
 
 export interface Queue {
   waiting: { submissions: number; runs: number };
@@ -25,8 +26,8 @@ export interface Queue {
 type QueueRow = Queue['waiting'] & Omit<Queue, 'waiting'>;
 
 /** Reads our own tables rather than pg-boss's, because a submission whose job was lost is still waiting. */
-export async function readQueue(): Promise<Queue> {
-  const [row] = await database().$queryRaw<QueueRow[]>`
+export async function readQueue({ database }: Unrestricted): Promise<Queue> {
+  const [row] = await database.$queryRaw<QueueRow[]>`
     with own as (
       select id, state = 'running' as "inHand", "workerId", coalesce("rejudgeAt", "createdAt") as "queuedAt"
       from "Submission" where state in ('queued', 'running')
@@ -81,8 +82,8 @@ type RecentRow = Omit<KataWork, 'kata'> & {
 };
 
 /** Sums up pg-boss's recently completed jobs by kata. Cohorts' own katas are private and many, so they share one row. */
-export async function readRecentJobs(): Promise<RecentJobs> {
-  const rows = await database().$queryRaw<RecentRow[]>`
+export async function readRecentJobs({ database }: Unrestricted): Promise<RecentJobs> {
+  const rows = await database.$queryRaw<RecentRow[]>`
     with recent as materialized (
       select case when starts_with(coalesce(submission.kata, run.kata), ${ownPrefix}) then 'own-katas'
           else coalesce(submission.kata, run.kata) end as kata, job.retried,
@@ -110,4 +111,46 @@ export async function readRecentJobs(): Promise<RecentJobs> {
     waitSeconds: waits ? { median: waits[0], p95: waits[1] } : null,
     lastDoneSeconds: lastDone,
   };
+}
+
+export interface Verdicts {
+  /** Counts all submissions ever made. */
+  byKind: Record<Verdict['kind'], number>;
+  /** One count for each of the last sixty minutes, oldest first. */
+  perMinute: number[];
+  /** How many jobs the judge gave up on in the last hour. An own kata's failing suite is its instructors' concern. */
+  internalErrors: number;
+}
+
+type VerdictRow = { kind: Verdict['kind']; minutesAgo: number | null; count: number; ours: number };
+
+/** Whether the internal error in this column is the operator's concern. */
+const isOurs = (column: 'verdict' | 'report'): Prisma.Sql =>
+  Prisma.sql`(${Prisma.raw(column)} -> 'kataError' is null or not starts_with(kata, ${ownPrefix}))`;
+
+/** Counts submissions by outcome. Runs contribute only to `internalErrors`. */
+export async function readVerdicts({ database }: Unrestricted): Promise<Verdicts> {
+  const rows = await database.$queryRaw<VerdictRow[]>`
+    select outcome as kind, count(*)::int as count,
+      count(*) filter (where case when outcome = 'internal-error' then ${isOurs('verdict')} end)::int as ours,
+      case when "judgedAt" > now() - interval '1 hour'
+        then greatest(floor(extract(epoch from now() - "judgedAt") / 60), 0)::int end as "minutesAgo"
+    from "Submission" where outcome is not null group by 1, 4`;
+  // Only a small report can be an internal error, and a large one is slow to unpack.
+  const [runs] = await database.$queryRaw<{ count: number }[]>`
+    select count(*)::int as count from "Run"
+    where "createdAt" > now() - interval '1 hour'
+      and case when pg_column_size(report) < 1000 then report ->> 'kind' = 'internal-error' and ${isOurs('report')} end`;
+  const verdicts: Verdicts = {
+    byKind: { passed: 0, failed: 0, crashed: 0, exhausted: 0, rejected: 0, 'internal-error': 0 },
+    perMinute: Array.from({ length: 60 }, () => 0),
+    internalErrors: runs!.count,
+  };
+  for (const { kind, minutesAgo, count, ours } of rows) {
+    if (kind in verdicts.byKind) verdicts.byKind[kind] += count;
+    if (minutesAgo === null) continue;
+    verdicts.perMinute[59 - minutesAgo]! += count;
+    verdicts.internalErrors += ours;
+  }
+  return verdicts;
 }

@@ -5,12 +5,11 @@
  * going before anyone gets a second. Within a turn, each job is due some time after its arrival, and the one that is
  * due first goes first. So runs and timed submissions overtake other work, but only work that is not much older.
  */
-import { graceMs } from '../attempt/attempt.ts';
-import { optionalLanguages } from '../language/languages.ts';
-import { minuteMs } from '../time-units.ts';
-
-/** CPU time per person and minute. Beyond it, their jobs go last in their group. No job is refused. */
-export const budgetMs = 20_000;
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { budgetMs } from '#contract/job/budget.ts';
+import { examPrefix } from '#contract/job/queue.ts';
+import { optionalLanguages } from '#contract/language/languages.ts';
+import { minuteMs } from '#contract/time-units.ts';
 
 /** How long after its arrival a job is due. A run takes a tenth of a verdict's time, so letting it pass costs little. */
 export const dueAfterMs = { run: 0, timedSubmission: 2 * minuteMs, submission: 4 * minuteMs } as const;
@@ -28,9 +27,6 @@ const dueAfter = `interval '1 ms' * case
   when submission."accountId" is null then ${dueAfterMs.run}
   when ${isTimed} then ${dueAfterMs.timedSubmission}
   else ${dueAfterMs.submission} end`;
-
-/** How the name of an exam's group begins. */
-export const examPrefix = 'exam/';
 
 /** An attempt's group, if it is a sitting. Nobody can start one at will, unlike a timed attempt or an instructor's trial. */
 const examGroup = `case when sitting is not null then concat('${examPrefix}', "examCohortId", '/', assignment) end`;

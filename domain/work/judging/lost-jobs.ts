@@ -1,19 +1,16 @@
-/** The queue's safety nets: for a row that lost its job, a job that lost its worker, and one that fails on every try. */
+/** The queue's safety nets: for a row that lost its job, a job that lost its worker, and an internal error. */
 import { fromPrisma, type PgBoss, type SendOptions } from 'pg-boss';
-import { commandLine } from '#contract/command/command-line.ts';
-import { isOwnKata } from '#contract/folder/own-slug.ts';
-import { deadJobQueue, jobQueue, jobSchema, type Job } from '#contract/job/queue.ts';
+import { jobQueue, type Job } from '#contract/job/queue.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { tell } from '#domain/queue.ts';
-import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { releasingStranded } from '#prisma/queue/lanes.ts';
 import { lapsedJobs, unburiedJobs, unfinishedJobs } from '#prisma/queue/reads.ts';
-import type { JobStore } from './job-store.ts';
-import { nameOf } from './judge-job.ts';
+import type { Unrestricted } from '../access/reader.ts';
+import { describedSql } from '../queue/turns.ts';
 
 export interface Searching {
-  database: PrismaClient;
+  reader: Unrestricted;
   boss: Pick<PgBoss, 'send' | 'findJobs' | 'deleteJob'>;
   now(): Date;
 }
@@ -25,8 +22,8 @@ const youngestMs = minuteMs;
  * Resends lost jobs, oldest first, and returns how many. Any number of workers may do this at once: a job has its row's
  * id, and the queue accepts only the first job with a given id. It also releases jobs that are parked behind none.
  */
-export async function sendLost({ database, boss, now }: Searching): Promise<number> {
-  await database.$executeRaw(releasingStranded);
+export async function sendLost({ reader: { database }, boss, now }: Searching): Promise<number> {
+  await database.$executeRaw(releasingStranded(describedSql));
   const before = new Date(now().getTime() - youngestMs);
   // A finished job does not count, because its row is still waiting. A pending dead letter will end the row by itself.
   const lost = await database.$queryRaw<Job[]>`
@@ -62,44 +59,16 @@ async function sendAgain(
 }
 
 /** Returns dead workers' jobs to the queue. pg-boss's round plans a dozen statements, so it runs only if there are any. */
-export async function retryLapsed(database: PrismaClient, boss: Pick<PgBoss, 'supervise'>): Promise<void> {
+export async function retryLapsed({ database }: Unrestricted, boss: Pick<PgBoss, 'supervise'>): Promise<void> {
   const lapsed = await database.$queryRawUnsafe<unknown[]>(lapsedJobs);
   if (lapsed.length > 0) await boss.supervise();
-}
-
-/** Buries each job that reaches the dead-letter queue from now on. Polling is the fallback for NOTIFY. */
-export async function buryDeadLetters(boss: PgBoss, store: JobStore, alert: (line: string) => void): Promise<void> {
-  const options = { pollingIntervalSeconds: 2, notifyPollingIntervalSeconds: 2, batchSize: 1 };
-  await boss.work(deadJobQueue, options, async ([letter]) => {
-    const parsed = jobSchema.safeParse(letter?.data);
-    if (parsed.success) await bury(parsed.data, store, alert);
-  });
-}
-
-/** Ends a job that failed on every try as an internal error, unless it has an outcome, and alerts the operator. */
-export async function bury(job: Job, store: JobStore, alert: (line: string) => void): Promise<void> {
-  const task = await store.take(job);
-  if (task === null) return;
-  const about = { id: job.id, kata: task.kata };
-  const written = await store.finish(
-    job.kind === 'submission'
-      ? { kind: 'submission', id: job.id, verdict: internalErrorVerdict(about) }
-      : { kind: 'run', id: job.id, report: internalErrorReport(about) },
-  );
-  if (!written) return;
-  const failure = `ALERT internal-error ${job.id}: gave up judging ${nameOf(job)} (${task.kata}): every try failed to finish`;
-  const byHand = isOwnKata(task.kata)
-    ? 'After that, its instructors can choose Regrade on the kata’s page.'
-    : `To judge it yourself: ${commandLine('regrade', '--apply')}`;
-  const remedy = `Workers try again for about a day after the first failure. ${byHand}`;
-  alert(job.kind === 'submission' ? `${failure}. ${remedy}` : failure);
 }
 
 /**
  * Requeues the submissions whose wait after an internal error is over. Each keeps its row, and so its time and its
  * seed. Any number of workers may do this at once: only one changes a row.
  */
-export async function rejudgeDue({ database, boss, now }: Searching): Promise<void> {
+export async function rejudgeDue({ reader: { database }, boss, now }: Searching): Promise<void> {
   const isDue = { state: 'done', rejudgeAt: { lte: now() } } as const;
   for (const { id } of await database.submission.findMany({ where: isDue, select: { id: true }, take: 1000 }))
     await database.$transaction(async (transaction) => {

@@ -1,8 +1,5 @@
 /** Chooses a worker's next job from the front of the queue, and starts it, in one statement. */
-import { clockedSql, examJobsInARow, groupRank, orderedSql, startMs, tiers } from '#contract/job/shares.ts';
-import { describedSql, lackedWith, turnsSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Database } from '#prisma/client.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import {
   frontJobs,
@@ -15,12 +12,15 @@ import {
 } from '#prisma/queue/lanes.ts';
 import { analyseOutgrown } from '#prisma/queue/statistics.ts';
 import { lockingJob, startingJob } from '#prisma/queue/writes.ts';
+import type { Unrestricted } from '../access/reader.ts';
+import { clockedSql, examJobsInARow, groupRank, orderedSql, startMs, tiers } from '../queue/shares.ts';
+import { describedSql, lackedWith, turnsSql } from '../queue/turns.ts';
 import { type JobInput, takenInput, type TakenRow, takingRow, withoutFlush } from './job-store.ts';
 
 const { raw, sql } = Prisma;
 
 export interface Taking {
-  database: Database;
+  reader: Unrestricted;
   workerId: string;
   /** The optional languages that this worker has now. Default: none. */
   languages?(): readonly Language[];
@@ -189,22 +189,22 @@ type StartedRow = Omit<TakenJob, 'input'> & { ownLane: string | null } & (TakenR
 type Row = StartedRow | { id: null; sawAll: boolean };
 
 /**
- * Starts the job whose turn it is (contract/job/shares.ts), which this worker must then finish or fail. Returns null if
+ * Starts the job whose turn it is (domain/work/queue/shares.ts), which this worker must then finish or fail. Returns null if
  * there is none that it can judge.
  */
-export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<TakenJob | null> {
+export async function takeTurn(whose: Whose, { reader, workerId, languages }: Taking): Promise<TakenJob | null> {
   const lacked = lackedWith(languages?.() ?? []);
   for (let depth = firstDepth; ; depth *= 2) {
-    const [row] = await database.$select<[Row]>`${takingTurn(whose, workerId, lacked, depth)}`;
-    if (row.id !== null) return withNextReleased(database, row);
+    const [row] = await reader.select<[Row]>`${takingTurn(whose, workerId, lacked, depth)}`;
+    if (row.id !== null) return withNextReleased(reader, row);
     if (row.sawAll) return null;
-    await analyseOutgrown(database);
-    await database.$executeRaw(sortingJobs(2 * depth));
+    await analyseOutgrown(reader.database);
+    await reader.database.$executeRaw(sortingJobs(describedSql, 2 * depth));
   }
 }
 
 /** A statement of its own, because the one that took the job cannot see what another worker parked meanwhile. */
-async function withNextReleased(database: Database, row: StartedRow): Promise<TakenJob> {
+async function withNextReleased({ database }: Unrestricted, row: StartedRow): Promise<TakenJob> {
   const { id, retryCount, account, isExam } = row;
   // A hall's first turns fill "JudgingShare" while the queue drains.
   // The job's heartbeat begins only after this, so upkeep may neither delay nor fail it. Later rounds make up for both.
