@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
-import { byteLength, decodeText } from '#contract/text/codec.ts';
+import { byteLength } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { now } from '#domain/clock.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
@@ -11,7 +11,8 @@ import { mayOpenAttempt, mayPractise } from '#domain/work/access/kata-locks.ts';
 import { listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
 import { lockNewest, openAttempt } from '#domain/work/attempt/open.ts';
 import { selectQuota } from '#domain/work/attempt/quota.ts';
-import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { acceptInLockedAttempt, selectFirstWithKey } from '#domain/work/submission/accept.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
@@ -20,14 +21,13 @@ import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { quotaExceeded } from '#server/requests/limit/quota.ts';
 import { maySubmit } from '#server/work/submission/policy.ts';
-import { writeJob } from '#server/work/submission/write-job.ts';
 import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
 import { namesOf, selectNamedKata } from './named-kata.ts';
 import { urlOf } from './submissions.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-const receiptOf = (id: string, attempt: string) => ({ id, attempt, url: urlOf(id) });
+const receipt = ({ id, attempt }: { id: string; attempt: string }) => ({ id, attempt, url: urlOf(id) });
 
 export const submitPractice: Handler<'submitPractice'> = async ({ actor }, sent) => {
   const { language, source } = sent;
@@ -66,8 +66,7 @@ async function write(transaction: Transaction, accountId: string, kata: Kata, pr
   if (attempt instanceof Response) return attempt;
   const work = { accountId, kata: kata.slug, language, source, createdAt: now() };
   const job = { ...work, kind: 'submission', unsavedMs: 0, requestKey } as const;
-  const written = await writeJob(transaction, job, Prisma.sql`select ${attempt.id}::uuid as id`);
-  return receiptOf(written!.id, attempt.id);
+  return receipt(await acceptInLockedAttempt(transaction, job, attempt));
 }
 
 /** Unlike a page's work, it never joins an expired attempt as overtime, and a lock stops even open practice. */
@@ -99,12 +98,9 @@ async function practiceAttempt(
 async function answerRepeat(transaction: Transaction, accountId: string, practice: Practice) {
   const { kata, language, source, idempotencyKey: requestKey } = practice;
   if (requestKey === undefined) return null;
-  const first = await transaction.submission.findFirst({
-    where: { accountId, kata, requestKey },
-    select: { id: true, attemptId: true, language: true, source: true },
-  });
+  const first = await selectFirstWithKey(transaction, { accountId, kata, language, source, requestKey });
   if (first === null) return null;
-  return first.language === language && decodeText(first.source) === source.toWellFormed()
-    ? receiptOf(first.id, first.attemptId)
+  return first.isSameCode
+    ? receipt(first)
     : failure('key-reused', 'You have already sent other code with this key. Use a new key for each submission.');
 }

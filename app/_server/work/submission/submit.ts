@@ -1,4 +1,4 @@
-/** Decides whether a submission or a run is accepted. place-job.ts then finds its attempt. */
+/** Decides whether a submission or a run is accepted, and which attempt receives it. */
 import { z } from 'zod';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { unsavedMsSchema } from '#contract/attempt/draft.ts';
@@ -8,27 +8,41 @@ import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageTraits, languageSchema } from '#contract/language/languages.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { replayChoiceSchema } from '#contract/verdict/replay.ts';
+import { readLanguages } from '#domain/attempt/exam-languages.ts';
+import { inTime } from '#domain/attempt/state.ts';
+import { isResit, starterTest } from '#domain/attempt/untouched.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import { nearWindows } from '#domain/work/access/read-hidings.ts';
+import { mayUseKata } from '#domain/kata/policy.ts';
+import { listDueHidings, nearWindows } from '#domain/work/access/read-hidings.ts';
 import { sessionHolds } from '#domain/work/access/session.ts';
-import { attemptLock } from '#domain/work/attempt/open.ts';
+import { attemptForWork, attemptLock, lockAttempt, type Opened } from '#domain/work/attempt/open.ts';
+import {
+  acceptInLockedAttempt,
+  acceptInOpenAttempt,
+  selectMeantAttempt,
+  type MeantAttempt,
+  type NewJob,
+} from '#domain/work/submission/accept.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { waitingFor } from '#server/lock-waiters.ts';
-import { refused, missing } from '#server/refusal.ts';
+import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
+import { asViewer } from '#server/readers.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
 import { countingTry } from '#server/requests/limit/limiter.ts';
 import { runsLimit } from '#server/requests/limit/limits.ts';
+import { quotaRefusal } from '#server/requests/limit/quota.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { callerOf, type Caller } from '#server/requests/session/caller.ts';
+import { callerOf, closedByExam, type Caller } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { placeJob } from './place-job.ts';
+import { dueRefusal, seatRefusal } from '../attempt/exam-refusals.ts';
+import { mayUseLanguage } from '../attempt/policy.ts';
 import { maySubmit } from './policy.ts';
 import { selectOptionalReplayOrder } from './replay-order.ts';
-import { openAttemptFor, writeJob, type NewJob, type Work } from './write-job.ts';
 
 const jobRequestSchema = z.object({
   kata: z.string().max(100),
@@ -45,6 +59,7 @@ const jobRequestSchema = z.object({
 });
 export type JobRequest = z.input<typeof jobRequestSchema>;
 type Solution = z.output<typeof jobRequestSchema>;
+type Transaction = Prisma.TransactionClient;
 
 /**
  * Queues `given`, which may be anything, as the actor's submission or run. The deadline applies to `createdAt`, the
@@ -91,15 +106,15 @@ async function quickRun(session: Session, given: unknown, createdAt: Date): Prom
   if (input === undefined || input.replay) return null;
   const kata = publicKatas.find(input.kata);
   if (kata === undefined || maySubmitSource(kata, input).kind === 'denied') return null;
-  const { language, source } = input;
+  const { language, source, attempt: believed } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
   const counting = countingTry(runsLimit, accountId, Prisma.sql`attempt`);
   const isUsual = Prisma.sql`${sessionHolds(session)} and ${nearWindows(accountId)} is null`;
-  const may = languageTraits[language].optional
+  const also = languageTraits[language].optional
     ? Prisma.sql`${isUsual} and exists (select from "AddedLanguage" where language = ${language})`
     : isUsual;
-  const attempt = openAttemptFor(run, input.attempt, may);
-  return waitingFor(attemptLock(accountId, input.attempt), () => writeJob(database(), run, attempt, counting));
+  const accept = () => acceptInOpenAttempt(database(), run, { believed, also, counting });
+  return waitingFor(attemptLock(accountId, believed), accept);
 }
 
 function maySubmitSource(kata: Kata, { language, source }: Solution): Decision {
@@ -119,7 +134,80 @@ async function createJob(
 ): Promise<SubmitAnswer> {
   const order = kind === 'run' && replay ? await selectOptionalReplayOrder(actor, kata.slug, replay) : undefined;
   if (order === null) return refused('That counterexample isn’t available. Submit your code to get a new one.');
-  const work: Work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
+  const work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
   const job: NewJob = kind === 'run' ? { ...work, kind, order } : { ...work, kind, unsavedMs };
   return placeJob(actor, kata, job, believed);
+}
+
+/** `believed` is the attempt that the page thinks is open. */
+async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?: string): Promise<SubmitAnswer> {
+  const { language, createdAt } = job;
+  const viewer = asViewer(actor);
+  const { meant, near } = await selectMeantAttempt(viewer, job.kata, believed);
+  if (actor.seat && actor.seat.attempt !== meant?.id) return closedByExam;
+  // An exam's page never falls back on practice, however late it is.
+  const exam = meant?.examCohortId && (believed !== undefined || arrivedDuring(meant, createdAt)) ? meant : null;
+  const usable = mayUseKata(kata);
+  if (!exam?.sitting && usable.kind === 'denied') return stillInEditor(usable.message);
+  const isAnyDue = !exam?.sitting && (await listDueHidings(viewer, near)).length > 0;
+  const closed = isAnyDue ? await dueRefusal(database(), job, createdAt) : null;
+  if (closed !== null) return closed;
+
+  const open = meant?.endedAt === null ? meant : null;
+  // A running clock cannot wait for the language to come back, so that submission is dated now and judged then.
+  if (!isOffered(actor, language) && !(job.kind === 'submission' && (exam ?? open)?.deadlineAt))
+    return stillInEditor(notOfferedWords(language));
+  const lock = attemptLock(actor.id, meant?.id);
+  // Nearly all work goes into the open attempt that its page knows, which needs no transaction.
+  if (open !== null && exam === null && !isNearDeadline(open, createdAt)) {
+    const accepted = await waitingFor(lock, () => acceptInOpenAttempt(database(), job, { believed: open.id }));
+    if (accepted !== null) return accepted;
+  }
+
+  const refusal = await quotaRefusal(database(), actor.id, createdAt);
+  if (refusal !== null) return refused(refusal);
+  const write = async (transaction: Transaction): Promise<SubmitAnswer> => {
+    const opened = exam
+      ? await lockExam(transaction, actor, kata, job, exam.id)
+      : await lockOrdinary(transaction, kata, job, believed);
+    if (opened.kind === 'refused') return opened;
+    const { attempt } = opened;
+    const isStarter = isResit(attempt) && (await starterTest(transaction, attempt, language))(job.source);
+    return acceptInLockedAttempt(transaction, job.kind === 'submission' ? { ...job, isStarter } : job, attempt);
+  };
+  return waitingFor(lock, () => database().$transaction(write));
+}
+
+const stillInEditor = (reason: string): Refused => refused(`${reason} Your code is still in the editor.`);
+
+/** Such work takes the attempt's lock first. Otherwise the deadline could overtake it, and submit the same text. */
+const isNearDeadline = ({ deadlineAt }: MeantAttempt, at: Date): boolean =>
+  deadlineAt !== null && deadlineAt.getTime() - at.getTime() < 15_000;
+
+/** Whether the attempt had yet to end at `at`. One that ended at its deadline also had its grace. */
+function arrivedDuring(attempt: MeantAttempt, at: Date): boolean {
+  const { endedAt, deadlineAt } = attempt;
+  if (endedAt === null) return true;
+  return endedAt.getTime() === deadlineAt?.getTime() ? inTime(attempt, at) : at < endedAt;
+}
+
+/** An exam has no overtime. It takes the work that arrived in time, even if it has ended since. */
+async function lockExam(transaction: Transaction, actor: Actor, kata: Kata, job: NewJob, id: string): Promise<Opened> {
+  const attempt = await lockAttempt(transaction, actor.id, id);
+  if (attempt === null) return refused(missing.attempt);
+  const refusal = seatRefusal(actor, attempt);
+  if (refusal !== null) return refusal;
+  if (!inTime(attempt, job.createdAt) || !arrivedDuring(attempt, job.createdAt))
+    return refused('Your exam has ended, so it takes no more code. The work that you saved in time stands.');
+  const decision = mayUseLanguage(await readLanguages(transaction, attempt, kata), job.language);
+  return decision.kind === 'denied' ? refused(decision.message) : { kind: 'open', attempt };
+}
+
+async function lockOrdinary(transaction: Transaction, kata: Kata, job: NewJob, believed?: string): Promise<Opened> {
+  const opened = await attemptForWork(transaction, job.accountId, kata, job.createdAt);
+  if (opened.kind === 'refused') return stillInEditor(opened.message);
+  const { id, deadlineAt, examCohortId } = opened.attempt;
+  // Work from a page that does not know about the timed attempt must not count for it, least of all from memory.
+  const isUnknown = examCohortId !== null || (believed !== undefined && believed !== id && deadlineAt !== null);
+  return isUnknown ? stillInEditor('A new timed attempt was started elsewhere, so nothing was submitted.') : opened;
 }
