@@ -81,6 +81,8 @@ export const isUndecided = (grade: Grade): boolean =>
     ? lacksFigure(grade)
     : grade.adjusted === 'no' && (grade.state === 'in-review' || Boolean(grade.pending ?? grade.marked?.awaitsReview));
 
+export const lacksPoints = (grade: Grade): boolean => grade.points < grade.outOf && !isUndecided(grade);
+
 /** Says of each kata whether its code needs no more work. One that is not `required` may also be set aside. */
 export const withDone = (
   katas: readonly Tried[],

@@ -35,7 +35,7 @@ const bonusesOf = (work: readonly WorkItem[], family: readonly Kata[]): Mark[] =
     .map(({ title, text }) => ({ title: `Bonus: ${title}`, text }));
 
 const keeps = (item: WorkItem, rule: string): boolean =>
-  item.kind === 'submission' && item.part === null && item.bonus.includes(rule) && isSuccess(item);
+  item.kind === 'submission' && item.part === null && Boolean(item.bonus?.includes(rule)) && isSuccess(item);
 
 function winsOf(scores: readonly KataScores[], { slug }: Kata): Mark[] {
   const levels = scores.find(({ kata }) => kata === slug)?.levels ?? [];

@@ -24,8 +24,25 @@ export interface AttemptItem {
   end: End | null;
 }
 
+/** What pages say about a verdict. A grade needs none of it, so a read of many learners leaves it out. */
+interface VerdictDetails {
+  /** Set if nothing is wrong but stages that are not started. Pages show it in place of `outcome`. */
+  unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
+  /** "2 of 5 stages passed", or in practice "2 of 9 steps passed". Pages show it in place of "Failed". */
+  headway?: string;
+  /** Only in practice, and unless every step passes. */
+  steps?: StepsPassed;
+  /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */
+  headline: string | null;
+  /** The suite's content hash, and below it the hash of every event. Both are null until judged. */
+  suite: string | null;
+  traceHash: string | null;
+  /** Ids of the bonus rules that held. */
+  bonus: readonly string[];
+}
+
 /** Submitted code. */
-export interface SubmissionItem {
+export interface SubmissionItem extends Partial<VerdictDetails> {
   kind: 'submission';
   id: string;
   kata: string;
@@ -37,27 +54,14 @@ export interface SubmissionItem {
   outcome: Verdict['kind'] | 'queued' | 'running';
   /** Set if only this part of the kata was judged, as in clocks from memory. */
   part: string | null;
-  /** Set if nothing is wrong but stages that are not started. Pages show it in place of `outcome`. */
-  unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
-  /** "2 of 5 stages passed", or in practice "2 of 9 steps passed". Pages show it in place of "Failed". */
-  headway?: string;
-  /** Only in practice, and unless every step passes. */
-  steps?: StepsPassed;
   /** How many of today's stages earn their share. Absent if it passed, or none does. */
   held?: number;
-  /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */
-  headline: string | null;
-  /** The suite's content hash, and below it the hash of every event. Both are empty until judged. */
-  suite: string;
-  traceHash: string;
-  /** Ids of the bonus rules that held. */
-  bonus: readonly string[];
   /** How much of its text arrived at once (arrival.ts). Null if it was submitted before this was recorded. */
   pastedPercent: number | null;
 }
 
-/** The person who accepted or returned prose: an instructor, or the writer if they are in no cohort. */
-export type Reviewer = { kind: 'instructor'; name: string } | { kind: 'writer' };
+/** The person who accepted or returned prose: an instructor, or the writer if they are in no cohort. Grades need no name. */
+export type Reviewer = { kind: 'instructor'; name?: string } | { kind: 'writer' };
 
 interface Assessed {
   at: Date;
@@ -98,8 +102,8 @@ export interface WritingItem {
   /** From the start of the attempt to `at`; null for an explanation. */
   usedMs: number | null;
   words: number;
-  /** An explanation's text. Null for other kinds. */
-  sentence: string | null;
+  /** An explanation's text, which a grade does not need. Null for other kinds. */
+  sentence?: string | null;
   /** The latest review's state, except that a return does not undo the writer's own acceptance. */
   review: ReviewState;
   /** Oldest first. Each cohort picks its own from them. */

@@ -1,13 +1,13 @@
-/** Stores and reads an archived cohort's grades, in a fixed number of statements. Checks no policy. */
+/** Stores and reads an archived cohort's grades, in a fixed number of statements. */
 import type { Assignment } from '#content/course/course.ts';
 import { gradeAdjustments } from '#content/course/enrolment.ts';
 import { hiddenGrade } from '#content/course/grade.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { isAmong, type Reading } from '../bulk-sql.ts';
+import { isAmong } from '../bulk-sql.ts';
 import { readEnrolments } from '../work/access/enrolments.ts';
-import { cohortReader } from '../work/access/reader.ts';
+import { cohortReader, type CohortReader } from '../work/access/reader.ts';
+import { readGrades, type GradedLearner } from '../work/standing/grades.ts';
 import { finalGradesSchema, type StoredGrades } from './final-format.ts';
-import { readGrades, type GradedLearner } from './read-grades.ts';
 
 export interface FinalGrades {
   course: { assignments: readonly Pick<Assignment, 'id' | 'kata' | 'title' | 'points'>[]; zone: string };
@@ -23,7 +23,7 @@ export async function keepFinalGrades(
   cohortId: string,
   at: Date,
 ): Promise<void> {
-  const { course, learners } = await readGrades(transaction, cohortId);
+  const { course, learners } = await readGrades(cohortReader(transaction, cohortId));
   const rows = [...learners].map(([id, { grades, leftMs }]) => {
     const stored: StoredGrades = { version: 1, atMs: at.getTime(), zone: course.zone, leftMs, grades };
     const exams = { ...stored, grades: grades.map((grade) => (grade.exam ? grade : hiddenGrade(grade))) };
@@ -46,17 +46,13 @@ export async function dropFinalGrades(transaction: Prisma.TransactionClient, coh
  * Null if the cohort has none: it is open, an earlier version archived it, or nobody's grades stay. `among` narrows the
  * learners to some accounts.
  */
-export async function readFinalGrades(
-  reading: Reading,
-  cohortId: string,
-  among?: readonly string[],
-): Promise<FinalGrades | null> {
-  const stored = await readStored(reading, cohortId, Prisma.sql`and ${isAmong('"accountId"', among)}`);
+export async function readFinalGrades(cohort: CohortReader, among?: readonly string[]): Promise<FinalGrades | null> {
+  const stored = await readStored(cohort, Prisma.sql`and ${isAmong('"accountId"', among)}`);
   // Any learner's grades describe the course, so another's will do if these accounts have none.
-  const [first] = stored.length > 0 ? stored : await readStored(reading, cohortId, Prisma.sql`limit 1`);
+  const [first] = stored.length > 0 ? stored : await readStored(cohort, Prisma.sql`limit 1`);
   if (first === undefined) return null;
   // Nobody can add or undo an adjustment while the cohort is archived.
-  const enrolments = await readEnrolments(cohortReader(reading, cohortId), first.zone, among);
+  const enrolments = await readEnrolments(cohort, first.zone, among);
   const learners = stored.map(({ id, grades, leftMs }) => {
     const learner = enrolments.get(id);
     const whole = grades.map((grade) => ({
@@ -74,8 +70,8 @@ export async function readFinalGrades(
   return { course: { assignments, zone: first.zone }, atMs: first.atMs, learners: new Map(learners) };
 }
 
-async function readStored(reading: Reading, cohortId: string, narrowing: Prisma.Sql) {
-  const rows = await reading.$queryRaw<{ id: string; text: string }[]>`
+async function readStored({ database, id: cohortId }: CohortReader, narrowing: Prisma.Sql) {
+  const rows = await database.$queryRaw<{ id: string; text: string }[]>`
     select "accountId" as id, "finalGrades"::text as text from "Membership"
     where "cohortId" = ${cohortId}::uuid and "finalGrades" is not null ${narrowing}`;
   return rows.map(({ id, text }) => ({ id, ...finalGradesSchema.parse(JSON.parse(text)) }));

@@ -7,10 +7,10 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { versionFor } from '../kata/own-rows.ts';
+import { isStrictFailure } from '../work/standing/verdicts.ts';
 import { applyVerdicts } from './apply.ts';
 import type { Gain } from './gain.ts';
 import { type PointEffect, pointEffects, readGraded } from './point-effects.ts';
-import { isStrictFailure } from './strict-failure.ts';
 import { readWaiting } from './waiting.ts';
 
 /**

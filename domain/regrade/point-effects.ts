@@ -6,10 +6,10 @@ import type { WorkItem } from '#content/standing/work.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
 import { readCourse } from '../course/read-course.ts';
-import { readWork } from '../grade/read-work.ts';
-import { readVersions } from '../grade/rows-by-learner.ts';
 import { readEnrolments } from '../work/access/enrolments.ts';
 import { cohortReader } from '../work/access/reader.ts';
+import { readWork } from '../work/standing/graded-work.ts';
+import { readVersions } from '../work/standing/versions.ts';
 import type { Waiting } from './waiting.ts';
 
 /** All that one learner's grades in one cohort rest on. */
@@ -47,13 +47,12 @@ export async function readGraded(database: PrismaClient, waiting: readonly Waiti
   const graded: Graded[] = [];
   for (const cohort of cohorts) {
     const course = await readCourse(database, cohort.id);
-    const enrolments = await readEnrolments(cohortReader(database, cohort.id), course.zone, ids);
-    const work = await readWork(database, await readVersions(database, [...enrolments.keys()]), [
-      { course, enrolments },
-    ]);
+    const reader = cohortReader(database, cohort.id);
+    const enrolments = await readEnrolments(reader, course.zone, ids);
+    const work = await readWork(await readVersions(reader, ids), [{ course, enrolments }]);
     for (const learner of learners) {
-      const enrolment = enrolments.get(learner.id);
-      if (enrolment) graded.push({ cohort, learner, course, enrolment, work: work.get(learner.id)! });
+      const [enrolment, own] = [enrolments.get(learner.id), work.get(learner.id)];
+      if (enrolment && own) graded.push({ cohort, learner, course, enrolment, work: own });
     }
   }
   return graded;

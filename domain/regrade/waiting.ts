@@ -2,10 +2,15 @@
 import { earnedStages } from '#content/course/shares.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
-import { ms, type Reading, uuids } from '../bulk-sql.ts';
-import { passItem } from '../grade/read-work.ts';
-import { attemptColumns, type PassRow } from '../grade/work-rows.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { ms, type Reading, uuids } from '../bulk-sql.ts';
+import {
+  attemptItem,
+  attemptItemColumns,
+  submissionItem,
+  type AttemptRow,
+  type SubmissionRow,
+} from '../work/standing/items.ts';
 import { type Gain, gainOf, type Result } from './gain.ts';
 
 export interface Waiting {
@@ -22,7 +27,8 @@ export interface Waiting {
   submission: SubmissionItem;
 }
 
-type Row = PassRow & { stored: Result; today: Result; isMisled: boolean };
+type Row = AttemptRow &
+  Omit<SubmissionRow, 'outcome'> & { accountId: string; stored: Result; today: Result; isMisled: boolean };
 
 /** Selects a verdict as a `Result`. `column` is SQL, never input. */
 export const resultIn = (column: string): Prisma.Sql =>
@@ -33,7 +39,7 @@ export async function readWaiting(reading: Reading, ids: readonly string[]): Pro
   const rows = await reading.$queryRaw<Row[]>`
     select s."accountId", s.id, s.kata, s.language, ${ms('s."createdAt"')} as "atMs", s."pastedPercent",
       r.pass->>'part' as part, ${resultIn('s.verdict')} as stored, ${resultIn('r.pass')} as today,
-      a.incident, ${attemptColumns},
+      a.incident, ${attemptItemColumns},
       a.mode <> 'practice' and a."end" is not distinct from 'abandoned'
         and not exists (select from "Submission" where "attemptId" = a.id and outcome = 'passed') as "isMisled"
     from "Submission" s join "Regrade" r on r."submissionId" = s.id join "Attempt" a on a.id = s."attemptId"
@@ -43,7 +49,8 @@ export async function readWaiting(reading: Reading, ids: readonly string[]): Pro
     const gain = gainOf(row, stored, today);
     if (gain === null) return [];
     const keepsAttempt = gain === 'pass' && isMisled;
-    const item = passItem(keepsAttempt ? { ...row, end: 'handed-in' } : row);
+    const attempt = attemptItem(keepsAttempt ? { ...row, end: 'handed-in' } : row);
+    const item = submissionItem({ ...row, outcome: 'passed' }, attempt);
     const held = earnedStages(row.kata, stagesOf(today));
     const submission = gain === 'pass' ? item : { ...item, outcome: today.kind, held };
     return { accountId: row.accountId, gain, was: stored.kind, keepsAttempt, submission };

@@ -6,10 +6,10 @@ import { now } from '#domain/clock.ts';
 import { offRoster } from '#domain/cohort/off-roster.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
-import { readWork } from '#domain/grade/read-work.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import { cohortReader } from '#domain/work/access/reader.ts';
+import { readWork } from '#domain/work/standing/graded-work.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import type { Round } from './round.ts';
 
 interface Source {
@@ -77,13 +77,16 @@ export async function planScores(round: Round): Promise<boolean> {
 /** It reads the enrolments before the work, for the reason that `readGradesUnder` gives. */
 async function runningSource({ database, course: { cohortId } }: Round, ids: string[], at: Date): Promise<Source> {
   const course = await readCourse(database, cohortId);
-  const enrolments = await readEnrolments(cohortReader(database, cohortId), course.zone, ids);
-  const versions = await readVersions(database, ids);
+  const cohort = cohortReader(database, cohortId);
+  const enrolments = await readEnrolments(cohort, course.zone, ids);
+  const versions = await readVersions(cohort, ids);
   return {
-    inputs: [course, ids.map((id) => [enrolments.get(id), versions.get(id)])],
+    inputs: [course, ids.map((id) => [enrolments.get(id), versions.byLearner.get(id)])],
     async grade() {
-      const work = await readWork(database, versions, [{ course, enrolments }]);
-      return new Map([...enrolments].map(([id, one]) => [id, gradesOf(work.get(id) ?? [], course, one, at.getTime())]));
+      const work = await readWork(versions, [{ course, enrolments }]);
+      // A learner may have left between the two reads.
+      const graded = [...enrolments].filter(([id]) => work.has(id));
+      return new Map(graded.map(([id, one]) => [id, gradesOf(work.get(id)!, course, one, at.getTime())]));
     },
     score: (grade) => runningScoreOf(grade, at.getTime()),
   };
@@ -92,7 +95,7 @@ async function runningSource({ database, course: { cohortId } }: Round, ids: str
 const finalSource = ({ database, course }: Round, ids: string[], archivedAt: Date): Source => ({
   inputs: archivedAt,
   async grade() {
-    const final = await readFinalGrades(database, course.cohortId, ids);
+    const final = await readFinalGrades(cohortReader(database, course.cohortId), ids);
     return new Map([...(final?.learners ?? [])].map(([id, { grades }]) => [id, grades]));
   },
   score: (grade) => scoreOf(grade, archivedAt.getTime()),

@@ -4,13 +4,14 @@ import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
-import { readPasses } from '#domain/grade/work-rows.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { createJobStore } from '#domain/work/judging/job-store.ts';
 import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
 import { takeTurn } from '#domain/work/judging/take-turn.ts';
+import { readPasses } from '#domain/work/standing/graded-work.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
@@ -61,8 +62,7 @@ async function withInternalError() {
 it('a submission that got an internal error passes after the deadline, and counts as punctual', async () => {
   const { actor, id, row } = await withInternalError();
   await expireAt(closed, id);
-  const cohortsPasses = async () =>
-    (await readPasses(database(), await readVersions(database(), [actor.id]))).get(actor.id);
+  const cohortsPasses = async () => (await readPasses(await readVersions(asViewer(actor)))).get(actor.id);
   expect(await cohortsPasses()).toMatchObject([{ outcome: 'internal-error' }]);
 
   await Promise.all([rejudgeAt(muchLater), rejudgeAt(muchLater)]);
@@ -102,8 +102,7 @@ it.each([0, 7])('a late verdict replaces an internal error after %i further trie
   const { actor, row } = await withInternalError();
   const { id } = await row();
   if (tries > 0) await database().submission.update({ where: { id }, data: { rejudgings: tries, rejudgeAt: null } });
-  const cohortsPasses = async () =>
-    (await readPasses(database(), await readVersions(database(), [actor.id]))).get(actor.id);
+  const cohortsPasses = async () => (await readPasses(await readVersions(asViewer(actor)))).get(actor.id);
   expect(await cohortsPasses()).toMatchObject([{ outcome: 'internal-error' }]);
   const finishAs = (kind: string) =>
     store().finish({ kind: 'submission', id, verdict: { ...internalErrorVerdict({ id, kata }), kind } as Verdict });

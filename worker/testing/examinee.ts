@@ -3,10 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
 import { withClock } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { examMinute } from '#server/testing/exam.ts';
 import type { dueExam } from '#server/work/exam/testing/candidate.ts';
 import { judgeJob, type JobRunner } from '../jobs/judge-job.ts';
@@ -63,7 +64,7 @@ export async function sit(
       return (await submissionsOf(id)).map(text);
     },
     async grade() {
-      const { learners } = await withClock(examMinute(600), () => readGrades(database(), cohort, [actor.id]));
+      const { learners } = await withClock(examMinute(600), () => readGrades(asCohort(cohort), [actor.id]));
       return learners.get(actor.id)!.grades.find((one) => one.kata === kata)!;
     },
   };

@@ -2,17 +2,18 @@
 import { expect, it, vi } from 'vitest';
 import { afterExam, fileOf, readAfterExam } from '#app/(teach)/testing/own-term.ts';
 import { failedByBudget, overBudget, passedWith, stagesWithGoals } from '#contract/testing/verdicts.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
 import { thriftyFolder } from '#domain/kata/testing/thrifty-kata.ts';
 import { gainOf } from '#domain/regrade/gain.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { judged, pastAttempt } from '#server/testing/stored-work.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import LearnerPage from './[id]/learners/[account]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -44,7 +45,7 @@ it('a goal that holds earns its share after a broken one, in homework, exams, ex
     for (const [minute, verdict] of [withoutGoals, chatty, chatty].entries())
       await judged(attempt, minute + 1, verdict);
 
-  const { learners } = await afterExam(() => readGrades(database(), cohortId, [ada.id]));
+  const { learners } = await afterExam(() => readGrades(asCohort(cohortId), [ada.id]));
   const shares = { held: 3, stages: 4 };
   expect(learners.get(ada.id)!.grades).toMatchObject([
     { points: 15, shares },

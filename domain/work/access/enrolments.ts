@@ -87,9 +87,14 @@ export function parseEnrolments(cohortId: string, zone: string, rows: readonly E
 }
 
 /**
- * By account id, for the learners who have grades: members who share their work, former members whose grades stay, and
- * anybody who has started one of its exams. `among` narrows them to some accounts.
+ * Keeps the memberships `m` of the learners who have grades: members who share their work, former members whose grades
+ * stay, and anybody who has started one of its exams. `among` narrows them to some accounts.
  */
+export const hasGrades = (cohort: CohortReader, among?: readonly string[]): Prisma.Sql => sql`
+  m."cohortId" = ${cohort.id}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}
+  and (${sharesGrades} or m."accountId" in (${examinedIn(cohort, among)}))`;
+
+/** By account id, for the learners who have grades. */
 export async function readEnrolments(
   cohort: CohortReader,
   zone: string,
@@ -99,8 +104,7 @@ export async function readEnrolments(
   const rows = await readBulk<EnrolmentRow & { accountId: string; shares: boolean }>(
     database,
     sql`select m."accountId", ${sharesGrades} as shares, ${enrolmentColumns(cohort, among)} from "Membership" m
-      where m."cohortId" = ${id}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}
-        and (${sharesGrades} or m."accountId" in (${examinedIn(cohort, among)}))`,
+      where ${hasGrades(cohort, among)}`,
   );
   return new Map(
     parseEnrolments(id, zone, rows).map((enrolment, index) => {

@@ -3,11 +3,12 @@
 import { expect, it } from 'vitest';
 import { levelSets } from '#content/level-sets.ts';
 import { withClock } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { queueSchema } from '#prisma/queue/schema.ts';
 import { joinCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
 import { installationIsNew } from '#server/people/account/queries.ts';
+import { asCohort } from '#server/readers.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -72,7 +73,7 @@ it('the demo’s course shows windows, partial credit, exams and adjustments, an
   const before = await everything();
   await seedDemo(database(), { learners: 40 }, someApproaches);
   const { cohortId } = await database().adjustment.findFirstOrThrow();
-  const { learners } = await readGrades(database(), cohortId);
+  const { learners } = await readGrades(asCohort(cohortId));
   const grades = [...learners.values()].flatMap((learner) => learner.grades);
   const partial = grades.filter(({ earned, outOf }) => earned > 0 && earned < outOf);
   expect(new Set(partial.map(({ title }) => title))).toEqual(new Set(['Leases', 'Midterm', 'Postmortems']));

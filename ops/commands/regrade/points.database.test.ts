@@ -8,15 +8,16 @@ import { findKata } from '#content/catalogue.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { applyVerdicts } from '#domain/regrade/apply.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { selectOptionalCohortChanges } from '#server/cohorts/change/queries.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { applyVerdicts } from '#domain/regrade/apply.ts';
 import { findGains } from './regrade.ts';
 import { changedBy, type Report } from './report.ts';
 
@@ -98,7 +99,7 @@ async function regrade(today: Verdict): Promise<Report> {
 }
 
 async function pointsIn(id: string): Promise<number> {
-  const { learners } = await readGrades(database(), id);
+  const { learners } = await readGrades(asCohort(id));
   return learners.get(learner.id)!.grades.find((grade) => grade.kata === kata)!.points;
 }
 
@@ -228,7 +229,7 @@ it('a regrade raises an exam’s points, even after the standard’s limit and f
   await database().attempt.update({ where: { id: attempt }, data: sitting });
   await database().membership.updateMany({ where: { cohortId: cohort }, data: { sharesSince: null } });
   expect((await regrade(holding(3))).points).toMatchObject([{ assignment, kata, title: 'Midterm', from: 0, to: 6 }]);
-  const { grades } = (await readGrades(database(), cohort)).learners.get(learner.id)!;
+  const { grades } = (await readGrades(asCohort(cohort))).learners.get(learner.id)!;
   expect(grades.find((grade) => grade.assignment === assignment)!.points).toBe(6);
   expect((await logOf(cohort)).join()).toMatch(/Midterm.* from 0 to 6/);
 });

@@ -6,12 +6,12 @@ import type { ReportLine } from '#contract/folder/task.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { hourMs, minuteMs } from '#contract/time-units.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { holdContract } from '#domain/kata/own-rows.ts';
 import { encodeFiles } from '#domain/kata/stored-files.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import type { Judge } from '#grader/judge.ts';
 import { judge as real } from '#grader/sandbox/testing/shared-judge.ts';
 import type { Database } from '#prisma/client.ts';
@@ -19,6 +19,7 @@ import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { someActor } from '#server/testing/database.ts';
 import { judgeJob, type JobRunner } from '../../jobs/judge-job.ts';
 import type { TaskContext } from '../task-work.ts';
@@ -56,9 +57,8 @@ export async function ownCourse(files = zebraFolder()) {
     } as const;
     const attempt = await someAttempt(database(), actor.id, { kata, contract, ...timed });
     const points = async (): Promise<number> =>
-      (await readGrades(database(), cohort, [actor.id])).learners
-        .get(actor.id)!
-        .grades.find((one) => one.kata === kata)!.points;
+      (await readGrades(asCohort(cohort), [actor.id])).learners.get(actor.id)!.grades.find((one) => one.kata === kata)!
+        .points;
     return { actor, attempt, points };
   }
   return { cohort, kata, learner };

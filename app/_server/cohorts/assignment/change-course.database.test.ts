@@ -7,9 +7,10 @@ import type { ChangeGroup, Preview } from '#contract/teaching/point-changes.ts';
 import { hourMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { newlyAffected } from '#ui/grade/newly-affected.ts';
@@ -169,7 +170,7 @@ it('unticking an incident asks first, and so does ticking it again', async () =>
       createdAt: new Date(),
     },
   });
-  const points = async () => (await readGrades(database(), cohort)).learners.get(learner.id)!.grades.at(-1)!.points;
+  const points = async () => (await readGrades(asCohort(cohort))).learners.get(learner.id)!.grades.at(-1)!.points;
   for (const { from, to, ...ticks } of [
     { tick: [], untick: slugs, from: 1, to: 0 },
     { tick: slugs, untick: [], from: 0, to: 1 },

@@ -8,7 +8,8 @@ import type { Reading } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
 import { pointChanges, type PointChange } from '#domain/grade/point-changes.ts';
-import { readGradesUnder } from '#domain/grade/read-grades.ts';
+import { readGradesUnder } from '#domain/work/standing/grades.ts';
+import { asCohort } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 
 /**
@@ -50,7 +51,7 @@ export async function readChanges(
   { cohort, before, after, former }: CourseChange,
   among?: readonly string[],
 ): Promise<PointChange[]> {
-  const [old, next] = await readGradesUnder(reading, cohort, [before, after], among, { former });
+  const [old, next] = await readGradesUnder(asCohort(cohort, reading), [before, after], among, { former });
   return pointChanges(old!, next!);
 }
 

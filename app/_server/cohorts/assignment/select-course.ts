@@ -8,13 +8,14 @@ import { languages, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { ownKataColumns } from '#domain/kata/own-rows.ts';
+import { countUnstaged } from '#domain/work/standing/verdicts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { readUses, type Use } from './exam-uses.ts';
-import { countUnstaged } from './unstaged.ts';
 
 /** An assignment on the course's page. */
 export interface Entry {
@@ -81,7 +82,7 @@ export async function selectOptionalCourse(actor: Actor, id: string): Promise<Ma
   const [course, passedIn, unstaged, uses] = await Promise.all([
     readEditable(database(), id),
     listPassedIn(id, absent),
-    cohort.leads && !cohort.archived ? countUnstaged(id) : new Map<string, number>(),
+    cohort.leads && !cohort.archived ? countUnstaged(asCohort(id)) : new Map<string, number>(),
     readUses(database(), id),
   ]);
   // A language that is no longer offered stays listed while it earns points, so that no save drops it unseen.

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { withClock } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -22,7 +23,6 @@ test('an instructor’s minutes move their own cohort’s due time, and an opera
     await grant(theirs.instructor, { attempt, minutes: 20 });
     await grant(await someActor(true), { attempt, minutes: 1 });
   });
-  const movedIn = async (id: string) =>
-    (await readGrades(database(), id)).learners.get(ada.id)!.grades[0]!.movedMinutes;
+  const movedIn = async (id: string) => (await readGrades(asCohort(id))).learners.get(ada.id)!.grades[0]!.movedMinutes;
   expect([await movedIn(ours.cohortId), await movedIn(theirs.cohortId)]).toEqual([11, 21]);
 });

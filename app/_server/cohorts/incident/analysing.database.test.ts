@@ -1,8 +1,9 @@
 // @slow
 import { expect, it } from 'vitest';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { isStored, quotedIn, verbatimOf } from '#server/work/publication/queries.ts';
@@ -80,7 +81,7 @@ it('a withdrawn incident takes no new attempts, but earns points until it is unt
   });
   await reviewed(instructor, await received(learner, await drafted(learner, github!)), 'accepted');
   const work = async () =>
-    (await readGrades(database(), cohort)).learners.get(learner.id)!.grades.find((one) => one.kata === kata);
+    (await readGrades(asCohort(cohort))).learners.get(learner.id)!.grades.find((one) => one.kata === kata);
   await choose(instructor, { cohort, tick: [], untick: others.slice(1) });
   expect(await work()).toMatchObject({ missing: ['sentence'] });
   await choose(instructor, { cohort, tick: [], untick: [slug] });

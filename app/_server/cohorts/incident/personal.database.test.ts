@@ -5,8 +5,9 @@ import { isPersonalIncident, personalIdOf } from '#content/katas/outage-postmort
 import { workedReport } from '#content/katas/outage-postmortem/worked-analysis.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
-import { readGradesUnder } from '#domain/grade/read-grades.ts';
+import { readGradesUnder } from '#domain/work/standing/grades.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { explain } from '#server/summaries/gradebook/testing/term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -37,7 +38,7 @@ async function setUp({ personal }: { personal: boolean }) {
 }
 
 async function scoreOf(learner: Actor, cohort: string) {
-  const [grades] = await readGradesUnder(database(), cohort, [await readCourse(database(), cohort)]);
+  const [grades] = await readGradesUnder(asCohort(cohort), [await readCourse(database(), cohort)]);
   return {
     analyses: (await selectStanding(learner)).requirements[3]!.have,
     points: grades!.learners.get(learner.id)!.grades.find((grade) => grade.kata === kata)!.points,

@@ -3,10 +3,11 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { adjustmentSchema } from '#contract/teaching/adjustment.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { withClock } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalPulse } from '../board/pulse.ts';
@@ -42,7 +43,7 @@ const save = (people: { id: string }[], typed: Typed) => adjustAs(term.instructo
 const choices = async () => (await selectChoices(term.instructor, { cohort })) as Choices;
 const batches = async () => (await choices()).assignments[0]!.batches;
 const takeBack = (adjustments: string[], by = term.instructor) => undo(by, { cohort, assignment: raft, adjustments });
-const gradeOf = async ({ id }: Actor) => (await readGrades(database(), cohort)).learners.get(id)!.grades[0]!;
+const gradeOf = async ({ id }: Actor) => (await readGrades(asCohort(cohort))).learners.get(id)!.grades[0]!;
 const stored = () => database().adjustment.count({ where: { cohortId: cohort } });
 const logOf = ({ id }: Actor) => database().change.findMany({ where: { aboutId: id }, orderBy: { id: 'asc' } });
 

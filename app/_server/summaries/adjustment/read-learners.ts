@@ -4,8 +4,8 @@ import type { Assignment, Course } from '#content/course/course.ts';
 import { gradeAdjustments, type Adjustment, type Enrolment } from '#content/course/enrolment.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { isAmong, type Reading } from '#domain/bulk-sql.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { enrolmentColumns, parseEnrolments, type EnrolmentRow } from '#domain/work/access/enrolments.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { asCohort } from '#server/readers.ts';
 
 interface Person {
@@ -27,7 +27,7 @@ export async function readLearners(
   course: Course,
   among?: readonly string[],
 ): Promise<ReadonlyMap<string, Learner>> {
-  const { learners: graded } = await readGrades(reading, cohortId, among, { course });
+  const { learners: graded } = await readGrades(asCohort(cohortId, reading), among, { course });
   const rows = await reading.$queryRaw<(Person & EnrolmentRow)[]>`
     select person.id, person.name, person.email, person."removedAt" is not null as removed, ${enrolmentColumns(asCohort(cohortId), among)}
     from "Membership" m join "Account" person on person.id = m."accountId"

@@ -11,9 +11,9 @@ import type { Language } from '#contract/language/languages.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { readCourse } from '#domain/course/read-course.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { showsOthersWork } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import {
   listSharing,
@@ -23,6 +23,7 @@ import {
 } from '#server/cohorts/cohort/managed.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readTries } from '#server/work/standing/tries.ts';
 import { brokenIn } from './broken-rules.ts';
@@ -55,7 +56,7 @@ export async function selectOptionalRule(
   if (material === null) return null;
   const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(database(), cohort.id)]);
   const ids = sharing.map(({ id }) => id);
-  const katasOf = await readTries(await readVersions(database(), ids));
+  const katasOf = await readTries(await readVersions(asCohort(cohort.id), ids));
   const rows = sharing.flatMap((learner) => {
     const tried = katasOf.get(learner.id)?.find((one) => one.kata === kata.slug);
     const counted = tried && triedIn(course, tried);

@@ -10,6 +10,7 @@ import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
 import { backUp, erase } from '#server/people/erasure/testing/erasing.ts';
+import { asCohort } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { exportOwnData } from '../own-data/download.ts';
 import { previewArchiving } from './preview-archiving.ts';
@@ -160,7 +161,7 @@ test('final grades in the first stored format still open', async () => {
     "metMs": null, "submittedMs": null, "dueMs": 5, "movedMinutes": 0, "excused": false, "lateness": "overdue"}]}`);
   const { cohortId, member } = await someTerm();
   const ada = await member('Ada', { finalGrades });
-  const final = (await readFinalGrades(database(), cohortId))!;
+  const final = (await readFinalGrades(asCohort(cohortId)))!;
   expect(final.course).toEqual({
     assignments: [{ id: raft, kata: raft, title: 'Raft leader election', points: 20 }],
     zone: 'UTC',

@@ -4,11 +4,10 @@ import { knowsKata, shownTitle } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readEnrolments } from '#domain/work/access/enrolments.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
-import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 
 export interface LearnerGrades {
@@ -20,7 +19,7 @@ export interface LearnerGrades {
 
 /** Null if they have no grades in the cohort. `known` is the course, if the caller has read it. */
 export async function selectLearnerGrades(place: LearnerPlace, known?: Course): Promise<LearnerGrades | null> {
-  const { course, learners } = await readGrades(database(), place.cohort.id, [place.id], { course: known });
+  const { course, learners } = await readGrades(asCohort(place.cohort.id), [place.id], { course: known });
   const grades = learners.get(place.id)?.grades.filter(({ hidden }) => !hidden);
   if (grades === undefined) return null;
   return { grades: place.own ? await keepingSecrets(grades, course, place) : grades, zone: course.zone };

@@ -6,9 +6,11 @@ import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
 import { pointChanges } from '#domain/grade/point-changes.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
+import { readUnfinished } from '#domain/work/standing/verdicts.ts';
 import { selectOptionalCohort, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { affectedAmong, onlyNamed, type Affected } from './caveats.ts';
@@ -56,7 +58,7 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
     ({ id, grades }) => onEarlierTerms.has(id) && grades.some((one) => !one.hidden && !one.exam?.attempt),
   );
   const kept = graded.filter(({ id, grades }) => !onEarlierTerms.has(id) || grades.some(({ exam }) => exam?.attempt));
-  const unfinished = await readUnfinished(cohort.id);
+  const unfinished = await readUnfinished(asCohort(cohort.id));
   return {
     kind: 'archive',
     kept: kept.length,
@@ -77,24 +79,9 @@ function canRise(grade: Grade, atMs: number): boolean {
   return grade.pending !== undefined || !(isUnopened(grade, atMs) || isPast(grade.closesMs, atMs));
 }
 
-/** By account id: the katas with a running clock, or a timed submission without a lasting verdict, outside its exams. */
-async function readUnfinished(cohortId: string): Promise<Map<string, string[]>> {
-  const rows = await database().$queryRaw<{ id: string; katas: string[] }[]>`
-    select m."accountId" as id, array_agg(a.kata) as katas
-    from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and a.mode <> 'practice'
-    left join (
-      select "attemptId", min("createdAt") as at from "Submission"
-      where state in ('queued', 'running') or "rejudgeAt" is not null group by 1
-    ) as unjudged on unjudged."attemptId" = a.id
-    where m."cohortId" = ${cohortId}::uuid and a."examCohortId" is distinct from m."cohortId"
-      and (a."endedAt" is null and m."leftAt" is null or unjudged.at < coalesce(m."leftAt", 'infinity'))
-    group by 1`;
-  return new Map(rows.map(({ id, katas }) => [id, katas]));
-}
-
 async function previewRestore(cohortId: string): Promise<RestorePreview> {
-  const final = await readFinalGrades(database(), cohortId);
+  const final = await readFinalGrades(asCohort(cohortId));
   if (final === null) return { kind: 'restore', changes: null };
-  const live = await readGrades(database(), cohortId, [...final.learners.keys()]);
+  const live = await readGrades(asCohort(cohortId), [...final.learners.keys()]);
   return { kind: 'restore', changes: await nameChanges(database(), cohortId, pointChanges(final, live)) };
 }

@@ -2,10 +2,10 @@
 import type { IdStretch } from '#contract/api/paging.ts';
 import { now } from '#domain/clock.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { hasGrades, readMembers } from '#server/cohorts/cohort/queries.ts';
-import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectCohortKatas } from '../board/cohort-katas.ts';
@@ -30,7 +30,7 @@ export async function selectGradebook(
   const ids = [...people.members, ...people.former].filter(hasGrades).map(({ id }) => id);
   const [students, graded] = await Promise.all([
     listStudents({ id: cohortId, ...people }, among),
-    cohort.archived ? readFinalGrades(database(), cohortId, ids) : readGrades(database(), cohortId, ids),
+    cohort.archived ? readFinalGrades(asCohort(cohortId), ids) : readGrades(asCohort(cohortId), ids),
   ]);
   if (graded === null) return archived;
   if (page) students.sort((one, other) => (one.id < other.id ? -1 : 1));

@@ -1,12 +1,12 @@
 /** One learner's exam as an instructor marks it: the grade, the last code and its verdict, and who comes next. */
 import type { Grade } from '#content/course/grade.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { findHiding, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
-import { asViewer } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { lastToShow } from '#server/work/submission/last-to-show.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
@@ -65,7 +65,7 @@ export async function selectOptionalMarkingPlace(
 export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): Promise<Marking | null> {
   const { cohort, exam, learner } = place;
   const [{ learners }, row] = await Promise.all([
-    readGrades(database(), cohort.id, [learner.id]),
+    readGrades(asCohort(cohort.id), [learner.id]),
     database().attempt.findFirst({
       where: { examCohortId: cohort.id, accountId: learner.id, assignment: exam.id, sitting: { not: null } },
       orderBy: { sitting: 'desc' },

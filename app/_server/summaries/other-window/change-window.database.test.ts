@@ -4,14 +4,14 @@ import { holdersOf } from '#app/(teach)/cohorts/_windows/holders.ts';
 import { suggestedDates } from '#app/(teach)/cohorts/_windows/suggested-dates.ts';
 import { newWindowSchema, type NewWindow } from '#contract/teaching/other-window.ts';
 import { withClock } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { listMemberships, ownCourses, ownExams } from '#domain/work/access/own-courses.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import type { Unconfirmed } from '#server/cohorts/assignment/preview.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { addLearner } from '#server/cohorts/cohort/members.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
-import { asViewer } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as assignment, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { pass, raft, someTerm } from '../gradebook/testing/term.ts';
@@ -205,7 +205,7 @@ it('other dates forgive late homework, and need a confirmation only to lower poi
   const all = { ...own, for: { section: 'A' } };
   expect(await setWindow(instructor, { ...all, ...later })).toEqual({ kind: 'done' });
   expect(await removeWindow(instructor, own)).toEqual({ kind: 'done' });
-  const points = async () => (await readGrades(database(), cohort)).learners.get(ada.id)!.grades[0]!.points;
+  const points = async () => (await readGrades(asCohort(cohort))).learners.get(ada.id)!.grades[0]!.points;
   const { moved, confirmation } = ((await removeWindow(instructor, all)) as Unconfirmed).preview;
   expect(moved).toMatchObject([{ from: 20, to: 0, learners: [{ name: 'Ada' }] }]);
   const sooner = { ...all, ...later, due: '2020-10-27T12:00', confirmation };
@@ -224,7 +224,7 @@ it('an earlier version’s personal due time is the learner’s window, and goes
   const key = { cohort, assignment: raft };
   expect(await selectWindows(instructor, key)).toMatchObject({ names: ['due'], learners: [{ window: { due } }] });
   await removeWindow(instructor, { ...key, for: { account: id } });
-  expect((await readGrades(database(), cohort)).learners.get(id)!.grades[0]).toMatchObject({
+  expect((await readGrades(asCohort(cohort))).learners.get(id)!.grades[0]).toMatchObject({
     isPersonal: false,
     adjustments: [{ points: 5, dueMs: null }],
   });

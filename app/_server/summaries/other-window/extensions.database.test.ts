@@ -3,9 +3,10 @@ import { datesInEffect, hasMoved, holdersOf } from '#app/(teach)/cohorts/_window
 import type { Terms } from '#content/course/terms.ts';
 import type { NewWindow } from '#contract/teaching/other-window.ts';
 import { withClock } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { editorOf } from '#server/cohorts/assignment/testing/editor.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { storeSitting } from '#server/testing/exam.ts';
 import { pass, raft, someTerm } from '../gradebook/testing/term.ts';
@@ -33,7 +34,7 @@ async function someHomework(usual: Days, { cell = 'A', ...more }: { cell?: strin
   await database().assignment.updateMany({ where: { cohortId: cohort, id: raft }, data });
   const ada = await term.member('Ada');
   await term.invite('Ada', '1', { accountId: ada.id, section: cell });
-  const grade = async () => (await readGrades(database(), cohort)).learners.get(ada.id)!.grades[0]!;
+  const grade = async () => (await readGrades(asCohort(cohort))).learners.get(ada.id)!.grades[0]!;
   const editor = editorOf(cohort, instructor);
   return {
     ...term,

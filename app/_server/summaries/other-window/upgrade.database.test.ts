@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { findAssignment } from '#content/course/course.ts';
 import { readCourse } from '#domain/course/read-course.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { readMigrationSql } from '#prisma/migration-files.ts';
 import { releasedDatabase } from '#prisma/testing/released-database.ts';
@@ -12,6 +12,7 @@ import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { extensionsAmong } from '#server/cohorts/other-dates/other-dates.ts';
 import { readLearnerHolders, readSectionHolders } from '#server/cohorts/other-dates/read-holders.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { raft, someTerm } from '../gradebook/testing/term.ts';
 
@@ -69,7 +70,7 @@ async function someStoredDates(seed: number): Promise<string> {
 it('the upgrade finds the same extensions as a save would, and changes no grade', async () => {
   const cohorts: string[] = [];
   for (let seed = 1; seed <= 40; seed += 1) cohorts.push(await someStoredDates(seed));
-  const gradesIn = async (id: string) => [...(await readGrades(database(), id)).learners].map(([, one]) => one.grades);
+  const gradesIn = async (id: string) => [...(await readGrades(asCohort(id))).learners].map(([, one]) => one.grades);
   const before = await Promise.all(cohorts.map(gradesIn));
   const migration = await readMigrationSql('20270104163000_extensions');
   await database().$executeRawUnsafe(migration.slice(migration.indexOf('WITH homework')));

@@ -96,8 +96,8 @@ function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
         withinLimit: true,
         language: submission.language,
         ...(submission.part !== null && { part: submission.part }),
-        suite: submission.suite,
-        traceHash: submission.traceHash,
+        suite: submission.suite!,
+        traceHash: submission.traceHash!,
         argument: argument && writingOf(argument, hashes),
       };
     }
@@ -118,7 +118,7 @@ function writingOf({ id, at, words, review }: WritingItem, hashes: TextHashes): 
   if (hash === undefined) throw new RangeError(`no hash for written work ${id}`);
   const accepted =
     review.kind === 'accepted'
-      ? { at: review.at.toISOString(), by: review.by.kind === 'instructor' ? review.by.name : null }
+      ? { at: review.at.toISOString(), by: review.by.kind === 'instructor' ? review.by.name! : null }
       : null;
   return { id, at: at.toISOString(), words, hash, accepted };
 }

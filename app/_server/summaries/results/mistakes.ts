@@ -1,20 +1,10 @@
 /** Groups the learners who lack points in an assignment by what cost them those points. Pure. */
 import type { Grade } from '#content/course/grade.ts';
-import { isUndecided } from '#content/course/measure.ts';
 import { roundPoints } from '#content/course/points.ts';
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
-import type { Language } from '#contract/language/languages.ts';
+import type { Deciding } from '#domain/work/standing/verdicts.ts';
 import type { TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import { isAbsent } from './distribution.ts';
-
-/** The submission that decides a learner's grade. */
-export interface Deciding {
-  id: string;
-  language: Language;
-  passed: boolean;
-  /** The rule that its verdict opens with. Null if it broke none. */
-  rule: string | null;
-}
 
 export interface Result {
   /** The account's id. */
@@ -47,8 +37,6 @@ const otherTitles = {
 };
 
 type Cause = { rule: string } | keyof typeof otherTitles;
-
-export const lacksPoints = (grade: Grade): boolean => grade.points < grade.outOf && !isUndecided(grade);
 
 /** Takes those who lack points. The costliest mistake comes first, and each keeps its learners in the given order. */
 export function mistakesOf(lacking: readonly Result[], titleOf: TitleOfRule): Mistake[] {

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { hiddenGrade, type Grade } from '#content/course/grade.ts';
+import type { Deciding } from '#domain/work/standing/verdicts.ts';
 import { distributionOf } from './distribution.ts';
-import { mistakesOf, type Deciding } from './mistakes.ts';
+import { mistakesOf } from './mistakes.ts';
 
 const blank = hiddenGrade({ assignment: 'raft-election', kata: 'raft-election', title: 'Raft', outOf: 25 });
 const grade = (over: Partial<Grade>): Grade => ({ ...blank, missing: ['pass'], ...over });

@@ -1,21 +1,21 @@
 /** How one assignment went, for its cohort's managers. */
 import { findAssignment, type Assignment } from '#content/course/course.ts';
-import { triesFor, type Measured } from '#content/course/measure.ts';
+import { lacksPoints, triesFor, type Measured } from '#content/course/measure.ts';
 import { stagesIn } from '#content/kata-files/material.ts';
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
 import { stageReached, type StageReached } from '#content/trouble/stage-reached.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { countScoredStrictly, readDeciding } from '#domain/work/standing/verdicts.ts';
 import { selectOptionalCohort, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import type { BrokenRule } from '../board/board.ts';
 import { rulesOf } from '../board/broken-rules.ts';
 import { readClass, readCohortCourse } from '../board/select-board.ts';
 import { distributionOf, type Distribution } from './distribution.ts';
-import { lacksPoints, mistakesOf, type Mistake, type Result } from './mistakes.ts';
-import { countScoredStrictly } from './mixed-scoring.ts';
-import { readDeciding } from './read-deciding.ts';
+import { mistakesOf, type Mistake, type Result } from './mistakes.ts';
 import { timesOf, type Times } from './times.ts';
 import { readWritten, type Written } from './written.ts';
 
@@ -64,7 +64,7 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
     grade && !grade.hidden ? [{ ...learner, grade }] : [],
   );
   const lacking = results.filter(({ grade }) => lacksPoints(grade));
-  const deciding = await readDeciding(cohortId, assignment, lacking);
+  const deciding = await readDeciding(asCohort(cohortId), assignment, lacking);
   const measured = [...members.values()];
   return {
     cohort,
@@ -74,7 +74,7 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
       assignment.points,
     ),
     unshared: listed.length - results.length,
-    scoredStrictly: await countScoredStrictly(cohortId, assignment, results),
+    scoredStrictly: await countScoredStrictly(asCohort(cohortId), assignment, results),
     mistakes: mistakesOf(
       lacking.map((result) => ({ ...result, deciding: deciding.get(result.id) })),
       titleOf,

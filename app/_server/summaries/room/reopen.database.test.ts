@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused } from '#server/refusal.ts';
 import { after, saved, started, submitted } from '#server/testing/attempt.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -59,7 +60,7 @@ it('a pass after reopening earns the points, but the gap moves no other deadline
   const ada = await hall.seat('Ada', ranOut);
   await hall.reopenAt(70, [ada]);
   await judged(ada, 75, pass);
-  const { learners } = await readGrades(database(), hall.cohort);
+  const { learners } = await readGrades(asCohort(hall.cohort));
   expect(learners.get(ada.accountId)!.grades.find((one) => one.kata === kata)!.points).toBe(40);
   expect((await reread(ada)).standardDeadlineAt).toEqual(examMinute(30));
   expect(await database().grant.count({ where: { attemptId: ada.id } })).toBe(0);

@@ -3,11 +3,12 @@ import type { Assignment } from '#content/course/course.ts';
 import { earnsByStages } from '#content/course/exam.ts';
 import { stagesIn } from '#content/kata-files/material.ts';
 import { now } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listWaiting, type WaitingBrowser } from '#server/work/seat/waiting.ts';
 import { readLearners } from './read-learners.ts';
@@ -55,7 +56,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
   const accounts = examined.map((learner) => learner.id);
   const attempts = examined.map(({ enrolment }) => enrolment.sittings.findLast(isOfExam)!.attempt);
   const [graded, waiting, sections, material, stored, unjoined] = await Promise.all([
-    readGrades(database(), cohortId, accounts, { course }),
+    readGrades(asCohort(cohortId), accounts, { course }),
     listWaiting(attempts),
     readSections(cohortId),
     readMaterial(database(), assignment.definition),

@@ -4,9 +4,9 @@ import { totalOf } from '#content/course/points.ts';
 import type { InstructorReview, WorkItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
-import { readWork } from '#domain/grade/read-work.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readEnrolments } from '#domain/work/access/enrolments.ts';
+import { readWork } from '#domain/work/standing/graded-work.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import type { WritingDetail } from '../writing/queries.ts';
@@ -39,13 +39,13 @@ async function costIn(
   const enrolments = await readEnrolments(asCohort(id), course.zone, [writerId]);
   const enrolment = enrolments.get(writerId);
   if (enrolment === undefined || enrolment.examsOnly) return null;
-  const versions = await readVersions(database(), [writerId]);
-  const work = (await readWork(database(), versions, [{ course, enrolments }])).get(writerId) ?? [];
+  const versions = await readVersions(asCohort(id), [writerId]);
+  const work = (await readWork(versions, [{ course, enrolments }])).get(writerId) ?? [];
   const review: InstructorReview = {
     outcome: 'returned',
     cohortIds: [id],
     at: now(),
-    by: { kind: 'instructor', name: '' },
+    by: { kind: 'instructor' },
   };
   const returned = work.map((item) =>
     item.kind !== 'submission' && item.id === textId ? { ...item, reviews: [...item.reviews, review] } : item,

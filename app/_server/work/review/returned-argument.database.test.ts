@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { now } from '#domain/clock.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { received } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { saved, started, submitted } from '#server/testing/attempt.ts';
@@ -49,7 +50,7 @@ async function argued(partial = false) {
   const writing = await received(learner, attempt);
   const revise = (argument: string) => receiveRevision(learner, { writing, prose: { argument } });
   const points = async () =>
-    (await readGrades(database(), cohortId)).learners.get(learner.id)!.grades.find((one) => one.kata === kata)!.points;
+    (await readGrades(asCohort(cohortId))).learners.get(learner.id)!.grades.find((one) => one.kata === kata)!.points;
   return { instructor, cohortId, learner, attempt, writing, revise, points };
 }
 

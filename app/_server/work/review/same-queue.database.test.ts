@@ -2,10 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectLatest } from '../writing/next-version.ts';
 import { cohortOf } from './testing/classroom.ts';
@@ -79,7 +80,7 @@ it('a cohort’s queue holds the texts that it counts as waiting, and a member c
   await database().membership.createMany({ data: stays });
 
   for (const cohort of cohorts) {
-    const { learners } = await readGrades(database(), cohort);
+    const { learners } = await readGrades(asCohort(cohort));
     const waiting: string[] = [];
     for (const { accountId, joinedAt, leftAt } of stays.filter(({ cohortId }) => cohortId === cohort)) {
       const visible = learners

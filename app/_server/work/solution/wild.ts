@@ -2,8 +2,9 @@
 import { wild } from '#content/generated/wild.ts';
 import type { WildMistake } from '#content/kata-definition/kata.ts';
 import { brokenRulesOf } from '#content/trouble/broken-rules.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { readTries } from '../standing/tries.ts';
 
 export interface RuleInTheWild {
@@ -21,7 +22,7 @@ const wildByKata = new Map<string, readonly WildMistake[]>(wild);
 export async function listWild(accountId: string, kata: string): Promise<RuleInTheWild[]> {
   const known = wildByKata.get(kata);
   if (known === undefined) return [];
-  const tried = (await readTries(await readVersions(database(), [accountId])))
+  const tried = (await readTries(await readVersions(asViewer({ id: accountId }))))
     .get(accountId)!
     .find((one) => one.kata === kata);
   const required = brokenRulesOf(tried?.tries ?? []).map(({ rule }) => rule);

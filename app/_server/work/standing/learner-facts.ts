@@ -6,9 +6,9 @@ import type { OpenAttempt } from '#content/trouble/stuck.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
 import { dateOf } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
-import { readGrades, type GradedLearner } from '#domain/grade/read-grades.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
-import { database } from '#server/database.ts';
+import { readGrades, type GradedLearner } from '#domain/work/standing/grades.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
+import { asCohort } from '#server/readers.ts';
 import { readActivity, type ActivityRow, type UnendedRow } from './activity-rows.ts';
 import { readTries } from './tries.ts';
 
@@ -21,9 +21,9 @@ export async function listLearnerFacts(
   ids: readonly string[],
   course?: Course,
 ): Promise<Map<string, Activity>> {
-  const versions = readVersions(database(), ids);
+  const versions = readVersions(asCohort(cohortId), ids);
   const [{ learners }, tries, activity] = await Promise.all([
-    readGrades(database(), cohortId, ids, { course, versions }),
+    readGrades(asCohort(cohortId), ids, { course, versions }),
     versions.then(readTries),
     readActivity(ids),
   ]);

@@ -4,7 +4,7 @@ import { excusingGains } from '#content/trouble/gained-steps.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
 import { judgedTryIn, type JudgedColumns } from '#content/trouble/stored-try.ts';
 import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
-import { rowsByLearner, type Versions } from '#domain/grade/rows-by-learner.ts';
+import { rowsByLearner, type Versions } from '#domain/work/standing/versions.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 
@@ -44,7 +44,7 @@ const resolved = new WeakMap<readonly Row[], readonly Tried[]>();
  * By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures.
  */
 export async function readTries(versions: Versions): Promise<Map<string, readonly Tried[]>> {
-  const rows = await readRows(database(), versions);
+  const rows = await readRows(versions);
   if (known.size > knownMax) known = new Map();
   const results = known;
   const fresh = [...rows].filter(([, own]) => !resolved.has(own));

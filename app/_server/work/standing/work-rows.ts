@@ -2,7 +2,6 @@
 import type { Marks } from '#content/prose/rubric.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
-import { earningMarks, sameAsColumn } from '#domain/grade/work-rows.ts';
 import { attemptColumns } from '#domain/work/access/visibility.ts';
 import type { ReviewSummary } from '#domain/work/writing/state.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
@@ -91,3 +90,10 @@ const writingsOf = (accountId: string, kata: string | null): Prisma.Sql => Prism
   from "Writing" w
   where "accountId" = ${accountId}::uuid and kata = coalesce(${kata}, kata)
   order by "createdAt", id`;
+
+/** Of the writing `w`. It changes only along with a new attempt, so `readVersions` covers it. */
+const sameAsColumn = Prisma.sql`case when w.incident like 'personal-%' then (
+  select "sameAs" from "OwnIncident" own where own."accountId" = w."accountId" and 'personal-' || own.id = w.incident) end as "sameAs"`;
+
+/** Of the review `r` of the writing `w`. A sentence's marks earn no points. */
+const earningMarks = Prisma.sql`case when w.kind <> 'explanation' then r.marks end`;

@@ -2,8 +2,9 @@
 import { expect, it, vi } from 'vitest';
 import { afterExam, holding, readAfterExam, someOwnTerm } from '#app/(teach)/testing/own-term.ts';
 import { earning } from '#contract/testing/verdicts.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
@@ -29,7 +30,7 @@ async function someTerm() {
     sitting: await storeSitting(cy, cohortId, { ...own, assignment: exam, endedAt: examMinute(30), end: 'expired' }),
     page: (assignment: string) => readAfterExam(ResultsPage, instructor, { params: { id: cohortId, assignment } }),
     async grades({ id }: Actor) {
-      const { learners } = await afterExam(() => readGrades(database(), cohortId, [id]));
+      const { learners } = await afterExam(() => readGrades(asCohort(cohortId), [id]));
       return learners.get(id)!.grades.map(({ points, shares }) => ({ points, submission: shares?.submission }));
     },
   };

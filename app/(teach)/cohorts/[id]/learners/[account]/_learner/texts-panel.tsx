@@ -36,7 +36,7 @@ function reviewWords(review: WritingItem['review']): string {
       return review.for === 'instructor' ? 'Awaiting review' : 'Awaiting self-assessment';
     case 'accepted':
     case 'returned': {
-      const by = review.by.kind === 'writer' ? 'the author' : visibleText(review.by.name);
+      const by = review.by.kind === 'writer' ? 'the author' : visibleText(review.by.name!);
       return `${reviewSigns[review.kind].word} by ${by}`;
     }
   }

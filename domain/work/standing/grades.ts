@@ -1,15 +1,14 @@
-/** Reads a cohort's grades as they stand now, in a fixed number of queries. Checks no policy, not even for an archive. */
+/** Reads a cohort's grades as they stand now, even if it is archived, in a fixed number of queries. */
 import type { Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { countedIn, gradesOf, type Grade } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
-import type { Reading } from '../bulk-sql.ts';
-import { now } from '../clock.ts';
-import { readCourse } from '../course/read-course.ts';
-import { readEnrolments } from '../work/access/enrolments.ts';
-import { cohortReader } from '../work/access/reader.ts';
-import { readWork } from './read-work.ts';
-import { readVersions, type Versions } from './rows-by-learner.ts';
+import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/course/read-course.ts';
+import { readEnrolments } from '../access/enrolments.ts';
+import type { CohortReader } from '../access/reader.ts';
+import { readWork } from './graded-work.ts';
+import { readVersions, type Versions } from './versions.ts';
 
 export interface GradedLearner {
   /** One per assignment. */
@@ -39,13 +38,12 @@ interface Known {
 
 /** `among` narrows the learners to some accounts. Inside a transaction, it sees that transaction's changes. */
 export async function readGrades(
-  reading: Reading,
-  cohortId: string,
+  cohort: CohortReader,
   among?: readonly string[],
   known: Known = {},
 ): Promise<CohortGrades> {
-  const course = known.course ?? (await readCourse(reading, cohortId));
-  const [grades] = await readGradesUnder(reading, cohortId, [course], among, known);
+  const course = known.course ?? (await readCourse(cohort.database, cohort.id));
+  const [grades] = await readGradesUnder(cohort, [course], among, known);
   return grades!;
 }
 
@@ -54,18 +52,16 @@ export async function readGrades(
  * `former` has the enrolments for the first course, if a transaction may have changed their dates since.
  */
 export async function readGradesUnder(
-  reading: Reading,
-  cohortId: string,
+  cohort: CohortReader,
   courses: readonly [Course, ...Course[]],
   among?: readonly string[],
   known: Pick<Known, 'versions'> & { former?: ReadonlyMap<string, Enrolment> } = {},
 ): Promise<CohortGrades[]> {
-  const enrol = (zone: string) => readEnrolments(cohortReader(reading, cohortId), zone, among);
+  const enrol = (zone: string) => readEnrolments(cohort, zone, among);
   const enrolling = enrol(courses[0].zone);
-  const ids = among ?? [...(await enrolling).keys()];
   // A sitting ends as its last draft is submitted. Work that was read before that would pass for the final work.
   if (courses.some(({ assignments }) => assignments.some(({ supervised }) => supervised))) await enrolling;
-  const [first, versions] = await Promise.all([enrolling, known.versions ?? readVersions(reading, ids)]);
+  const [first, versions] = await Promise.all([enrolling, known.versions ?? readVersions(cohort, among)]);
   const enrolled = await Promise.all(
     courses.map(async (course) => ({
       course,
@@ -75,16 +71,16 @@ export async function readGradesUnder(
   if (known.former)
     enrolled[0]!.enrolments = new Map([...first].map(([id, one]) => [id, known.former!.get(id) ?? one]));
 
-  const work = await readWork(reading, versions, enrolled);
+  const work = await readWork(versions, enrolled);
   const nowMs = now().getTime();
   return enrolled.map(({ course, enrolments }) => {
-    const learners = [...enrolments].map(([id, enrolment]) => {
-      const own = work.get(id) ?? [];
+    const learners = [...enrolments].flatMap(([id, enrolment]) => {
+      // A learner may have left between the two reads.
+      const own = work.get(id);
+      if (own === undefined) return [];
+      const { leftMs, examsOnly } = enrolment;
       const grades = gradesOf(own, course, enrolment, nowMs);
-      return [
-        id,
-        { grades, work: countedIn(own, enrolment), leftMs: enrolment.leftMs, examsOnly: enrolment.examsOnly },
-      ] as const;
+      return [[id, { grades, work: countedIn(own, enrolment), leftMs, examsOnly }] as const];
     });
     return { course, learners: new Map(learners) };
   });

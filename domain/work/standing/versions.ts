@@ -3,21 +3,33 @@
  * for the versions, so the answer is never stale. An unchanged learner keeps the same array, by which `remembered`
  * knows its earlier results.
  */
-import type { Prisma } from '#prisma/generated/client.ts';
-import { uuids, type Reading } from '../bulk-sql.ts';
+import { uuids } from '#domain/bulk-sql.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { hasGrades } from '../access/enrolments.ts';
+import type { CohortReader, Seen, Viewer } from '../access/reader.ts';
 
-/** By account id: a text that changes with any of the learner's attempts, submissions, texts, reviews or departures. */
-export type Versions = ReadonlyMap<string, string>;
+/** Learners whose work a reader may see. Every read of many learners takes these, in place of ids. */
+export type Versions = Seen<{
+  database: Prisma.TransactionClient;
+  /** By account id: a text that changes with any of the learner's attempts, submissions, texts, reviews or departures. */
+  byLearner: ReadonlyMap<string, string>;
+}>;
 
 /**
+ * Covers a viewer's own work, or that of a cohort's learners who have grades. `among` narrows those to some accounts.
+ *
  * `xmin` names the transaction that last wrote a row, so no writer has to remember to raise a version. Submissions are
  * too many for that, but a judged one changes only with its `Regrade`, so their number and the unjudged ones will do.
  * An internal error counts as unjudged while it has a try left. A late verdict may replace it even after that, so internal
  * errors have a count of their own.
  */
-export async function readVersions(reading: Reading, ids: readonly string[]): Promise<Versions> {
-  const [{ versions }] = await reading.$queryRaw<[{ versions: string | null }]>`
-    with learner as materialized (select unnest(${uuids(ids)}) as id)
+export async function readVersions(reader: Viewer | CohortReader, among?: readonly string[]): Promise<Versions> {
+  const learners =
+    reader.kind === 'viewer'
+      ? Prisma.sql`select ${reader.id}::uuid as id`
+      : Prisma.sql`select m."accountId" as id from "Membership" m where ${hasGrades(reader, among)}`;
+  const [{ versions }] = await reader.database.$queryRaw<[{ versions: string | null }]>`
+    with learner as materialized (${learners})
     select json_object_agg(id, concat((
       select concat(count(*), '/', count(*) filter (where outcome = 'internal-error'))
       from "Submission" where "accountId" = learner.id), written))::text as versions
@@ -31,7 +43,7 @@ export async function readVersions(reading: Reading, ids: readonly string[]): Pr
         union all select "accountId", xmin from "Submission" where state in ('queued', 'running') or "rejudgeAt" is not null) as work
       where "accountId" in (select id from learner) group by 1) as rows on "accountId" = learner.id`;
   const found = JSON.parse(versions ?? '{}') as Record<string, string>;
-  return new Map(Object.entries(found));
+  return { database: reader.database, byLearner: new Map(Object.entries(found)) as Versions['byLearner'] } as Versions;
 }
 
 interface Held<Row> {
@@ -48,12 +60,12 @@ const learnersMax = 4000;
  */
 export function rowsByLearner<Row>(query: (ids: Prisma.Sql) => Prisma.Sql) {
   const held = new Map<string, Held<Row>>();
-  return async (reading: Reading, versions: Versions): Promise<Map<string, readonly Row[]>> => {
+  return async ({ database, byLearner: versions }: Versions): Promise<Map<string, readonly Row[]>> => {
     // Another request may replace an entry while this one waits.
     const own = new Map([...versions.keys()].map((id) => [id, held.get(id)?.rows ?? []]));
     const changed = [...versions].filter(([id, version]) => held.get(id)?.version !== version);
     if (changed.length === 0) return own;
-    const found = await reading.$queryRaw<{ id: string; rows: string }[]>`
+    const found = await database.$queryRaw<{ id: string; rows: string }[]>`
       select "accountId" as id, json_agg(found)::text as rows
       from (${query(uuids(changed.map(([id]) => id)))}) as found group by 1`;
     const texts = new Map(found.map(({ id, rows }) => [id, rows]));

@@ -1,0 +1,148 @@
+/** The one mapping from rows to the items that standing and grades rest on. Moments are in ms since 1970. */
+import { earnedStages } from '#content/course/shares.ts';
+import type { Marks } from '#content/prose/rubric.ts';
+import type {
+  AttemptItem,
+  InstructorReview,
+  ReviewState,
+  SubmissionItem,
+  WritingItem,
+} from '#content/standing/work.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
+import { dateOf, ms } from '#domain/bulk-sql.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+
+const { sql } = Prisma;
+
+export interface AttemptRow extends Pick<AttemptItem, 'kata' | 'incident' | 'mode' | 'number' | 'end'> {
+  attemptId: string;
+  startedMs: number;
+  deadlineMs: number | null;
+  standardMs: number | null;
+  endedMs: number | null;
+}
+
+/** An `AttemptRow` for the attempt `a`, without the kata and the incident, which its work has too. */
+export const attemptItemColumns = sql`a.id as "attemptId", a."end"::text, a.mode::text, a.number,
+  ${ms('a."startedAt"')} as "startedMs", ${ms('a."deadlineAt"')} as "deadlineMs", ${ms('a."endedAt"')} as "endedMs",
+  ${ms('a."standardDeadlineAt"')} as "standardMs"`;
+
+export const attemptItem = (row: AttemptRow): AttemptItem => ({
+  id: row.attemptId,
+  kata: row.kata,
+  incident: row.incident,
+  mode: row.mode,
+  number: row.number,
+  startedAt: new Date(row.startedMs),
+  deadlineAt: dateOf(row.deadlineMs),
+  standardDeadlineAt: dateOf(row.standardMs),
+  endedAt: dateOf(row.endedMs),
+  end: row.end,
+});
+
+export interface SubmissionRow extends Pick<SubmissionItem, 'id' | 'language' | 'outcome' | 'part' | 'pastedPercent'> {
+  atMs: number;
+  /** The ids of a failure's stages, and their outcomes in the same order. */
+  stageIds?: string[] | null;
+  outcomes?: string[] | null;
+  /** How many of them earn their share, if the verdict says so itself. */
+  earnedStages?: number | null;
+}
+
+/** A `SubmissionRow` for the submission `s`. A failure also needs the `stageColumns`. */
+export const submissionItemColumns = sql`s.id, ${ms('s."createdAt"')} as "atMs", s.language,
+  coalesce(s.outcome, s.state::text) as outcome, s."judgedPart" as part, s."pastedPercent"`;
+
+export const stageColumns = sql`s.outline->'stages' as "stageIds", s.progress->'stages' as outcomes, s."earnedStages"`;
+
+export function submissionItem(row: SubmissionRow, attempt: AttemptItem): SubmissionItem {
+  const { id, language, outcome, part, pastedPercent } = row;
+  const [at, kata] = [new Date(row.atMs), attempt.kata];
+  const item = {
+    kind: 'submission',
+    id,
+    kata,
+    attempt,
+    at,
+    usedMs: usedMs(attempt, at),
+    language,
+    outcome,
+    part,
+    pastedPercent,
+  } as const;
+  if (outcome === 'passed' || !row.outcomes) return item;
+  // Only the count is stored. Points do not depend on which goals make it up, so the first stages stand in for them.
+  const earned = row.earnedStages ?? null;
+  const results = row.outcomes.map((one, index) => ({
+    id: row.stageIds![index]!,
+    outcome: one,
+    earns: earned === null ? undefined : index < earned,
+  }));
+  const held = earnedStages(kata, results);
+  return held > 0 ? { ...item, held } : item;
+}
+
+interface ReviewRow extends Pick<InstructorReview, 'outcome' | 'cohortIds'> {
+  selfAssessed: boolean;
+  marks: Marks | null;
+  atMs: number;
+  /** The reviewer's name, if it was read. */
+  name?: string | null;
+}
+
+export interface WritingRow extends Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' | 'words'> {
+  atMs: number;
+  complete: boolean;
+  sameAs: string | null;
+  /** Oldest first. */
+  reviews: ReviewRow[];
+}
+
+/**
+ * A `WritingRow` for the writing `w`. A sentence's marks earn no points. `sameAs` changes only along with a new attempt,
+ * so `readVersions` covers it. It does not cover the reviewers' names.
+ */
+export const writingItemColumns = (reviewerName = sql`null::text`): Prisma.Sql => sql`
+  w.id, w.kind::text, w.kata, w.incident, ${ms('w."createdAt"')} as "atMs", w.words, w.complete,
+  case when w.incident like 'personal-%' then (select "sameAs" from "OwnIncident" own
+    where own."accountId" = w."accountId" and 'personal-' || own.id = w.incident) end as "sameAs",
+  array(select json_build_object('outcome', outcome, 'selfAssessed', "selfAssessed", 'cohortIds', "cohortIds",
+      'marks', case when w.kind <> 'explanation' then marks end, 'atMs', ${ms('r."createdAt"')}, 'name', ${reviewerName})
+    from "Review" r where "writingId" = w.id order by r."createdAt", r.id) as reviews`;
+
+export function writingItem(row: WritingRow, attempt: AttemptItem | null): WritingItem {
+  const { kind, id, kata, incident, sameAs, words } = row;
+  const at = new Date(row.atMs);
+  return {
+    kind,
+    id,
+    kata,
+    incident,
+    ...(sameAs !== null && { sameAs }),
+    attempt,
+    at,
+    usedMs: attempt && usedMs(attempt, at),
+    words,
+    review: reviewState(row),
+    reviews: row.reviews
+      .filter(({ selfAssessed }) => !selfAssessed)
+      .map((one) => ({
+        ...assessed(one),
+        outcome: one.outcome,
+        cohortIds: one.cohortIds,
+        marks: one.marks ?? undefined,
+      })),
+  };
+}
+
+/** Its state without the instructors' reviews, among which each cohort picks for itself. */
+function reviewState({ complete, reviews }: WritingRow): ReviewState {
+  if (!complete) return { kind: 'incomplete' };
+  const own = reviews.findLast(({ selfAssessed }) => selfAssessed);
+  return own ? { kind: own.outcome, ...assessed(own) } : { kind: 'waiting', for: 'instructor' };
+}
+
+const assessed = ({ atMs, selfAssessed, name }: ReviewRow): Pick<InstructorReview, 'at' | 'by'> => ({
+  at: new Date(atMs),
+  by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name: name ?? undefined },
+});

@@ -1,0 +1,159 @@
+/** The verdicts behind a cohort's grades: which one decides a grade, and which may yet change one. It unpacks none. */
+import type { Assignment } from '#content/course/course.ts';
+import type { Grade } from '#content/course/grade.ts';
+import { lacksPoints } from '#content/course/measure.ts';
+import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { minuteMs } from '#contract/time-units.ts';
+import { ms, readBulk } from '#domain/bulk-sql.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { hasGrades } from '../access/enrolments.ts';
+import type { CohortReader } from '../access/reader.ts';
+import { sharesGrades, sharesWork } from '../access/sharing.ts';
+
+/** The submission that decides a learner's grade. */
+export interface Deciding {
+  id: string;
+  language: Language;
+  passed: boolean;
+  /** The rule that its verdict opens with. Null if it broke none. */
+  rule: string | null;
+}
+
+/** `id` is the account's. */
+type Results = readonly { id: string; grade: Grade }[];
+
+interface Row extends TryColumns {
+  accountId: string;
+  id: string;
+  language: string;
+  outcome: string;
+}
+
+/**
+ * The conditions of content/course/scope.ts, for the submission `s` in the attempt `a`. The query must supply the
+ * learner's "opensMs" and "closesMs".
+ */
+export const couldEarnHomework = (cohort: CohortReader, { languages }: Assignment): Prisma.Sql => Prisma.sql`
+  s.outcome <> 'internal-error' and a.mode <> 'practice'
+  and (${languages.length === 0} or s.language = any(${[...languages]}::text[]))
+  and (a.sitting is null or a."examCohortId" is distinct from ${cohort.id}::uuid)
+  and ${ms('s."createdAt"')} <= ${ms('coalesce(a."standardDeadlineAt", a."deadlineAt")')} + ${graceMs}::int
+  and ("opensMs" is null or ${ms('a."startedAt"')} >= "opensMs")
+  and ("closesMs" is null or ${ms('s."createdAt"')} < "closesMs" + ${minuteMs}::int)`;
+
+/** Keeps the learners `asked` whose work for the assignment the cohort sees. */
+const isAskedShown = (cohort: CohortReader, { supervised }: Assignment): Prisma.Sql => Prisma.sql`
+  asked.id in (select m."accountId" from "Membership" m where ${hasGrades(cohort)} and (${supervised} or ${sharesWork}))`;
+
+/**
+ * By account id. A grade names the submission behind an exam's points or a homework's shares. Other homework takes the
+ * last one that could have earned points.
+ */
+export async function readDeciding(
+  cohort: CohortReader,
+  assignment: Assignment,
+  results: Results,
+): Promise<Map<string, Deciding>> {
+  const asked = results.flatMap(({ id, grade: { exam, shares, opensMs, closesMs } }) =>
+    exam?.submission === null ? [] : { id, named: exam?.submission ?? shares?.submission, opensMs, closesMs },
+  );
+  const couldEarn = couldEarnHomework(cohort, assignment);
+  const rows = await readBulk<Row>(
+    cohort.database,
+    Prisma.sql`
+      select asked.id as "accountId", last.*
+      from json_to_recordset(${JSON.stringify(asked)}::text::json) as asked (id uuid, named uuid, "opensMs" float8, "closesMs" float8),
+      lateral (
+        select s.id, s.language, s.outcome, "brokenRules", progress, outline, "judgedPart"
+        from "Submission" s join "Attempt" a on a.id = s."attemptId"
+        where s."accountId" = asked.id and s.kata = ${assignment.kata} and (s.id = named or named is null and ${couldEarn})
+        order by s."createdAt" desc, s.id desc limit 1) as last
+      where ${isAskedShown(cohort, assignment)}`,
+  );
+  return new Map(rows.map((row) => [row.accountId, decidingSubmission(row)]));
+}
+
+const decidingSubmission = (row: Row): Deciding => ({
+  id: row.id,
+  language: languageSchema.parse(row.language),
+  passed: row.outcome === 'passed',
+  rule: tryIn(row).rules[0] ?? null,
+});
+
+/**
+ * How many learners lack points and have a failure that was scored strictly. It is 0 unless the assignment also has a
+ * verdict of today's kind. A failure in which a regrade found nothing to gain does not count.
+ */
+export async function countScoredStrictly(
+  cohort: CohortReader,
+  assignment: Assignment,
+  results: Results,
+): Promise<number> {
+  if (!assignment.partial) return 0;
+  const asked = results.map(({ id, grade }) => {
+    const { exam, opensMs, closesMs } = grade;
+    return { id, lacksPoints: lacksPoints(grade), sitting: exam?.attempt, opensMs, closesMs };
+  });
+  const counts = assignment.supervised ? Prisma.sql`a.id = asked.sitting` : couldEarnHomework(cohort, assignment);
+  const [row] = await readBulk<{ learners: number; hasNewer: boolean | null }>(
+    cohort.database,
+    Prisma.sql`
+      select bool_or(s."earnedStages" is not null) as "hasNewer",
+        count(distinct asked.id) filter (where "lacksPoints" and ${isStrictFailure} and not exists (
+          select from "Regrade" r where r."submissionId" = s.id and r."sharesCompared" and r.pass is null))::int as learners
+      from json_to_recordset(${JSON.stringify(asked)}::text::json)
+        as asked (id uuid, "lacksPoints" boolean, sitting uuid, "opensMs" float8, "closesMs" float8)
+      join "Submission" s on s."accountId" = asked.id and s.kata = ${assignment.kata}
+      join "Attempt" a on a.id = s."attemptId"
+      where ${counts} and ${isAskedShown(cohort, assignment)}`,
+  );
+  return row?.hasNewer ? row.learners : 0;
+}
+
+/** An own kata's stages stay once a learner has begun it, so its verdicts never lack them. */
+const todaysStages = JSON.stringify(Object.fromEntries(publicKatas.all.map(({ slug, stages }) => [slug, stages])));
+
+/**
+ * By kata: how many of the cohort's graded learners have a timed failure whose verdict lacks today's stages, and
+ * so earns no partial credit until a regrade. The note must end after one, so this skips a verdict that it has left
+ * alone, and a crash, which may have no stages today.
+ */
+export async function countUnstaged(cohort: CohortReader): Promise<Map<string, number>> {
+  const rows = await cohort.database.$queryRaw<{ kata: string; learners: number }[]>`
+    select s.kata, count(distinct m."accountId")::int as learners
+    from "Membership" m
+    join "Account" learner on learner.id = m."accountId" and learner."removedAt" is null
+    join "Attempt" a on a."accountId" = m."accountId" and a.mode <> 'practice'
+    join "Submission" s on s."attemptId" = a.id and s."createdAt" <= a."deadlineAt" + ${graceMs} * interval '1 ms'
+    where m."cohortId" = ${cohort.id}::uuid and ${sharesGrades} and s."createdAt" < coalesce(m."leftAt", 'infinity')
+      and s.outcome = 'failed' and s."judgedPart" is null and not (s.outline->'stages') @> (${todaysStages}::jsonb->s.kata)
+      and not exists (
+        select from "Regrade" r where "submissionId" = s.id and "stagesCompared" and r.pass is null and "addedAt" is null)
+    group by s.kata`;
+  return new Map(rows.map(({ kata, learners }) => [kata, learners]));
+}
+
+/** By account id: the katas with a running clock, or a timed submission without a lasting verdict, outside its exams. */
+export async function readUnfinished(cohort: CohortReader): Promise<Map<string, string[]>> {
+  const rows = await cohort.database.$queryRaw<{ id: string; katas: string[] }[]>`
+    select m."accountId" as id, array_agg(a.kata) as katas
+    from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and a.mode <> 'practice'
+    left join (
+      select "attemptId", min("createdAt") as at from "Submission"
+      where state in ('queued', 'running') or "rejudgeAt" is not null group by 1
+    ) as unjudged on unjudged."attemptId" = a.id
+    where m."cohortId" = ${cohort.id}::uuid and ${sharesGrades} and a."examCohortId" is distinct from m."cohortId"
+      and (a."endedAt" is null and m."leftAt" is null or unjudged.at < coalesce(m."leftAt", 'infinity'))
+    group by 1`;
+  return new Map(rows.map(({ id, katas }) => [id, katas]));
+}
+
+/**
+ * Earlier releases gave a folder kata's stage its share only if it held. This says whether the submission `s` in the
+ * attempt `a` has such a verdict, and could earn more today. The last stage needs a pass either way.
+ */
+export const isStrictFailure = Prisma.sql`(a.mode <> 'practice' and s."earnedStages" is null
+  and coalesce(s.progress->'stages'->>(-2) <> 'held', false))`;
