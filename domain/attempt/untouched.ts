@@ -22,6 +22,13 @@ const formerStarters = new Set(publicKatas.all.flatMap((kata) => kata.formerStar
 const isFormerStarter = (source: string): boolean =>
   formerStarters.has(createHash('sha256').update(source).digest('hex').slice(0, 16));
 
+/** Whether Python differs from its starter in indentation. Only an author's own starter can have a bug there. */
+export const isReindented = (
+  texts: KataTexts,
+  code: { language: Language; source: string },
+  starter: string,
+): boolean => texts.hasOwnStarters && code.language === 'python' && indentsOtherwise(code.source, starter);
+
 export const isResit = ({ sitting }: Pick<Attempt, 'sitting'>): boolean => sitting !== null && sitting > 1;
 
 /**
@@ -36,8 +43,7 @@ export async function starterTest(
   const texts = await readAttemptTexts(reading, attempt);
   const starter = untouched(modeOf(attempt.mode), texts)[language] ?? '';
   const isSame = isResit(attempt) ? addsNoCode : addsNothing;
-  // Only an author's own starter can have a bug in its indentation.
-  const isMoved = (source: string) =>
-    texts.hasOwnStarters && language === 'python' && indentsOtherwise(source, starter);
-  return (source) => (isSame(source, starter, language) && !isMoved(source)) || isFormerStarter(source);
+  return (source) =>
+    (isSame(source, starter, language) && !isReindented(texts, { language, source }, starter)) ||
+    isFormerStarter(source);
 }

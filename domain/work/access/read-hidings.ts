@@ -88,6 +88,16 @@ export const seenAttempts = (hidings: readonly Hiding[]): Prisma.AttemptWhereInp
   })),
 });
 
+/** Whether this account works from memory or sits an exam, at any kata. A note on one kata may give away another. */
+export const isUnaided = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
+  select from "Attempt"
+  where "accountId" = ${accountId}::uuid and (mode = 'from-memory' or sitting is not null) and "endedAt" is null)`;
+
+/** Whether this account sits another cohort's exam, which hides this cohort's notices. */
+export const sitsElsewhere = (accountId: Prisma.Sql, cohortId: Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
+  select from "Attempt"
+  where "accountId" = ${accountId} and sitting is not null and "endedAt" is null and "examCohortId" <> ${cohortId})`;
+
 export type ExamDue = Extract<Hiding, { kind: 'exam-due' }>;
 
 /** One for each kata that is closed now. */

@@ -25,6 +25,10 @@ export const sharesWork = sql`(${isLearning} and m."sharesSince" is not null)`;
 export const sharesGrades = sql`(m.role = 'learner' and m."sharesSince" is not null
   and (m."leftAt" is null or m."gradesStaySince" is not null))`;
 
+/** Whether the attempt `a` is one of the cohort's own sittings. It needs no membership, and leaves out trials. */
+export const isSittingIn = ({ id }: CohortReader): Prisma.Sql =>
+  sql`a."examCohortId" = ${id}::uuid and a.sitting is not null`;
+
 /** Whether the cohort sets the kata of the attempt `a` today, as `rowsOf` in content/course/course.ts has it. */
 const setsKata = sql`(exists (select from "Assignment" where "cohortId" = m."cohortId" and kata = a.kata and "isSet")
     and (a.kata = any(${publicKatas.all.map(({ slug }) => slug)}::text[]) or starts_with(a.kata, ${ownPrefix}))

@@ -4,12 +4,13 @@ import { findAssignment } from '#content/course/course.ts';
 import { confirmationSchema } from '#contract/teaching/point-changes.ts';
 import { ranOutWords } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
+import { readUses } from '#domain/work/exam/sittings.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { overtakenByCourse } from '../other-dates/overtaken.ts';
 import { changeCourse, type Changing } from './change-course.ts';
-import { readUses } from './exam-uses.ts';
 import { extendClocks } from './extend-clocks.ts';
 import type { CourseChange, Unconfirmed } from './preview.ts';
 import { readEditable, type EditableCourse } from './select-course.ts';
@@ -56,6 +57,6 @@ async function tooLateWords(transaction: Prisma.TransactionClient, { cohort, bef
   const raised = after.assignments.find(
     ({ id, examMinutes }) => (examMinutes ?? 0) > (findAssignment(before, id)?.examMinutes ?? Infinity),
   );
-  const use = raised && (await readUses(transaction, cohort)).get(raised.id);
+  const use = raised && (await readUses(asCohort(cohort, transaction))).get(raised.id);
   return use && ranOutWords(use);
 }

@@ -2,6 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { defaultTerms } from '#content/course/terms.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { readUses } from '#domain/work/exam/sittings.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Editing } from './edit-course.ts';
 import type { Entry } from './select-course.ts';
 
@@ -13,10 +15,9 @@ const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
 
 /** It follows the kata's last, or replaces a blank last one. Its id has no sittings, points, dates or platform's column. */
 export async function findFreePlace({ transaction, cohort, stored }: Editing, kata: string): Promise<CoursePlace> {
+  const uses = await readUses(asCohort(cohort, transaction));
   const used = await transaction.$queryRaw<{ id: string }[]>`
-    select assignment as id from "Attempt" where "examCohortId" = ${cohort}::uuid and sitting is not null
-    union select kata from "Adjustment" where "cohortId" = ${cohort}::uuid
-    union select kata from "ExamWindow" where "cohortId" = ${cohort}::uuid
+    select kata as id from "Adjustment" where "cohortId" = ${cohort}::uuid
     -- A cohort and its copies share their links, although an own kata has another slug in each.
     union select coalesce(replace(assignment, twin.slug, ${kata}), assignment) from "PlatformColumn"
       join "PlatformCourse" linked on linked.id = "courseId" join "Cohort" kin on kin.id = linked."cohortId"
@@ -26,6 +27,6 @@ export async function findFreePlace({ transaction, cohort, stored }: Editing, ka
   const last = stored.entries.findLast((one) => one.kata === kata);
   for (let number = last ? last.number + (isBlank(last) ? 0 : 1) : 1; ; number++) {
     const id = number === 1 ? kata : `${kata}--${number}`;
-    if (!used.some((one) => one.id === id)) return { id, kata, number };
+    if (!uses.has(id) && !used.some((one) => one.id === id)) return { id, kata, number };
   }
 }

@@ -8,6 +8,7 @@ import { languages, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { ownKataColumns } from '#domain/kata/own-rows.ts';
+import { readUses, type Use } from '#domain/work/exam/sittings.ts';
 import { countUnstaged } from '#domain/work/standing/verdicts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -15,7 +16,6 @@ import { isOffered } from '#server/people/account/offered-languages.ts';
 import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
-import { readUses, type Use } from './exam-uses.ts';
 
 /** An assignment on the course's page. */
 export interface Entry {
@@ -83,7 +83,7 @@ export async function selectOptionalCourse(actor: Actor, id: string): Promise<Ma
     readEditable(database(), id),
     listPassedIn(id, absent),
     cohort.leads && !cohort.archived ? countUnstaged(asCohort(id)) : new Map<string, number>(),
-    readUses(database(), id),
+    readUses(asCohort(id)),
   ]);
   // A language that is no longer offered stays listed while it earns points, so that no save drops it unseen.
   const earning = course.entries.flatMap(({ terms }) => (terms.languages.length > 0 ? terms.languages : passedIn));

@@ -10,9 +10,10 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
+import { listRunningSittings } from '#domain/work/exam/sittings.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { countWriting } from '../cohort/running-exams.ts';
 import { done, editCourse, editSchema, noAssignment, overtaken, unchanged, whileWriting } from './edit-course.ts';
 import type { Edited, Editing, Saved } from './edit-course.ts';
 import { findFreePlace, type CoursePlace } from './free-place.ts';
@@ -90,7 +91,7 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
 
   const [fault] = faultsOf(terms, kata, titlesBeside(entries, id));
   if (fault) return refused(theirs.length > 0 ? `${misfit} ${fault.message}` : fault.message);
-  const writing = (await countWriting(editing.transaction, editing.cohort)).get(id);
+  const writing = (await listRunningSittings(asCohort(editing.cohort, editing.transaction), id)).length;
   const rule = ruleBroken(current, terms, kata);
   if (writing && rule) return whileWriting(writing, rule);
   await dropWindows(editing, entry, terms);

@@ -1,9 +1,10 @@
 /** Removes an assignment from a course, or restores it. It keeps its terms, its rules and its grades. */
 import { z } from 'zod';
 import { isTaken } from '#content/course/faults.ts';
+import { listRunningSittings } from '#domain/work/exam/sittings.ts';
+import { asCohort } from '#server/readers.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { countWriting } from '../cohort/running-exams.ts';
 import { done, editCourse, editSchema, noAssignment, whileWriting, type Edited } from './edit-course.ts';
 import { titlesBeside } from './select-course.ts';
 
@@ -22,7 +23,7 @@ export function setInCourse(actor: Actor, given: z.output<typeof inCourseSchema>
     if (isSet && isTaken(terms.title, others))
       return refused('Another assignment now has this one’s title. Rename that one first.');
     if (!isSet && others.length === 0) return refused('A course needs at least one assignment. Add another first.');
-    const writing = (await countWriting(transaction, cohortId)).get(id);
+    const writing = (await listRunningSittings(asCohort(cohortId, transaction), id)).length;
     if (!isSet && writing) return whileWriting(writing, 'It must stay in the course until they finish.');
 
     await transaction.assignment.upsert({

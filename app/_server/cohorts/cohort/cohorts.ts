@@ -5,15 +5,16 @@ import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { dropFinalGrades, keepFinalGrades } from '#domain/grade/final-grades.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { listRunningSittings } from '#domain/work/exam/sittings.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { refusalToLead } from './managed.ts';
 import { mayMakeCohort, mayManageCohort, type Founder } from './policy.ts';
 import { leading, roleIn } from './roles.ts';
-import { countWriting } from './running-exams.ts';
 
 export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
@@ -115,7 +116,7 @@ export const archiveCohort = async (actor: Actor, cohortId: string, archived: bo
   (await refusalToLead(actor, cohortId)) ??
   manage(actor, cohortId, async (transaction, { archivedAt }) => {
     if ((archivedAt !== null) === archived) return { kind: 'done' };
-    if (archived && (await countWriting(transaction, cohortId)).size > 0)
+    if (archived && (await listRunningSittings(asCohort(cohortId, transaction))).length > 0)
       return refused('An exam is still running in this cohort. Archive it once everyone has finished.');
     const at = now();
     if (archived) await keepFinalGrades(transaction, cohortId, at);

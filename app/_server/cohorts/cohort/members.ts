@@ -5,8 +5,11 @@ import { listGrading } from '#domain/change/keep-for-cohorts.ts';
 import { now } from '#domain/clock.ts';
 import { linkRows } from '#domain/cohort/link-rows.ts';
 import { tell } from '#domain/queue.ts';
+import { listMemberships, ownCourses, ownExams } from '#domain/work/access/own-courses.ts';
+import { listRunningSittings } from '#domain/work/exam/sittings.ts';
 import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
@@ -15,7 +18,6 @@ import { findJoinable } from './join-code-lookup.ts';
 import { refusalToLead } from './managed.ts';
 import { mayBeAppointed, mayDemote, mayDismiss, mayLeadCohort, mayStepDown, type Role } from './policy.ts';
 import { placeIn, readDeparting, roleIn } from './roles.ts';
-import { countWriting, hasExamDue } from './running-exams.ts';
 
 /** Joins the cohort with this code, as it was typed. */
 export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {
@@ -105,7 +107,7 @@ export async function appointInstructor(
     if (decision.kind === 'denied') return refused(decision.message);
     if (member.place?.role === 'instructor' && member.place.assistant === assistant) return { kind: 'done' };
     // The room lists no instructors, so nobody could grant them minutes or admit their browser.
-    if ((await countWriting(transaction, cohortId, account.id)).size > 0)
+    if ((await listRunningSittings(asCohort(cohortId, transaction))).some((one) => one.accountId === account.id))
       return refused(`${account.name} is sitting an exam in this cohort. Appoint them once it ends.`);
     await transaction.membership.upsert({
       where: { cohortId_accountId: { cohortId, accountId: account.id } },
@@ -136,8 +138,10 @@ async function findCandidate(
 /** Removes the actor as a learner. Their consent decides what stays with the cohort (domain/work/access/sharing.ts). */
 export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   holdCohort(cohortId, 'member', async (transaction) => {
+    const memberships = await listMemberships(asViewer(actor, transaction));
+    const courses = ownCourses(memberships.filter(({ id }) => id === cohortId.toLowerCase()));
     // Otherwise they could leave, read the solutions, rejoin and start.
-    if (await hasExamDue(transaction, cohortId, actor.id))
+    if (ownExams(courses, now().getTime()).some(({ state }) => state.kind === 'due'))
       return refused('This cohort’s exam is open. You can leave once you have sat it or it has closed.');
     const { count } = await transaction.membership.updateMany({
       where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },

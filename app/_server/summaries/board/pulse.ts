@@ -1,10 +1,11 @@
 /** A short fingerprint of everything that a cohort's page and its exams' rooms show. They change only if it does. */
 import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
+import { examPulse } from '#domain/work/exam/room.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { examPulse } from '../room/pulse.ts';
 
 /** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
 const silenceMs = minuteMs;
@@ -56,7 +57,7 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
       (select count(*) || '/' || coalesce(max(extract(epoch from "waitingSince")), 0)
         from "Conversation" where "cohortId" = ${cohortId}::uuid and "waitingSince" is not null) as requests,
       (select count(*)::int from "Change" where "cohortId" = ${cohortId}::uuid) as changes,
-      ${examPulse(cohortId, since, now().getTime())} as exams`;
+      ${examPulse(asCohort(cohortId), since, now().getTime())} as exams`;
   return [...Object.values(counts!), tick].join(' ');
 }
 

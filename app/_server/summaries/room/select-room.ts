@@ -4,6 +4,7 @@ import { earnsByStages } from '#content/course/exam.ts';
 import { stagesIn } from '#content/kata-files/material.ts';
 import { now } from '#domain/clock.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { readExamLearners } from '#domain/work/exam/room.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
 import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
@@ -11,8 +12,7 @@ import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listWaiting, type WaitingBrowser } from '#server/work/seat/waiting.ts';
-import { readLearners } from './read-learners.ts';
-import { rowsOf, type RoomRow, type RoomWindow } from './room-row.ts';
+import { roomRows, type RoomRow, type RoomWindow } from './room-row.ts';
 import { selectOptionalExam } from './select-exam.ts';
 
 export type Waiter = WaitingBrowser & { learner: RoomRow };
@@ -51,7 +51,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
   const isOfExam = (one: { assignment: string }): boolean => one.assignment === id;
 
   const nowMs = now().getTime();
-  const learners = await readLearners(cohortId, id, course.zone);
+  const learners = await readExamLearners(asCohort(cohortId), id, course.zone);
   const examined = learners.filter(({ enrolment }) => enrolment.sittings.some(isOfExam));
   const accounts = examined.map((learner) => learner.id);
   const attempts = examined.map(({ enrolment }) => enrolment.sittings.findLast(isOfExam)!.attempt);
@@ -64,12 +64,12 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
     listUnjoined(cohortId),
   ]);
   const stages = stagesIn(material, assignment.languages[0]);
-  const gradeOf = (account: string) => graded.learners.get(account)?.grades.find(isOfExam);
-  const rows = rowsOf(learners, { assignment, stages, sections, gradeOf, nowMs });
+  const findGrade = (account: string) => graded.learners.get(account)?.grades.find(isOfExam);
+  const rows = roomRows(learners, { assignment, stages, sections, findGrade, nowMs });
   const writers = new Map(rows.flatMap((row) => (row.place.kind === 'writing' ? [[row.place.attempt, row]] : [])));
   return {
     cohort,
-    exam: roomExamOf(assignment, stored?.roomCode ?? null),
+    exam: roomExam(assignment, stored?.roomCode ?? null),
     window: { opensMs: assignment.opensMs!, closesMs: assignment.closesMs! },
     zone: course.zone,
     stages: stages.map(({ title }) => title),
@@ -80,7 +80,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
   };
 }
 
-function roomExamOf(exam: Assignment, roomCode: string | null): RoomExam {
+function roomExam(exam: Assignment, roomCode: string | null): RoomExam {
   const { id, kata, definition, title, points, examMinutes, examNamed, examFromMemory, examHints } = exam;
   const rules = { examMinutes, examNamed, examFromMemory, examHints, byStages: earnsByStages(exam) };
   return { id, kata, kataTitle: definition.title, title, points, roomCode, ...rules };

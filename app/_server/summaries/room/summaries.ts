@@ -1,9 +1,11 @@
-/** What a cohort's page says about each of its exams. Checks no policy. */
+/** What a cohort's page says about each of its exams. */
 import type { Course } from '#content/course/course.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { now } from '#domain/clock.ts';
 import { datesOf } from '#domain/course/other-windows.ts';
+import { listRunningSittings } from '#domain/work/exam/sittings.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { listWaiting } from '#server/work/seat/waiting.ts';
 import type { RoomWindow } from './room-row.ts';
 
@@ -24,21 +26,18 @@ export async function listRoomSummaries(cohortId: string, course: Course): Promi
   if (exams.length === 0) return [];
   const { zone } = course;
   const nowMs = now().getTime();
-  const isRunning = { sitting: { not: null }, endedAt: null, deadlineAt: { gte: new Date(nowMs - graceMs) } };
-  const [others, running] = await Promise.all([
+  const [others, unended] = await Promise.all([
     database().otherWindow.findMany({
       where: { cohortId, opens: { not: null }, closes: { not: null } },
       distinct: ['assignment', 'opens', 'closes'],
     }),
-    database().attempt.findMany({
-      where: { examCohortId: cohortId, ...isRunning },
-      select: { id: true, assignment: true },
-    }),
+    listRunningSittings(asCohort(cohortId)),
   ]);
+  const running = unended.filter(({ deadlineAt }) => deadlineAt.getTime() >= nowMs - graceMs);
   const waiters = await listWaiting(running.map(({ id }) => id));
   const awaited = new Set(waiters.map(({ attempt }) => attempt));
   return exams.map((exam) => {
-    const isOfExam = ({ assignment }: { assignment: string | null }): boolean => assignment === exam.id;
+    const isOfExam = ({ assignment }: { assignment: string }): boolean => assignment === exam.id;
     const windows = [exam, ...others.filter(isOfExam).map((stored) => datesOf(stored, zone))].map(
       ({ opensMs, closesMs }) => ({ opensMs: opensMs!, closesMs: closesMs! }),
     );

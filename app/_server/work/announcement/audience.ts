@@ -12,13 +12,3 @@ export const ownCohorts = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma
  */
 export const hasJoined = (accountId: Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
   select from "Membership" where "accountId" = ${accountId} and role = 'learner' and "leftAt" is null)`;
-
-/** Whether this account works from memory or sits an exam, at any kata. A note on one kata may give away another. */
-export const isUnaided = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
-  select from "Attempt"
-  where "accountId" = ${accountId}::uuid and (mode = 'from-memory' or sitting is not null) and "endedAt" is null)`;
-
-/** Whether this account sits another cohort's exam. */
-export const sitsElsewhere = (accountId: Prisma.Sql, cohortId: Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
-  select from "Attempt"
-  where "accountId" = ${accountId} and sitting is not null and "endedAt" is null and "examCohortId" <> ${cohortId})`;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { defaultTerms, type Terms } from '#content/course/terms.ts';
-import type { Use } from '#server/cohorts/assignment/exam-uses.ts';
+import type { Use } from '#domain/work/exam/sittings.ts';
 import type { Entry } from '#server/cohorts/assignment/select-course.ts';
 import { listedKata } from './listed-kata.ts';
 import { notesOn } from './notes.ts';

@@ -8,7 +8,7 @@ import { Link } from '#ui/controls/link.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
 
-export function MarkingFacts({ marking: { grade, attempt, code, lateDraft } }: { marking: Marking }) {
+export function MarkingFacts({ marking: { grade, attempt, code } }: { marking: Marking }) {
   const last = code.kind === 'submitted' ? code.submission : null;
   const exam = grade.exam!;
   const adjustment = grade.adjustments.at(-1);
@@ -47,10 +47,10 @@ export function MarkingFacts({ marking: { grade, attempt, code, lateDraft } }: {
             earned the {counted(grade.earned, 'point')}.
           </p>
         )}
-        {lateDraft !== null && (
+        {attempt.lateDraft !== null && (
           <p>
-            <Link href={`/attempts/${attempt.id}/drafts/${lateDraft}`}>A later draft</Link> arrived after the deadline,
-            and was not judged.
+            <Link href={`/attempts/${attempt.id}/drafts/${attempt.lateDraft}`}>A later draft</Link> arrived after the
+            deadline, and was not judged.
           </p>
         )}
       </div>
