@@ -4,6 +4,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { withOr } from '#contract/text/lists.ts';
 import { selectOwnRequest } from '#server/people/erasure/queries.ts';
 import { mayAskForErasure } from '#server/people/erasure/requests.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listOperatorNames, whyNoDownload } from '#server/summaries/own-data/download.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -12,7 +13,7 @@ import { ErasureRequest } from './erasure-request.tsx';
 
 export async function OwnData({ actor }: { actor: Actor }) {
   const [obstacle, request, mayAsk, operators] = await Promise.all([
-    whyNoDownload(actor),
+    whyNoDownload(asViewer(actor)),
     selectOwnRequest(actor),
     mayAskForErasure(actor),
     listOperatorNames(),

@@ -1,7 +1,7 @@
 'use client';
 /** Lists a cohort's open attempts with their time left, so that instructors can grant extra time. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { AtWork as OpenAttempt } from '#server/summaries/board/at-work.ts';
+import type { AtWork as OpenAttempt } from '#domain/work/summary/board.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { useFirst } from '../_panel/use-first.tsx';
 import { GrantMinutes } from './grant-minutes.tsx';

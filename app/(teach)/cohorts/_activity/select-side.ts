@@ -4,11 +4,12 @@ import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { closingHidings } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { listOpenRequests } from '#domain/work/conversation/conversations.ts';
+import type { AtWork } from '#domain/work/summary/board.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { countUnjoined } from '#server/cohorts/roster/queries.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listAtWork, type AtWork } from '#server/summaries/board/at-work.ts';
+import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { selectCohortKatas, showsWorkOn } from '#server/summaries/board/cohort-katas.ts';
 import type { NamedRequest } from './needs.ts';
 

@@ -10,6 +10,7 @@ import { storedZone } from '#domain/cohort/time-zone.ts';
 import { ownKataColumns } from '#domain/kata/own-rows.ts';
 import { readUses, type Use } from '#domain/work/exam/sittings.ts';
 import { countUnstaged } from '#domain/work/standing/verdicts.ts';
+import { listPassedLanguages } from '#domain/work/summary/board.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
@@ -81,7 +82,7 @@ export async function selectOptionalCourse(actor: Actor, id: string): Promise<Ma
   const absent = languages.filter((one) => !isOffered(actor, one));
   const [course, passedIn, unstaged, uses] = await Promise.all([
     readEditable(database(), id),
-    listPassedIn(id, absent),
+    listPassedLanguages(asCohort(id), absent),
     cohort.leads && !cohort.archived ? countUnstaged(asCohort(id)) : new Map<string, number>(),
     readUses(asCohort(id)),
   ]);
@@ -91,13 +92,4 @@ export async function selectOptionalCourse(actor: Actor, id: string): Promise<Ma
     .map((language) => ({ language, offered: !absent.includes(language) }))
     .filter(({ language, offered }) => offered || earning.includes(language));
   return { ...course, cohort, languages: listed, unstaged, uses, nowMs: now().getTime() };
-}
-
-/** Those of the languages in which a member of the cohort has a pass. */
-async function listPassedIn(cohortId: string, among: readonly Language[]): Promise<Language[]> {
-  if (among.length === 0) return [];
-  const rows = await database().$queryRaw<{ language: Language }[]>`
-    select distinct language from "Membership" join "Submission" using ("accountId")
-    where "cohortId" = ${cohortId}::uuid and outcome = 'passed' and language = any(${[...among]}::text[])`;
-  return rows.map(({ language }) => language);
 }

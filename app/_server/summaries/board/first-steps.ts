@@ -5,8 +5,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Assignment, Course } from '#content/course/course.ts';
 import { defaultTerms } from '#content/course/terms.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
+import { hasStaffTried } from '#domain/work/summary/board.ts';
 import { countInvitations } from '#server/cohorts/roster/queries.ts';
-import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { readCohortCourse } from './select-board.ts';
 
 export interface FirstSteps {
@@ -22,13 +23,10 @@ export interface FirstSteps {
 
 /** The caller must have checked that the actor manages the cohort. */
 export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
-  const [course, invitations, attempt] = await Promise.all([
+  const [course, invitations, tried] = await Promise.all([
     readCohortCourse(cohortId),
     countInvitations(cohortId),
-    database().attempt.findFirst({
-      where: { account: { memberships: { some: { cohortId, role: 'instructor', leftAt: null } } } },
-      select: { id: true },
-    }),
+    hasStaffTried(asCohort(cohortId)),
   ]);
   const { assignments, zone } = course;
   const dated = assignments.filter(({ opens, due, closes }) => (opens ?? due ?? closes) !== null).length;
@@ -36,7 +34,7 @@ export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
     timeZone: zone,
     course: isUntouched(course) ? null : { assignments: assignments.length, dated },
     ...invitations,
-    tried: attempt !== null,
+    tried,
   };
 }
 

@@ -5,16 +5,12 @@
 import { triedIn } from '#content/course/measure.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule, type Material, type RuleWords } from '#content/kata-files/material.ts';
-import { clearestOf } from '#content/trouble/clearest.ts';
-import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
+import { languageOfRule } from '#content/trouble/rule-language.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
-import { uuids } from '#domain/bulk-sql.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { showsOthersWork } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
-import { Prisma } from '#prisma/generated/client.ts';
 import {
   listSharing,
   selectManagedCohort,
@@ -104,43 +100,4 @@ interface RuleBoard {
   /** How many submissions for the kata were judged, and how many learners made them. */
   judged: number;
   learners: number;
-}
-
-/** Each candidate is a verdict to unpack. Equally long ones are often the same mistake, so few of each length count. */
-const candidatesMax = 16;
-const candidatesPerLength = 2;
-/** No column has the lengths of the steps' counterexamples, which are all short. */
-const stepCandidatesMax = 4;
-
-/**
- * The clearest of the short executions that break the rule and use the same names as its text, or null if there is
- * none. Ties go to the oldest. A rule about the source itself has no execution: its verdict shows a learner's code,
- * which a class should not see.
- */
-export async function selectOptionalClearest({ kata, rule, language, sharing }: CohortRule): Promise<Violation | null> {
-  const isTheirs = Prisma.sql`"accountId" = any(${uuids(sharing.map(({ id }) => id))}) and kata = ${kata.slug}
-    and language = any(${familyOf(language)}::text[])`;
-  const ofSteps = await database().$queryRaw<{ violation: unknown }[]>`
-    select verdict #> '{steps,within,shortfall,violation}' as violation
-    from (
-      select verdict from "Submission" where ${isTheirs} and steps #>> '{shortfall,rule}' = ${rule.id}
-      order by "createdAt", id limit ${stepCandidatesMax}) as candidates`;
-  const ofStages = await database().$queryRaw<{ violation: unknown }[]>`
-    select jsonb_path_query_first(verdict, '$.violations[*] ? (@.invariant == $rule)', jsonb_build_object('rule', ${rule.id}::text)) as violation
-    from (
-      select id, events, place from (
-        select id, broken.events::int as events,
-          row_number() over (partition by broken.events order by "createdAt", id) as place
-        from "Submission"
-        cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
-        where ${isTheirs} and broken.rule = ${rule.id}) as tries
-      where place <= ${candidatesPerLength}
-      order by events, place
-      limit ${candidatesMax}) as candidates
-    join "Submission" using (id)
-    order by events, place`;
-  const violations = [...ofStages, ...ofSteps].flatMap(
-    ({ violation }) => violationSchema.safeParse(violation).data ?? [],
-  );
-  return clearestOf(violations.filter(({ counterexample }) => counterexample.schedule.length > 0));
 }

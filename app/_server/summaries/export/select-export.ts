@@ -3,12 +3,11 @@ import { encodeText } from '#contract/text/codec.ts';
 import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readCohortCourse } from '../board/select-board.ts';
-import { attempts } from './attempts.ts';
 import { fileNameOf, type ExportedFile } from './exported-file.ts';
 import { formats } from './formats.ts';
 import { matrixOf } from './matrix.ts';
-import { submissions } from './submissions.ts';
 import { columnNames, rowsOf, type Table } from './table.ts';
+import { attempts, submissions } from './work-tables.ts';
 
 const tables = {
   matrix: async (cohortId: string) => matrixOf(await readCohortCourse(cohortId)),

@@ -3,9 +3,12 @@ import { findAssignment } from '#content/course/course.ts';
 import { shownTitle } from '#content/course/exam.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
-import { isKnown } from '#domain/work/access/own-courses.ts';
+import { closingHidings } from '#domain/work/access/hiding.ts';
+import { isKnown, listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
+import { listHidings } from '#domain/work/access/read-hidings.ts';
+import type { Viewer } from '#domain/work/access/reader.ts';
+import { listOwnSittings } from '#domain/work/summary/own-data.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 
@@ -16,15 +19,12 @@ interface Named {
 }
 
 /** Names the assignments of the account's cohorts. A removed exam stays secret too, because it may be restored. */
-async function selectNaming(accountId: string): Promise<(cohortId: string, id: string) => Named> {
+async function selectNaming(viewer: Viewer): Promise<(cohortId: string, id: string) => Named> {
   const [rows, sittings, katas, courses] = await Promise.all([
-    database().assignment.findMany({ where: { cohort: { memberships: { some: { accountId } } } } }),
-    database().attempt.findMany({
-      where: { accountId, sitting: { not: null } },
-      select: { examCohortId: true, assignment: true },
-    }),
-    selectKatas({ id: accountId, operator: false }),
-    listOwnCourses(accountId),
+    database().assignment.findMany({ where: { cohort: { memberships: { some: { accountId: viewer.id } } } } }),
+    listOwnSittings(viewer),
+    selectKatas({ id: viewer.id, operator: false }),
+    listMemberships(viewer).then(ownCourses),
   ]);
   return (cohortId, id) => {
     const row = rows.find((one) => one.cohortId === cohortId && one.id === id);
@@ -44,32 +44,33 @@ async function selectNaming(accountId: string): Promise<(cohortId: string, id: s
 const about = { cohortId: true, assignment: true } as const;
 
 /** Replaces each row's assignment, whose id names the kata. */
-async function named(accountId: string, rows: readonly { cohortId: string; assignment: string }[]): Promise<object[]> {
-  const nameOf = await selectNaming(accountId);
+async function named(viewer: Viewer, rows: readonly { cohortId: string; assignment: string }[]): Promise<object[]> {
+  const nameOf = await selectNaming(viewer);
   return rows.map(({ cohortId, assignment, ...row }) => ({ ...row, ...nameOf(cohortId, assignment) }));
 }
 
 const cohort = { select: { name: true, timeZone: true } } as const;
 
-/** A reason may describe the work, so those on the `closed` katas are withheld with it. */
-export async function adjustments(accountId: string, closed: string[] = []): Promise<object[]> {
+/** A reason may describe the work, so those on hidden katas are withheld with it. */
+export async function adjustments(viewer: Viewer): Promise<object[]> {
   const rows = await database().adjustment.findMany({
-    where: { accountId },
+    where: { accountId: viewer.id },
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
     select: { cohort, ...about, points: true, outOf: true, due: true, reason: true, createdAt: true },
   });
-  const isClosed = (assignment: string): boolean => closed.some((kata) => assignment.startsWith(kata));
+  const closed = closingHidings(await listHidings(viewer));
+  const isClosed = (assignment: string): boolean => closed.some(({ kata }) => assignment.startsWith(kata));
   return named(
-    accountId,
+    viewer,
     rows.map((row) => ({ ...row, reason: isClosed(row.assignment) ? null : row.reason })),
   );
 }
 
-export const excusedLateness = async (accountId: string): Promise<object[]> =>
+export const excusedLateness = async (viewer: Viewer): Promise<object[]> =>
   named(
-    accountId,
+    viewer,
     await database().excuse.findMany({
-      where: { accountId },
+      where: { accountId: viewer.id },
       select: { cohort: { select: { name: true } }, ...about, excusedAt: true },
     }),
   );
@@ -77,30 +78,30 @@ export const excusedLateness = async (accountId: string): Promise<object[]> =>
 /** The rows that fit the released list of exams' windows. */
 const spans = { opens: { not: null }, due: null, closes: { not: null } };
 
-export const examWindows = async (accountId: string): Promise<object[]> =>
+export const examWindows = async (viewer: Viewer): Promise<object[]> =>
   named(
-    accountId,
+    viewer,
     await database().otherWindow.findMany({
-      where: { accountId, ...spans },
+      where: { accountId: viewer.id, ...spans },
       orderBy: [{ opens: 'asc' }, { id: 'asc' }],
       select: { cohort, ...about, opens: true, closes: true, sitting: true },
     }),
   );
 
-export const homeworkDates = async (accountId: string): Promise<object[]> =>
+export const homeworkDates = async (viewer: Viewer): Promise<object[]> =>
   named(
-    accountId,
+    viewer,
     await database().otherWindow.findMany({
-      where: { accountId, NOT: spans },
+      where: { accountId: viewer.id, NOT: spans },
       orderBy: { id: 'asc' },
       select: { cohort, ...about, opens: true, due: true, closes: true },
     }),
   );
 
-export async function cohorts(accountId: string): Promise<object[]> {
-  const nameOf = await selectNaming(accountId);
+export async function cohorts(viewer: Viewer): Promise<object[]> {
+  const nameOf = await selectNaming(viewer);
   const rows = await database().membership.findMany({
-    where: { accountId },
+    where: { accountId: viewer.id },
     select: {
       cohortId: true,
       cohort: { select: { name: true } },

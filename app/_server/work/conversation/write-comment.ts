@@ -1,15 +1,16 @@
 /** Adds a comment at a place. A learner's makes the conversation wait, and an instructor's answers it. */
 import { z } from 'zod';
 import { commentLengthMax, type Discussed, placeSchema } from '#contract/teaching/conversation.ts';
-import { decodeText } from '#contract/text/codec.ts';
 import { plainText } from '#contract/text/plain-text.ts';
-import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { allowed, type Decision } from '#domain/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { queueAnswerNotice } from '#domain/mail/outbox.ts';
 import { selectConversationAccess, type ConversationAccess } from '#domain/work/access/conversations.ts';
+import type { Viewer } from '#domain/work/access/reader.ts';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { countWaitingRequests, storedPlace } from '#domain/work/conversation/conversations.ts';
+import { readSourceAndVerdict } from '#domain/work/submission/submission.ts';
 import { asViewer } from '#server/readers.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -65,7 +66,7 @@ async function add(
   const repeats = last?.authorId === actor.id && last.text === text;
   if (repeats && (side === 'instructor' || before?.waitingSince)) return allowed;
 
-  const placed = before ? allowed : await checkPlace(transaction, written);
+  const placed = before ? allowed : await checkPlace(asViewer(actor, transaction), written);
   if (placed.kind === 'denied') return placed;
   const fits = mayAdd(side, {
     comments: before?.comments.length ?? 0,
@@ -93,14 +94,9 @@ async function add(
   return allowed;
 }
 
-async function checkPlace(transaction: Transaction, { submission: id, place }: Written): Promise<Decision> {
-  const row = await transaction.submission.findUniqueOrThrow({
-    where: { id },
-    select: { source: true, verdict: true, attempt: { select: { mode: true } } },
-  });
-  const stored = verdictSchema.safeParse(row.verdict).data ?? null;
-  // Outside practice, nobody sees a step's execution, and the answer must not tell of one.
-  const verdict =
-    stored && 'steps' in stored && row.attempt.mode !== 'practice' ? { ...stored, steps: undefined } : stored;
-  return mayStartAt(place, decodeText(row.source), verdict);
+async function checkPlace(viewer: Viewer, { submission, place }: Written): Promise<Decision> {
+  const visibility = await visibilityOfSubmission(viewer, submission);
+  if (visibility.kind !== 'shown') return denied(missingSubmission);
+  const { source, verdict } = await readSourceAndVerdict(viewer, visibility.work);
+  return mayStartAt(place, source, verdict);
 }

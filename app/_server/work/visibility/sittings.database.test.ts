@@ -81,7 +81,7 @@ it.each(families)('a trial of $exam from memory costs an instructor no other pag
   expect(await withholdsRules(instructor, earlier)).toBe(false);
   expect((await selectSolutionAccess(instructor))(kata).kind).toBe('shown');
   expect((await selectConversationAccess(asViewer(instructor), earlier.submission))!.hiding).toBeUndefined();
-  expect(await whyNoDownload(instructor)).toBeNull();
+  expect(await whyNoDownload(asViewer(instructor))).toBeNull();
 });
 
 it.each([

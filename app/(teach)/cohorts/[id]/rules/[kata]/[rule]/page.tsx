@@ -11,8 +11,10 @@ import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { selectClearestViolation } from '#domain/work/summary/board.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
-import { selectOptionalClearest, type CohortRule } from '#server/summaries/board/rule.ts';
+import { asCohort } from '#server/readers.ts';
+import type { CohortRule } from '#server/summaries/board/rule.ts';
 import { barsOf } from '#server/summaries/results/distribution.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { needsNoPass } from '#server/work/solution/policy.ts';
@@ -36,7 +38,7 @@ export default async function RulePage(props: RulePageProps) {
   if (asked === null) notFound();
   const { cohort, kata, rule } = asked;
   const { breakers, judged, learners } = asked.board;
-  const example = await selectOptionalClearest(asked);
+  const example = await selectClearestViolation(asCohort(asked.cohort.id), asked);
   const mended = breakers.filter((one) => one.mended).map(({ tries }) => tries);
   const median = medianOf(mended);
   return (

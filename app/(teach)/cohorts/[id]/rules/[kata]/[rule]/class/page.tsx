@@ -2,7 +2,8 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { withoutTypesetting } from '#content/words/visible-text.ts';
-import { selectOptionalClearest } from '#server/summaries/board/rule.ts';
+import { selectClearestViolation } from '#domain/work/summary/board.ts';
+import { asCohort } from '#server/readers.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { type RulePageProps, selectOptionalAsked } from '../_rule/select-asked.ts';
 import { Stage } from '../_rule/stage.tsx';
@@ -18,7 +19,7 @@ export default async function ClassPage(props: RulePageProps) {
   const asked = await selectOptionalAsked(props);
   if (asked === null) notFound();
   const { cohort, kata, rule } = asked;
-  const violation = await selectOptionalClearest(asked);
+  const violation = await selectClearestViolation(asCohort(asked.cohort.id), asked);
   const back = `/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}`;
   return <Stage rule={rule} kata={{ slug: kata.slug, title: kata.title }} violation={violation} back={back} />;
 }

@@ -1,0 +1,102 @@
+/** What a cohort's pages show of its learners' work beside grades and tries. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { RuleWords } from '#content/kata-files/material.ts';
+import { clearestOf } from '#content/trouble/clearest.ts';
+import { familyOf } from '#content/trouble/rule-language.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
+import { isAtWork } from '#domain/attempt/state.ts';
+import { now } from '#domain/clock.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import type { CohortReader } from '../access/reader.ts';
+import { isLearning, sharingIds } from '../access/sharing.ts';
+
+export type AtWork = {
+  attempt: string;
+  accountId: string;
+  name: string;
+  kata: string;
+  incident: string | null;
+  mode: Mode;
+  /** Null for a practice attempt. */
+  deadlineAt: Date | null;
+  minutesGranted: number;
+  /** Whose exam it is, if it is a sitting. Only that cohort may extend it. */
+  exam: 'here' | 'elsewhere' | null;
+};
+
+/** The open attempts, so that instructors can grant extra time. The earliest deadline comes first. */
+export async function listOpenAttempts(cohort: CohortReader): Promise<AtWork[]> {
+  const rows = await cohort.select<(AtWork & { startedAt: Date; savedAt: Date | null })[]>`
+    select a.id as attempt, a."accountId", learner.name, a.kata, a.incident, a.mode::text, a."startedAt", a."deadlineAt",
+      case when a.sitting is null then null when a."examCohortId" = m."cohortId" then 'here' else 'elsewhere' end as exam,
+      (select coalesce(sum(minutes), 0)::int from "Grant" where "attemptId" = a.id) as "minutesGranted",
+      (select "savedAt" from "Draft" where "attemptId" = a.id order by revision desc limit 1) as "savedAt"
+    from "Attempt" a
+    join "Membership" m on m."accountId" = a."accountId" and ${isLearning}
+    join "Account" learner on learner.id = a."accountId" and learner."removedAt" is null
+    where m."cohortId" = ${cohort.id}::uuid and a."endedAt" is null
+    order by a."deadlineAt" nulls last, a."startedAt" desc, a.id desc`;
+  const time = now();
+  return rows.flatMap(({ startedAt, savedAt, ...row }) =>
+    isAtWork({ startedAt, deadlineAt: row.deadlineAt, endedAt: null }, savedAt, time) ? row : [],
+  );
+}
+
+/** Whether one of the cohort's instructors has started a kata, as a learner would. */
+export async function hasStaffTried({ database, id: cohortId }: CohortReader): Promise<boolean> {
+  const account = { memberships: { some: { cohortId, role: 'instructor', leftAt: null } } } as const;
+  return (await database.attempt.count({ where: { account }, take: 1 })) > 0;
+}
+
+/** Those of the languages in which a member of the cohort has a pass. */
+export async function listPassedLanguages(cohort: CohortReader, among: readonly Language[]): Promise<Language[]> {
+  if (among.length === 0) return [];
+  const rows = await cohort.select<{ language: Language }[]>`
+    select distinct language from "Membership" join "Submission" using ("accountId")
+    where "cohortId" = ${cohort.id}::uuid and outcome = 'passed' and language = any(${[...among]}::text[])`;
+  return rows.map(({ language }) => language);
+}
+
+/** Each candidate is a verdict to unpack. Equally long ones are often the same mistake, so few of each length count. */
+const candidatesMax = 16;
+const candidatesPerLength = 2;
+/** No column has the lengths of the steps' counterexamples, which are all short. */
+const stepCandidatesMax = 4;
+
+/**
+ * The clearest of the short executions that break the rule and use the same names as its text, or null if there is
+ * none. Ties go to the oldest. A rule about the source itself has no execution: its verdict shows a learner's code,
+ * which a class should not see.
+ */
+export async function selectClearestViolation(
+  cohort: CohortReader,
+  { kata, rule, language }: { kata: Kata; rule: RuleWords; language: Language },
+): Promise<Violation | null> {
+  const isTheirs = Prisma.sql`"accountId" = any(array(${sharingIds(cohort)})) and kata = ${kata.slug}
+    and language = any(${familyOf(language)}::text[])`;
+  const ofSteps = await cohort.select<{ violation: unknown }[]>`
+    select verdict #> '{steps,within,shortfall,violation}' as violation
+    from (
+      select verdict from "Submission" where ${isTheirs} and steps #>> '{shortfall,rule}' = ${rule.id}
+      order by "createdAt", id limit ${stepCandidatesMax}) as candidates`;
+  const ofStages = await cohort.select<{ violation: unknown }[]>`
+    select jsonb_path_query_first(verdict, '$.violations[*] ? (@.invariant == $rule)', jsonb_build_object('rule', ${rule.id}::text)) as violation
+    from (
+      select id, events, place from (
+        select id, broken.events::int as events,
+          row_number() over (partition by broken.events order by "createdAt", id) as place
+        from "Submission"
+        cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
+        where ${isTheirs} and broken.rule = ${rule.id}) as tries
+      where place <= ${candidatesPerLength}
+      order by events, place
+      limit ${candidatesMax}) as candidates
+    join "Submission" using (id)
+    order by events, place`;
+  const violations = [...ofStages, ...ofSteps].flatMap(
+    ({ violation }) => violationSchema.safeParse(violation).data ?? [],
+  );
+  return clearestOf(violations.filter(({ counterexample }) => counterexample.schedule.length > 0));
+}
