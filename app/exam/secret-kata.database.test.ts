@@ -4,8 +4,8 @@ import SettingsPage from '#app/(account)/settings/page.tsx';
 import { loadHome } from '#app/(learn)/(home)/_home/load-home.ts';
 import HomePage from '#app/(learn)/(home)/katas/page.tsx';
 import AttemptsPage from '#app/(learn)/attempts/page.tsx';
-import PassedPage from '#app/(learn)/katas/[slug]/passed/page.tsx';
 import KataPage from '#app/(learn)/katas/[slug]/page.tsx';
+import PassedPage from '#app/(learn)/katas/[slug]/passed/page.tsx';
 import LearnPage from '#app/(learn)/learn/page.tsx';
 import SharedPage from '#app/(learn)/shared/[cohort]/page.tsx';
 import StandingPage from '#app/(learn)/standing/page.tsx';
@@ -13,6 +13,7 @@ import { withClock } from '#domain/clock.ts';
 import { keepFinalGrades } from '#domain/grade/final-grades.ts';
 import { database } from '#server/database.ts';
 import { clientOf } from '#server/entrances/api/testing/client.ts';
+import { asViewer } from '#server/readers.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam } from '#server/testing/exam.ts';
@@ -75,7 +76,7 @@ async function someLearner() {
 
   async function download() {
     const lists = ['cohorts', 'adjustments', 'excusedLateness', 'examWindows', 'homeworkDates', 'exams'];
-    return Promise.all(lists.map(async (name) => ownLists[name]!(learner.id)));
+    return Promise.all(lists.map(async (name) => ownLists[name]!(asViewer(learner))));
   }
   return { cohortId, learner, inEachWorld, read, download };
 }

@@ -2,9 +2,9 @@ import { expect, test, vi } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
-import { firstClick } from '#server/entrances/lti/testing/journey.ts';
-import { withLaunches } from '#server/entrances/lti/testing/journey.ts';
+import { firstClick, withLaunches } from '#server/entrances/lti/testing/journey.ts';
 import { listPlatforms } from '#server/people/platform/platforms.ts';
+import { asViewer } from '#server/readers.ts';
 import { checkGradebook } from '#server/summaries/gradebook/actions.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
@@ -31,7 +31,7 @@ test.each(dialects)('%s gets a regrade, a correction and its undoing, each in on
   expect(postsTo(platform)).toBe(4);
   expect(await page()).toContain('Grades: 1 sent.');
   expect(await checkGradebook({ cohort })).toMatchObject({ sendsGrades: true });
-  expect(await ownLists['platformCourses']!(learner.id)).toMatchObject([
+  expect(await ownLists['platformCourses']!(asViewer(learner))).toMatchObject([
     { scores: [{ column: { title: 'Week 2' }, points: 100 }] },
   ]);
 });

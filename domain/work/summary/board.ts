@@ -5,12 +5,14 @@ import { clearestOf } from '#content/trouble/clearest.ts';
 import { familyOf } from '#content/trouble/rule-language.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { CohortReader } from '../access/reader.ts';
-import { isLearning, sharingIds } from '../access/sharing.ts';
+import { isLearning, sharesWork, sharingIds } from '../access/sharing.ts';
+import { examPulse } from '../exam/room.ts';
 
 export type AtWork = {
   attempt: string;
@@ -99,4 +101,42 @@ export async function selectClearestViolation(
     ({ violation }) => violationSchema.safeParse(violation).data ?? [],
   );
   return clearestOf(violations.filter(({ counterexample }) => counterexample.schedule.length > 0));
+}
+
+/** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
+const silenceMs = minuteMs;
+
+/** The pulse changes at that interval anyway, so it need not count submissions that are older than this. */
+const recentMs = 10 * minuteMs;
+
+/**
+ * Changes whenever the cohort's page or one of its exams' rooms does, and begins with the number of members. It runs
+ * every second while a class works, so it only counts index entries. That is enough because rows are only ever added,
+ * or erased with a member.
+ */
+export async function readPulse(cohort: CohortReader): Promise<string> {
+  const tick = Math.floor(now().getTime() / silenceMs);
+  const since = new Date(tick * silenceMs - recentMs);
+  const [counts] = await cohort.select<[object]>`
+    with member as (
+        select "accountId", ${isLearning} as learns, ${sharesWork} as shares
+        from "Membership" m where "cohortId" = ${cohort.id}::uuid and "leftAt" is null),
+      learner as (select "accountId" from member where learns),
+      -- For other learners, even a count would reveal that they are submitting.
+      sharing as (select "accountId" from member where shares)
+    select (select concat_ws('/', count(*), count(*) filter (where shares), count(*) filter (where learns)) from member) as members,
+      (select count(*) from "Submission" join sharing using ("accountId")
+          where state in ('queued', 'running', 'done') and "createdAt" >= ${since})::int
+        - (select count(*) from "Submission" join sharing using ("accountId") where state in ('queued', 'running'))::int as judged,
+      (select count(*)::int from "Attempt" join learner using ("accountId")) as attempts,
+      (select count(*) || '/' || coalesce(sum(extract(epoch from "deadlineAt")), 0)
+        from "Attempt" join learner using ("accountId") where "endedAt" is null) as open,
+      (select count(*)::int from "Writing" join learner using ("accountId")) as writings,
+      (select count(*)::int from "Review" r join "Writing" w on w.id = r."writingId" join learner using ("accountId")) as reviews,
+      (select count(*) || '/' || coalesce(max(extract(epoch from "waitingSince")), 0)
+        from "Conversation" where "cohortId" = ${cohort.id}::uuid and "waitingSince" is not null) as requests,
+      -- The log has every adjustment, change of the course or roster, departure and return.
+      (select count(*)::int from "Change" where "cohortId" = ${cohort.id}::uuid) as changes,
+      ${examPulse(cohort, since, now().getTime())} as exams`;
+  return [...Object.values(counts), tick].join(' ');
 }

@@ -8,6 +8,7 @@ import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
 import { createToken, listOwnTokens, revokeToken } from '#server/people/token/tokens.ts';
+import { asViewer } from '#server/readers.ts';
 import { endSessions, removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -32,7 +33,7 @@ describe('a token', () => {
     expect(headers.get('cache-control')).toBe('no-store');
     const usedAt = inDays(1);
     await withClock(usedAt, () => ask('/me'));
-    expect(await ownLists['tokens']!(actor.id, [])).toMatchObject([{ name: 'Laptop', usedAt }]);
+    expect(await ownLists['tokens']!(asViewer(actor))).toMatchObject([{ name: 'Laptop', usedAt }]);
     expect(inspect(await database().$queryRaw`select t::text from "PersonalToken" t`)).not.toContain(token.slice(-20));
   });
 

@@ -11,6 +11,7 @@ import { previewErasure } from '#domain/erasure/preview.ts';
 import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { listChanges } from '#server/cohorts/change/queries.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { emailKey } from '#server/requests/limit/limits.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
@@ -57,7 +58,7 @@ async function classmatesViews({ classmate, colleague, cohortId, kept, operator 
     (await readAround(classmate.id))(kept.attemptId),
     await selectDiscussion(classmate, kept.submissionId),
     await listUnread(classmate.id),
-    await ownLists['conversations']!(classmate.id),
+    await ownLists['conversations']!(asViewer(classmate)),
     await listPublications(operator),
     attempts.split('\n').filter((line) => line.includes('Classmate')),
   ];

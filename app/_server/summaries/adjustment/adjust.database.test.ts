@@ -7,7 +7,7 @@ import { readGrades } from '#domain/work/standing/grades.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
-import { asCohort } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalPulse } from '../board/pulse.ts';
@@ -72,7 +72,7 @@ test('an instructor adjusts several learners, and the log says what each had bef
     { kind: 'grade-adjusted', cohortId: cohort, byId: term.instructor.id, detail },
   ]);
   expect(await logOf(ben)).toMatchObject([{ detail: { points: { from: 0, to: 7.5 } } }]);
-  expect(await ownLists['adjustments']!(ada.id)).toMatchObject([
+  expect(await ownLists['adjustments']!(asViewer(ada))).toMatchObject([
     { cohort: { name: 'Autumn' }, kata: raft, points: 7.5, reason: 'Shared code.' },
   ]);
 });
@@ -222,7 +222,7 @@ test('a stored excuse holds until it is undone, and the other excuses stay', asy
   ];
   await database().excuse.createMany({ data: [excuse, ...others] });
   expect(await gradeOf(ada)).toMatchObject({ lateness: 'excused' });
-  expect(await ownLists['excusedLateness']!(ada.id)).toHaveLength(3);
+  expect(await ownLists['excusedLateness']!(asViewer(ada))).toHaveLength(3);
   const press = () => withdrawExcuse(term.instructor, { cohort, assignment: raft, account: ada.id });
   await Promise.all([press(), press()]);
   expect(await gradeOf(ada)).toMatchObject({ lateness: 'overdue' });

@@ -4,6 +4,7 @@ import { importRoster } from '#server/cohorts/roster/import-roster.ts';
 import { readText } from '#server/cohorts/roster/reading/read-roster.ts';
 import { database } from '#server/database.ts';
 import { erase } from '#server/people/erasure/testing/erasing.ts';
+import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { ownLists } from '../own-data/lists.ts';
 import { selectGradebookFile } from './files.ts';
@@ -91,7 +92,7 @@ test('the platforms get back an address that starts with a dash', async () => {
 
 test('a learner downloads their username, and erasure removes it', async () => {
   const { ada } = await termFrom('Username,Email\nerase-me,king@uni.test');
-  expect(await ownLists.rosterEntries!(ada.id)).toMatchObject([{ username: 'erase-me' }]);
+  expect(await ownLists.rosterEntries!(asViewer(ada))).toMatchObject([{ username: 'erase-me' }]);
   await erase(ada);
   expect(await database().invitation.count({ where: { username: 'erase-me' } })).toBe(0);
 });

@@ -246,7 +246,7 @@ it.each(Object.keys(endings))(
     expect(await write(learner, 'Hello?')).toMatch(/^You can ask only in an open cohort/);
     const kept = [{ comments: [{ text: 'Look here.' }, { text: 'Why?' }] }];
     expect(await seenBy(learner)).toMatchObject(kept);
-    expect(await ownLists['conversations']!(learner.id)).toMatchObject(kept);
+    expect(await ownLists['conversations']!(asViewer(learner))).toMatchObject(kept);
   },
 );
 

@@ -7,6 +7,7 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
@@ -71,7 +72,7 @@ it('a win is in its owner’s download, and counts as activity', async () => {
   const wonAt = new Date(Date.UTC(2027, 0, 1));
   await withClock(wonAt, () => win(actor));
   const kept = { kata, level, moves: shortest, moveCount: par, wonAt, firstWonAt: wonAt };
-  expect(await ownLists['wins']!(actor.id)).toEqual([kept]);
+  expect(await ownLists['wins']!(asViewer(actor))).toEqual([kept]);
   expect(await readActivity([actor.id])).toMatchObject([{ activeMs: wonAt.getTime() }]);
 });
 
