@@ -36,7 +36,7 @@ const levels = `(^content/(levels/(?!counts)|level-sets)|${kata}levels/)`;
 const samples = `${kata}samples/`;
 const domain = '^domain/';
 /** Where cohorts' own katas are stored, and where the site looks all katas up. */
-const ownKatas = '^(domain|app/_server/cohorts)/kata/';
+const ownKatas = '^(domain/kata|domain/work/own-kata|app/_server/cohorts/kata)/';
 const shippedKatas = '^content/(catalogue|kata-files/read-(kata|rules|stages))[.]ts$';
 const worker = '^worker/';
 const server = '^app/_server/';

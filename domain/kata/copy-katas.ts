@@ -1,7 +1,7 @@
 /** Takes a cohort's own katas along to its copy. Checks no policy. */
 import { Prisma } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
-import { newOwnSlug } from './add-version.ts';
+import { newOwnSlug } from './own-rows.ts';
 import { hashesIn } from './stored-pictures.ts';
 
 /**

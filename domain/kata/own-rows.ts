@@ -1,12 +1,15 @@
 /** Reads the rows of cohorts' own katas. Checks no policy. */
+import { randomBytes } from 'node:crypto';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { ownKata, type OwnKataRow } from '#content/kata-definition/own-kata.ts';
-import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { isOwnKata, ownPrefix } from '#contract/folder/own-slug.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { publicKatas } from './known-katas.ts';
 
 const { sql } = Prisma;
+
+export const newOwnSlug = (): string => ownPrefix + randomBytes(6).toString('hex');
 
 /**
  * The number of the version of the kata `k` that serves an attempt with this contract. A null contract gets the newest.

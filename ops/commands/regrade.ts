@@ -15,6 +15,7 @@ import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
 import { counted } from '#contract/text/counted.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ensure, prismaClient } from '../build/products.ts';
 import { withExistingDatabase } from '../server/database/reach-database.ts';
@@ -53,7 +54,7 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
       import('#grader/judge.ts'),
       import('#domain/seed-key.ts'),
       import('./regrade/regrade.ts'),
-      import('#domain/regrade/apply.ts'),
+      import('#domain/work/regrade/apply.ts'),
       import('./regrade/report.ts'),
     ]);
   const judge = createJudge({ katas: suiteFiles(), children: 1, log, seedKey: () => readSeedKey(database) });
@@ -61,7 +62,7 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   if (!json) console.log(reportText(report));
   const ids = changedBy(report);
   // An interrupted run has not shown everything yet.
-  const applied = await applyVerdicts(database, apply && !signal.aborted ? ids : []);
+  const applied = await applyVerdicts(unrestricted(database, 'regrade'), apply && !signal.aborted ? ids : []);
   const { pass: added, settled: replaced, stages: supplied } = applied;
   if (json) return console.log(JSON.stringify({ ...report, added, supplied }, null, 2));
   if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);

@@ -51,7 +51,7 @@ function readFlags(): Flags {
 }
 
 async function remove(database: PrismaClient): Promise<void> {
-  const { removeDemo } = await import('./demo/remove.ts');
+  const { removeDemo } = await import('#domain/erasure/remove-demo.ts');
   const accounts = await removeDemo(database);
   console.log(
     accounts === 0 ? 'No demo data to remove.' : `Removed the demo: ${accounts} accounts and all their work.`,

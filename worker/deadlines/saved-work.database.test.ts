@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { applyVerdicts } from '#domain/regrade/apply.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { spareSavesMax } from '#domain/work/attempt/spare-drafts.ts';
 import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
+import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { findGains } from '#ops/commands/regrade/regrade.ts';
 import { database } from '#server/database.ts';
 import { holding } from '#server/summaries/gradebook/testing/exam-term.ts';
@@ -149,7 +149,7 @@ it('a regrade that settles half a line leaves its fallback to a worker', async (
   await bury({ kind: 'submission', id }, ada.runner.store, () => {});
   const scope = { katas: [kata], since: null, signal: new AbortController().signal };
   await findGains({ ...ada.runner, ...scope });
-  expect(await applyVerdicts(database(), [id])).toMatchObject({ settled: 1 });
+  expect(await applyVerdicts(unrestricted(database(), 'regrade'), [id])).toMatchObject({ settled: 1 });
   await rejudgeDue({
     reader: unrestricted(database(), 'worker'),
     boss: await queue(),

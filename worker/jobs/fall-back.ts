@@ -8,13 +8,12 @@
  * Only a rejected draft passes its fallback on, to the code that compiles. So a language gets at most five submissions.
  */
 import { isBroken, isKnownBroken, type Version } from '#content/attempt/code-left.ts';
-import { closesAt } from '#contract/attempt/attempt.ts';
 import type { RunRequest } from '#contract/judge/request.ts';
-import { encodeText } from '#contract/text/codec.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { readSavedCode, submitDraft } from '#domain/work/attempt/code-left.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { selectDueFallback, submitFallback } from '#domain/work/judging/fallback.ts';
 import { billed, type Judge } from '#grader/judge.ts';
-import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 
 /** A search stops after this much CPU time, or after this many versions that crash: that is no half-written line. */
@@ -39,33 +38,15 @@ export async function fallBack(
 ): Promise<number> {
   const { id, request, verdict } = judged;
   if (!isBroken(verdict)) return 0;
-  const isDue = { id, fallbackAt: { not: null } };
-  const row = await database.submission.findFirst({
-    where: isDue,
-    select: { by: true, fallbackAt: true, attempt: true },
-  });
-  if (!row?.fallbackAt) return 0;
-  const { attempt, fallbackAt: at } = row;
-  const { language } = request;
-  const upTo = closesAt(at)!;
-  const { versions, lastRun } = await readSavedCode(database, attempt, { language, upTo });
-  const { found, usedMs } = await searchBack(versions, judged, judge);
-  const wanted = [
-    ...found.map((source) => ({ language, source, fallbackAt: verdict.kind === 'rejected' ? at : undefined })),
-    ...(lastRun ? [{ language, source: lastRun.source }] : []),
-  ];
-
-  const submit = async (transaction: Prisma.TransactionClient): Promise<void> => {
-    await transaction.$executeRaw`select from "Attempt" where id = ${attempt.id}::uuid for update`;
-    const { count } = await transaction.submission.updateMany({ where: isDue, data: { fallbackAt: null } });
-    if (count === 0) return;
-    const sender = { by: attempt.end === 'expired' ? 'deadline' : row.by, at } as const;
-    for (const code of wanted) {
-      const where = { attemptId: attempt.id, language, source: encodeText(code.source), createdAt: { lte: upTo } };
-      if ((await transaction.submission.count({ where })) === 0) await submitDraft(transaction, attempt, code, sender);
-    }
-  };
-  await whenFree(() => database.$transaction((transaction) => givingWay(transaction, () => submit(transaction))));
+  const due = await selectDueFallback(unrestricted(database, 'worker'), id, request.language);
+  if (due === null) return 0;
+  const { found, usedMs } = await searchBack(due.versions, judged, judge);
+  const passedOn = verdict.kind === 'rejected' ? { fallbackAt: due.sender.at } : {};
+  const wanted = found.map((source) => ({ source, ...passedOn }));
+  if (due.lastRun) wanted.push({ source: due.lastRun.source });
+  await whenFree(() =>
+    database.$transaction((transaction) => givingWay(transaction, () => submitFallback(transaction, due, wanted))),
+  );
   return usedMs;
 }
 

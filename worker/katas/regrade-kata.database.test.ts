@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
-import { applyRegrade, previewRegrade } from '#domain/regrade/own-kata.ts';
+import { applyRegrade, previewRegrade } from '#domain/work/regrade/own-kata.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { checkUpload } from './check-upload.ts';
 import { regradeKata } from './regrade-kata.ts';
@@ -36,11 +37,11 @@ test('a new version changes no points until an instructor applies its regrade', 
   await addOwnVersion(database(), kata, zebraFolder());
   expect(await regraded(kata)).toMatchObject({ outcome: 'judged', stepsDone: 2, steps: 2, tries: 1, lines: [] });
   const gain = { from: 0, to: 10 };
-  expect(await previewRegrade(database(), kata)).toMatchObject({ counts: { pass: 2 }, points: [gain, gain] });
+  expect(await previewRegrade(asCohort(cohort), kata)).toMatchObject({ counts: { pass: 2 }, points: [gain, gain] });
   expect(await points()).toEqual([0, 0]);
 
   const instructor = await someActor();
-  expect(await applyRegrade(database(), kata, instructor.id)).toEqual({ ...nothing, pass: 2 });
+  expect(await applyRegrade(asCohort(cohort), kata, instructor.id)).toEqual({ ...nothing, pass: 2 });
   expect(await points()).toEqual([10, 10]);
   const where = { cohortId: cohort, kind: 'points-regraded', byId: instructor.id };
   expect(await database().change.count({ where })).toBe(2);
@@ -51,19 +52,19 @@ test('a new version changes no points until an instructor applies its regrade', 
 });
 
 test('a regrade drops the results of a version that has been replaced, and reports a failing suite', async () => {
-  const { kata } = await wronged();
+  const { kata, cohort } = await wronged();
   await addOwnVersion(database(), kata, zebraFolder());
   await regraded(kata);
   await addOwnVersion(database(), kata, withRule('throw new Error();'));
-  expect(await previewRegrade(database(), kata)).toEqual({ counts: nothing, points: [] });
-  expect(await applyRegrade(database(), kata, (await someActor()).id)).toEqual(nothing);
+  expect(await previewRegrade(asCohort(cohort), kata)).toEqual({ counts: nothing, points: [], left: 2, unjudged: 0 });
+  expect(await applyRegrade(asCohort(cohort), kata, (await someActor()).id)).toEqual(nothing);
   expect((await regraded(kata)).lines).toMatchObject([{ text: expect.stringContaining('failed on 2 submissions') }]);
 });
 
 test('a verdict that was scored strictly keeps its points, and a regrade offers its gain without a new version', async () => {
   const register = readFolder(join(import.meta.dirname, '../../content/katas/quorum-register'));
   const { source } = parseFolder(register).mutants.find(({ name }) => name === 'lone-node-waits')!;
-  const { kata, learner } = await ownCourse(register);
+  const { kata, cohort, learner } = await ownCourse(register);
   await database().assignment.updateMany({ where: { kata }, data: { partial: true, points: 12 } });
   const older = await learner();
   const newer = await learner();
@@ -77,12 +78,12 @@ test('a verdict that was scored strictly keeps its points, and a regrade offers 
   const earlier = { suite: 'version 1', outcome: 'failed', stagesCompared: true, at: new Date() };
   await database().regrade.create({ data: { submissionId: job.id, ...earlier } });
   expect(await regraded(kata)).toMatchObject({ steps: 1 });
-  expect(await previewRegrade(database(), kata)).toMatchObject({
+  expect(await previewRegrade(asCohort(cohort), kata)).toMatchObject({
     counts: { stages: 1 },
     points: [{ from: 0, to: 10 }],
   });
   expect(await older.points()).toBe(0);
-  await applyRegrade(database(), kata, (await someActor()).id);
+  await applyRegrade(asCohort(cohort), kata, (await someActor()).id);
   expect(await older.points()).toBe(10);
   expect(await regraded(kata)).toMatchObject({ steps: 0 });
 });

@@ -4,8 +4,9 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { judgeOnceMore } from '#domain/regrade/judge-once-more.ts';
-import { countUnjudged, listFailuresLeft, regradeMark } from '#domain/regrade/own-kata.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { countUnjudged, listFailuresLeft, regradeMark } from '#domain/work/regrade/own-kata.ts';
+import { judgeOnceMore } from '#domain/work/regrade/stored-failures.ts';
 import { judgeOfVersion } from './own-judge.ts';
 import type { TaskWork } from './task-work.ts';
 
@@ -13,23 +14,24 @@ import type { TaskWork } from './task-work.ts';
 export const regradeKata =
   (sliceMs = minuteMs): TaskWork =>
   async (task, working) => {
-    const { database, languages, takeTurn } = working;
+    const { languages, takeTurn } = working;
+    const regrade = unrestricted(working.database, 'regrade');
     const { kata } = task;
-    const all = await listFailuresLeft(database, kata, task.id);
+    const all = await listFailuresLeft(regrade, kata, task.id);
     const own = languages();
     const left = all.filter(({ language }) => !languageTraits[language].optional || own.includes(language));
     const steps = task.stepsDone + left.length;
-    const suiteOf = (verdict: Verdict): string => regradeMark(task.id, verdict);
+    const mark = (verdict: Verdict): string => regradeMark(task.id, verdict);
     const untilMs = performance.now() + sliceMs;
     for (const [index, { id, version }] of left.entries()) {
       await takeTurn({ stepsDone: task.stepsDone + index, steps, lines: [] });
       if (index > 0 && performance.now() > untilMs) return 'unfinished';
       const judge = await judgeOfVersion(kata, version, working);
-      await judgeOnceMore({ id, kata, part: null }, { database, judge, suiteOf });
+      await judgeOnceMore(regrade, { id, kata, part: null }, { judge, mark });
     }
 
     const lacking = all.length - left.length;
-    const unjudged = await countUnjudged(database, task.id);
+    const unjudged = await countUnjudged(regrade, task.id);
     const notes = [
       unjudged > 0 &&
         `The suite or the judge failed on ${counted(unjudged, 'submission')}. The next regrade tries again.`,

@@ -3,6 +3,7 @@ import type { PictureList } from '#contract/folder/pictures.ts';
 import type { ReportLine, TaskOutcome } from '#contract/folder/task.ts';
 import { printable, wellFormed } from '#contract/text/sanitise.ts';
 import { tell } from '#domain/queue.ts';
+import { isBeingSat } from '#domain/work/own-kata/use.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 
@@ -38,8 +39,7 @@ const isHeld = ({ id, tries }: Task): Prisma.Sql =>
   Prisma.sql`id = ${id}::uuid and tries = ${tries}::int and state = 'running'`;
 
 /** Whether the task `t` checks a kata on which someone is sitting an exam. The upload may mend that exam's suite. */
-const isForExam = Prisma.sql`(t.kind = 'check' and t.kata in (
-  select kata from "Attempt" where sitting is not null and "endedAt" is null))`;
+const isForExam = Prisma.sql`(t.kind = 'check' and ${isBeingSat(Prisma.sql`t.kata`)})`;
 
 export async function isUrgent(database: PrismaClient, { id }: Task): Promise<boolean> {
   const rows = await database.$queryRaw<unknown[]>`select 1 from "KataTask" t where id = ${id}::uuid and ${isForExam}`;

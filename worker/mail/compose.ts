@@ -5,6 +5,8 @@ import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { selectCommentedKata, selectReviewedWriting } from '#domain/work/judging/notices.ts';
 import type { Mail, PrismaClient } from '#prisma/generated/client.ts';
 import { asText, type Letter, type Letters } from './letters.ts';
 
@@ -45,18 +47,14 @@ export async function compose(database: PrismaClient, letters: Letters, mail: Ma
       return token === null ? null : letters.password(account.name, token);
     }
     case 'review': {
-      const writing = await database.writing.findUnique({ where: { id: mail.writingId! }, omit: { text: true } });
+      const writing = await selectReviewedWriting(unrestricted(database, 'worker'), mail.writingId!);
       return wantsNotices && writing ? letters.review(account.name, publicKatas.titleOf(writing.kata), writing) : null;
     }
     case 'answer': {
-      const sharing = { accountId: account.id, leftAt: null, sharesSince: { not: null } };
-      const unread = { unreadSince: { not: null }, cohort: { archivedAt: null, memberships: { some: sharing } } };
-      const submission = await database.submission.findUnique({
-        where: { id: mail.submissionId!, conversations: { some: unread } },
-        select: { id: true, kata: true },
-      });
-      if (!wantsNotices || !submission) return null;
-      return letters.answer(account.name, await titleOf(database, submission.kata), submission.id);
+      const kata = await selectCommentedKata(unrestricted(database, 'worker'), mail.submissionId!);
+      return wantsNotices && kata
+        ? letters.answer(account.name, await titleOf(database, kata), mail.submissionId!)
+        : null;
     }
   }
 }

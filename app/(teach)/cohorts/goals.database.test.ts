@@ -4,7 +4,7 @@ import { afterExam, fileOf, readAfterExam } from '#app/(teach)/testing/own-term.
 import { failedByBudget, overBudget, passedWith, stagesWithGoals } from '#contract/testing/verdicts.ts';
 import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
 import { thriftyFolder } from '#domain/kata/testing/thrifty-kata.ts';
-import { gainOf } from '#domain/regrade/gain.ts';
+import { regradeGain } from '#domain/work/regrade/gain.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
@@ -52,7 +52,7 @@ it('a goal that holds earns its share after a broken one, in homework, exams, ex
     { points: 30, shares },
   ]);
   expect(await (await fileOf(instructor, cohortId, 'gradebook.csv')).text()).toMatch(/Ada.*,15,.*30/);
-  expect(gainOf({ kata, mode: 'timed' }, withoutGoals, chatty)).toBe('stages');
+  expect(regradeGain({ kata, mode: 'timed' }, withoutGoals, chatty)).toBe('stages');
   const sheet = await readAfterExam(LearnerPage, instructor, { params: { id: cohortId, account: ada.id } });
   expect(sheet.text).toMatch(/3 of 4 stages/);
   expect(sheet.text).toMatch(/Messages sent by the costliest node/);

@@ -7,9 +7,10 @@ import { readWholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { listingOf } from '#content/kata-definition/own-kata.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { starterFiles } from '#contract/folder/files.ts';
+import { addVersion } from '#domain/work/own-kata/add-version.ts';
 import { root } from '#ops/build/root.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { addVersion, newOwnSlug } from '../add-version.ts';
+import { newOwnSlug } from '../own-rows.ts';
 import { storePictures } from '../stored-pictures.ts';
 
 /** Each of the kata's texts has this word, in some case, so a test can search a page for all of them at once. */

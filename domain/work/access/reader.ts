@@ -30,7 +30,7 @@ export interface CohortReader extends Connection {
 }
 
 type Purpose =
-  /** Judges and ends everybody's work, and shows it to nobody. */
+  /** Judges and ends everybody's work, and shows it to nobody. A notice by mail names only its recipient's own. */
   | 'worker'
   /** Judges stored failures again, for an operator or for the instructors whose kata it is. */
   | 'regrade'

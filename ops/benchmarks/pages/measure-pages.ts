@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { removeDemo } from '#domain/erasure/remove-demo.ts';
 import { instructorEmail } from '#ops/commands/demo/names.ts';
 import { judgeApproaches } from '#ops/commands/demo/programs.ts';
-import { removeDemo } from '#ops/commands/demo/remove.ts';
 import { seedDemo, type Size } from '#ops/commands/demo/seed.ts';
 import { type MeasuredSite, sessionCookie, withMeasuredSite } from '#ops/server/installation/measured-site.ts';
 import { measurePage, type Measured } from './measure-page.ts';

@@ -7,8 +7,8 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf } from '#domain/attempt/state.ts';
+import type { Program } from '#domain/work/demo/write-term.ts';
 import type { Learner } from './learner.ts';
-import type { Program } from './programs.ts';
 import { idAt } from './rows.ts';
 
 export interface Try {

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { levelSets } from '#content/level-sets.ts';
 import { withClock } from '#domain/clock.ts';
+import { removeDemo } from '#domain/erasure/remove-demo.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
 import { queueSchema } from '#prisma/queue/schema.ts';
 import { joinCohort } from '#server/cohorts/cohort/members.ts';
@@ -15,7 +16,6 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { inBrowser, storeSitting } from '#server/testing/exam.ts';
 import { judged, pass } from '#server/testing/stored-work.ts';
 import { claim } from '#server/work/level/testing/player.ts';
-import { removeDemo } from './remove.ts';
 import { seedDemo } from './seed.ts';
 import { someApproaches } from './testing/some-approaches.ts';
 

@@ -4,12 +4,13 @@ import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { arrivalMinutes } from '#contract/teaching/window-length.ts';
 import { ownWall } from '#contract/text/wall-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import type { Rows } from '#domain/work/demo/write-term.ts';
 import { examApproach } from './approaches.ts';
 import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import { dayBefore } from './calendar.ts';
 import { logChange, wallsOf, type Days } from './course.ts';
 import type { Learner } from './learner.ts';
-import { idAt, type Rows } from './rows.ts';
+import { idAt } from './rows.ts';
 import { inOrder, someMistakes } from './solving.ts';
 
 export type ExamStory = 'absent' | 'extra-time' | 'dead-laptop' | 'resit';

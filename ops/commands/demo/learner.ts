@@ -1,8 +1,8 @@
 /** A demo learner while their term is being generated. */
 import type { SpottingAnswer } from '#content/spotting/next-stories.ts';
+import type { Rows } from '#domain/work/demo/write-term.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Approach } from './programs.ts';
-import type { Rows } from './rows.ts';
 
 export interface Learner {
   id: string;

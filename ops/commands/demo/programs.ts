@@ -6,16 +6,10 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { mutantOf, withoutHead } from '#content/testing/mutants.ts';
 import { type Language, languageOfFile } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Program } from '#domain/work/demo/write-term.ts';
 import { createJudge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
 import { approaches, examApproach } from './approaches.ts';
-
-export interface Program {
-  kata: string;
-  language: Language;
-  source: string;
-  verdict: Verdict;
-}
 
 /** One way of solving a kata, with what goes wrong on the way: successive tries look like edits of one program. */
 export interface Approach {

@@ -1,62 +1,6 @@
-/**
- * A term as database rows. Rows refer to sources and verdicts by program, so that each is sent once however many share
- * it.
- */
+/** A term as database rows. */
+import type { Rows } from '#domain/work/demo/write-term.ts';
 import type { Random } from '#grader/sim/random.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
-import type { Program } from './programs.ts';
-
-type AttemptRow = Prisma.AttemptCreateManyInput & {
-  id: string;
-  startedAt: Date;
-  deadlineAt: Date | null;
-  endedAt: Date | null;
-};
-
-export interface SubmissionRow {
-  id: string;
-  accountId: string;
-  attemptId: string;
-  program: Program;
-  by: 'learner' | 'deadline';
-  pastedPercent: number;
-  createdAt: Date;
-}
-
-export interface DraftRow {
-  attemptId: string;
-  revision: number;
-  tab: string;
-  /** Null for a prose kata. */
-  program: Program | null;
-  /** How much of the program is written, in bytes. */
-  bytes: number;
-  /** JSON. */
-  prose: string | null;
-  unsavedMs: number;
-  savedAt: Date;
-}
-
-export interface Rows {
-  accounts: Prisma.AccountCreateManyInput[];
-  cohorts: Prisma.CohortCreateManyInput[];
-  assignments: Prisma.AssignmentCreateManyInput[];
-  memberships: Prisma.MembershipCreateManyInput[];
-  adjustments: Prisma.AdjustmentCreateManyInput[];
-  otherWindows: Prisma.OtherWindowCreateManyInput[];
-  changes: Prisma.ChangeCreateManyInput[];
-  attempts: AttemptRow[];
-  grants: Prisma.GrantCreateManyInput[];
-  drafts: DraftRow[];
-  hintUses: Prisma.HintUseCreateManyInput[];
-  submissions: SubmissionRow[];
-  writings: Prisma.WritingCreateManyInput[];
-  reviews: Prisma.ReviewCreateManyInput[];
-  spottings: Prisma.SpottingCreateManyInput[];
-  wins: Prisma.WinCreateManyInput[];
-  conversations: Prisma.ConversationCreateManyInput[];
-  comments: Prisma.CommentCreateManyInput[];
-}
 
 export const noRows = (): Rows => ({
   accounts: [],

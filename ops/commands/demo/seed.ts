@@ -6,11 +6,11 @@ import { hashPassword } from '#domain/account/password.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { writeTerm } from '#domain/work/demo/write-term.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Approach } from './programs.ts';
 import { termOf, type TermOptions } from './term.ts';
 import { winsOf } from './wins.ts';
-import { writeTerm } from './write.ts';
 
 export type Size = Pick<TermOptions, 'learners' | 'submissions' | 'withoutExam'>;
 
@@ -33,6 +33,8 @@ export async function seedDemo(
     },
     joinCodes: [newJoinCode(), newJoinCode()],
   });
-  await writeTerm(database, { ...rows, wins: await winsOf(rows, now()) });
+  const wins = await winsOf(rows, now());
+  await database.$transaction((transaction) => writeTerm(transaction, { ...rows, wins }));
+  await database.$executeRaw`vacuum analyze`;
   return { password, submissions: rows.submissions.length };
 }

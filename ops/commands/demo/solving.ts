@@ -3,10 +3,11 @@ import { findKata } from '#content/catalogue.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import type { Program } from '#domain/work/demo/write-term.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { addCodeAttempt, type Try } from './attempt.ts';
 import type { Learner, DemoStep } from './learner.ts';
-import type { Approach, Program } from './programs.ts';
+import type { Approach } from './programs.ts';
 import { paymentArguments } from './texts.ts';
 import { submitText } from './writing.ts';
 

@@ -2,7 +2,7 @@
 /** The demo obeys the rules that the site enforces, whenever it is made. */
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
-import type { Rows } from './rows.ts';
+import type { Rows } from '#domain/work/demo/write-term.ts';
 import { termOf } from './term.ts';
 import { someApproaches } from './testing/some-approaches.ts';
 

@@ -4,6 +4,7 @@
  */
 import type { Language } from '#contract/language/languages.ts';
 import { dayMs } from '#contract/time-units.ts';
+import type { Rows } from '#domain/work/demo/write-term.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import { examApproach } from './approaches.ts';
 import { dayBefore, startTimes, spread, type Timetable } from './calendar.ts';
@@ -13,7 +14,7 @@ import { drill, drillAndExamsOf, sitExam } from './exam.ts';
 import type { Learner } from './learner.ts';
 import { instructorEmail, nameOf } from './names.ts';
 import type { Approach } from './programs.ts';
-import { idAt, noRows, type Rows } from './rows.ts';
+import { idAt, noRows } from './rows.ts';
 
 export interface TermOptions {
   learners: number;

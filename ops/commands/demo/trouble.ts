@@ -1,9 +1,10 @@
 /** How demo learners get stuck, one way per reason in content/trouble/stuck.ts, and what others are working on now. */
 import { minuteMs } from '#contract/time-units.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
+import type { Program } from '#domain/work/demo/write-term.ts';
 import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import type { Learner, DemoStep } from './learner.ts';
-import type { Approach, Program } from './programs.ts';
+import type { Approach } from './programs.ts';
 import { inOrder, limitMsOf, someMistakes, stagesHeldBy } from './solving.ts';
 
 const raft = 'raft-election';

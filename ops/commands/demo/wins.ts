@@ -4,8 +4,8 @@ import type { Level, LevelSet } from '#content/levels/level.ts';
 import { playLevel } from '#content/levels/play.ts';
 import { offeredIn } from '#contract/game/steering.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import type { Rows } from '#domain/work/demo/write-term.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import type { Rows } from './rows.ts';
 
 export async function winsOf({ attempts, submissions }: Rows, now: Date): Promise<Rows['wins']> {
   const random = randomOf(attempts.length);

@@ -8,7 +8,8 @@ import { findKata } from '#content/catalogue.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
-import { applyVerdicts } from '#domain/regrade/apply.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
 import { selectOptionalCohortChanges } from '#server/cohorts/change/queries.ts';
 import { database } from '#server/database.ts';
@@ -94,7 +95,7 @@ const preview = (today: Verdict): Promise<Report> =>
 
 async function regrade(today: Verdict): Promise<Report> {
   const report = await preview(today);
-  await applyVerdicts(database(), changedBy(report));
+  await applyVerdicts(unrestricted(database(), 'regrade'), changedBy(report));
   return report;
 }
 
@@ -198,7 +199,11 @@ it('a better verdict that a worker stores after the preview stays', async () => 
   const id = await stored(error);
   const report = await preview(holding(1));
   await database().submission.update({ where: { id }, data: { verdict: holding(3) as object } });
-  expect(await applyVerdicts(database(), changedBy(report))).toEqual({ pass: 0, settled: 0, stages: 0 });
+  expect(await applyVerdicts(unrestricted(database(), 'regrade'), changedBy(report))).toEqual({
+    pass: 0,
+    settled: 0,
+    stages: 0,
+  });
 });
 
 it('a verdict with a conversation on a step keeps all but its stages', async () => {

@@ -6,9 +6,9 @@ import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
-import { applyVerdicts } from '#domain/regrade/apply.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { someoneWaits } from '#domain/work/queue/line.ts';
+import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { readPasses } from '#domain/work/standing/graded-work.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
 import type { Judge } from '#grader/judge.ts';
@@ -58,7 +58,7 @@ const find = (over: { judge?: Pick<Judge, 'grade'>; signal?: AbortSignal } = {})
 /** As `npm run regrade -- --apply` does. */
 async function regrade(): Promise<Report> {
   const report = await find();
-  await applyVerdicts(database(), changedBy(report));
+  await applyVerdicts(unrestricted(database(), 'regrade'), changedBy(report));
   return report;
 }
 
@@ -159,7 +159,7 @@ it('a pass of an older suite stays, even if the program would fail today', async
   const id = await failed(actor, wrong, passed);
   expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
   expect(await database().submission.findUniqueOrThrow({ where: { id } })).toMatchObject({ verdict: passed });
-  expect(await applyVerdicts(database(), [id])).toEqual({ pass: 0, settled: 0, stages: 0 });
+  expect(await applyVerdicts(unrestricted(database(), 'regrade'), [id])).toEqual({ pass: 0, settled: 0, stages: 0 });
 });
 
 it('a regraded pass counts in a given-up attempt, unless the learner gave up after a pass', async () => {
@@ -195,7 +195,7 @@ it('a regrade reports an internal error, changes nothing and tries again next ti
   };
   expect(await find({ judge: broken })).toMatchObject({ judged: 1, unjudged: [id], gains: [] });
   expect(await find()).toMatchObject({ judged: 1, unjudged: [], gains: [{ id }] });
-  await applyVerdicts(database(), [id]);
+  await applyVerdicts(unrestricted(database(), 'regrade'), [id]);
 });
 
 it('a regrade gives each stored internal error its verdict, even after the learner gave up', async () => {

@@ -1,16 +1,25 @@
 /** A whole regrade, from today's suites to the report of who gains what. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { findKata } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { languageTraits } from '#contract/language/languages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { unrestricted, type Unrestricted } from '#domain/work/access/reader.ts';
+import { someoneWaits } from '#domain/work/queue/line.ts';
+import type { Gain } from '#domain/work/regrade/gain.ts';
+import {
+  hasSubmissions,
+  judgeOnceMore,
+  listLeft,
+  listRejudged,
+  type Scope,
+  type TodaysSuite,
+} from '#domain/work/regrade/stored-failures.ts';
+import { pointEffects, readGraded, readWaiting } from '#domain/work/regrade/waiting.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import type { Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import type { Gain } from '#domain/regrade/gain.ts';
-import { judgeAgain, suiteOfToday } from './judge-again.ts';
-import { pointEffects, readGraded } from '#domain/regrade/point-effects.ts';
 import type { Report } from './report.ts';
-import { listLeft, listRejudged, type Scope, type TodaysSuite } from './stored-failures.ts';
-import { readWaiting } from '#domain/regrade/waiting.ts';
 
 export interface Asked {
   database: PrismaClient;
@@ -18,15 +27,47 @@ export interface Asked {
   katas: readonly string[];
   /** Only submissions from this moment on. */
   since: Date | null;
+  /** Stops after the current submission. Finished results are kept. */
   signal: AbortSignal;
   log(line: string): void;
 }
 
 /** How often to report progress. */
 const tellMs = 10_000;
+/** How often to check the queue while it holds learners' jobs. */
+const lookMs = 500;
 
-/** Judges the remaining failures, and reports what `--apply` would change. Changes no submission. */
-export async function findGains({ database, judge, katas, since, signal, log }: Asked): Promise<Report> {
+/** If the judge itself fails, nothing is recorded, and the next run tries again. */
+const suiteHash = (verdict: Verdict): string | null => (verdict.kind === 'internal-error' ? null : verdict.suite);
+
+/**
+ * Judges the remaining failures one at a time, and only while no learner's job is waiting. Reports what `--apply` would
+ * change, and changes no submission.
+ */
+export async function findGains(asked: Asked): Promise<Report> {
+  const { database, judge, since, signal, log } = asked;
+  const regrade = unrestricted(database, 'regrade');
+  const scope = { suites: await findTodaysSuites(regrade, asked), since };
+  const left = await listLeft(regrade, scope);
+  const unjudged: string[] = [];
+  let judged = 0;
+  const tell = (): void => log(`Judged ${judged} of ${left.length}. Learners’ new work takes priority.`);
+  const telling = setInterval(tell, tellMs);
+  try {
+    for (const failure of left) {
+      while (!signal.aborted && (await someoneWaits(regrade))) await pause(lookMs);
+      if (signal.aborted) break;
+      const verdict = await judgeOnceMore(regrade, failure, { judge, mark: suiteHash });
+      if (verdict) judged += 1;
+      if (verdict?.kind === 'internal-error') unjudged.push(failure.id);
+    }
+  } finally {
+    clearInterval(telling);
+  }
+  return { judged, left: signal.aborted ? left.length - judged : 0, unjudged, ...(await readGains(regrade, scope)) };
+}
+
+async function findTodaysSuites(regrade: Unrestricted, { judge, katas, log }: Asked): Promise<TodaysSuite[]> {
   const suites: TodaysSuite[] = [];
   for (const kata of katas) {
     const { languages = [], fromMemory } = findKata(kata) ?? {};
@@ -34,12 +75,12 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
     for (const language of languages) {
       const skipping = `Skipping ${kata} in ${languageTraits[language].name}`;
       if (!hasToolchain(language, suiteFiles())) {
-        const isUsed = await database.submission.findFirst({ where: { kata, language }, select: { id: true } });
+        const isUsed = await hasSubmissions(regrade, kata, language);
         if (isUsed) log(`${skipping}: this machine lacks that language. Regrade again on a worker that has it.`);
         continue;
       }
-      const suite = await suiteOfToday(judge, { kata, language });
-      const ofPart = part === null ? suite : await suiteOfToday(judge, { kata, part, language });
+      const suite = suiteHash(await judge.grade({ kata, language, source: '' }));
+      const ofPart = part === null ? suite : suiteHash(await judge.grade({ kata, part, language, source: '' }));
       if (suite === null || ofPart === null) log(`${skipping}: the judge hit an internal error.`);
       else
         suites.push(
@@ -48,29 +89,13 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
         );
     }
   }
-  const left = await listLeft(database, { suites, since });
-  const unjudged: string[] = [];
-  let judged = 0;
-  const telling = setInterval(
-    () => log(`Judged ${judged} of ${left.length}. Learners’ new work takes priority.`),
-    tellMs,
-  );
-  try {
-    await judgeAgain(left, { database, judge, signal }, (id, outcome) => {
-      judged += 1;
-      if (outcome === 'internal-error') unjudged.push(id);
-    });
-  } finally {
-    clearInterval(telling);
-  }
-  const found = await readGains(database, { suites, since });
-  return { judged, left: signal.aborted ? left.length - judged : 0, unjudged, ...found };
+  return suites;
 }
 
-async function readGains(database: PrismaClient, scope: Scope): Promise<Omit<Report, 'judged' | 'left' | 'unjudged'>> {
-  const rejudged = await listRejudged(database, scope);
+async function readGains(regrade: Unrestricted, scope: Scope): Promise<Omit<Report, 'judged' | 'left' | 'unjudged'>> {
+  const rejudged = await listRejudged(regrade, scope);
   const ids = rejudged.map(({ id }) => id);
-  const waiting = await readWaiting(database, ids);
+  const waiting = await readWaiting(regrade, ids);
   const idsWith = (wanted: Gain): string[] =>
     waiting.filter(({ gain }) => gain === wanted).map(({ submission }) => submission.id);
   const passing = new Set(idsWith('pass'));
@@ -78,6 +103,6 @@ async function readGains(database: PrismaClient, scope: Scope): Promise<Omit<Rep
     gains: rejudged.filter(({ id }) => passing.has(id)),
     settled: idsWith('settled'),
     staged: idsWith('stages'),
-    points: pointEffects(await readGraded(database, waiting), waiting),
+    points: pointEffects(await readGraded(regrade, waiting), waiting),
   };
 }

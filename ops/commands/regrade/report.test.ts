@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { StoredFailure } from '#domain/work/regrade/stored-failures.ts';
 import { reportText } from './report.ts';
-import type { StoredFailure } from './stored-failures.ts';
 
 const failure: StoredFailure = {
   id: '01a2',

@@ -2,8 +2,8 @@
 import { stripVTControlCharacters } from 'node:util';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { PointEffect } from '#domain/regrade/point-effects.ts';
-import type { StoredFailure, Worth } from './stored-failures.ts';
+import type { StoredFailure, Worth } from '#domain/work/regrade/stored-failures.ts';
+import type { PointEffect } from '#domain/work/regrade/waiting.ts';
 
 export interface Report {
   /** Submissions judged in this run. */

@@ -9,8 +9,8 @@ export async function renumberKatas(databaseUrl: string): Promise<void> {
   );
   if (rows.length === 0) return;
   // Imported late: it needs the generated client.
-  const { renumberReleased } = await import('#domain/kata/renumber-released.ts');
+  const { renumberReleased } = await import('#domain/work/own-kata/move-progress.ts');
   await withPrisma(databaseUrl, async (database) => {
-    for (const { slug } of rows) await renumberReleased(database, slug);
+    for (const { slug } of rows) await database.$transaction((transaction) => renumberReleased(transaction, slug));
   });
 }

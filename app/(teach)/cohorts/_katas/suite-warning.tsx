@@ -1,6 +1,7 @@
 /** Tells a cohort's managers that an own kata's suite has failed. */
 import { ownKataAddress } from '#contract/folder/upload.ts';
-import { listSuiteFailures } from '#server/cohorts/kata/select-failures.ts';
+import { listSuiteFailures } from '#domain/work/own-kata/use.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { Link } from '#ui/controls/link.tsx';
 
@@ -13,7 +14,8 @@ interface SuiteWarningProps {
 }
 
 export async function SuiteWarning({ actor, cohort, projected }: SuiteWarningProps) {
-  const titles = new Map((await listSuiteFailures(actor, cohort)).map(({ kata, title }) => [kata, title]));
+  const failures = actor.siteHasOwnKatas === false ? [] : await listSuiteFailures(asCohort(cohort));
+  const titles = new Map(failures.map(({ kata, title }) => [kata, title]));
   if (titles.size === 0) return null;
   return (
     <p className="note note-ochre my-4 flex-wrap gap-y-1 wrap-anywhere">

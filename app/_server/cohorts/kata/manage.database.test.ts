@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { readCourse } from '#domain/course/read-course.ts';
+import { removeDemo } from '#domain/erasure/remove-demo.ts';
 import { readVersion } from '#domain/kata/read-version.ts';
 import { addOwnKata, addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
-import { removeDemo } from '#ops/commands/demo/remove.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

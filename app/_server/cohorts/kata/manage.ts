@@ -8,7 +8,9 @@ import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { removeUnlistedPictures } from '#domain/kata/stored-pictures.ts';
+import { readKataUse } from '#domain/work/own-kata/use.ts';
 import type { OwnKata, Prisma } from '#prisma/generated/client.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
@@ -84,16 +86,12 @@ export const showSolutions = (actor: Actor, { shown, ...named }: NamedKata & { s
 /** Its removed assignments go too, with their other dates. */
 export const deleteKata = (actor: Actor, named: NamedKata) =>
   manageKata(actor, named, async ({ transaction, row: { slug: kata, cohortId }, about, log }) => {
-    const ofAssignments = { cohortId, assignment: { startsWith: kata } };
-    const hasWork =
-      (await transaction.attempt.count({ where: { kata }, take: 1 })) +
-      (await transaction.adjustment.count({ where: ofAssignments, take: 1 }));
+    const { isSet, hasWork } = await readKataUse(asCohort(cohortId, transaction), kata);
     if (hasWork)
       return refused('This kata has attempts or adjusted grades, so it can’t be deleted. Withdraw it instead.');
-    if (await transaction.assignment.count({ where: { cohortId, kata, isSet: true } }))
-      return refused('The course still sets this kata. Remove its assignments first.');
+    if (isSet) return refused('The course still sets this kata. Remove its assignments first.');
 
-    await transaction.otherWindow.deleteMany({ where: ofAssignments });
+    await transaction.otherWindow.deleteMany({ where: { cohortId, assignment: { startsWith: kata } } });
     await transaction.assignment.deleteMany({ where: { cohortId, kata } });
     await transaction.ruleNote.deleteMany({ where: { kata } });
     await transaction.ownKata.delete({ where: { slug: kata } });

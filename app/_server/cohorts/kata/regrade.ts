@@ -1,11 +1,15 @@
-/** Has an own kata's failures judged again by its newest version, and then applies the results. */
+/** Has an own kata's failures judged again by its newest version, and then shows and applies the results. */
+import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { counted } from '#contract/text/counted.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
-import { applyRegrade } from '#domain/regrade/own-kata.ts';
+import { nameChanges } from '#domain/grade/name-changes.ts';
+import { applyRegrade, previewRegrade, type RegradePreview } from '#domain/work/regrade/own-kata.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { done, manageKata, queueTask, type Managed, type NamedKata } from './manage.ts';
+import type { ManagedKata } from './select-managed.ts';
 
 const unfinished = (kata: string) => ({ where: { kata, kind: 'regrade', state: { not: 'done' } } }) as const;
 
@@ -18,6 +22,22 @@ export const startRegrade = (actor: Actor, named: NamedKata): Promise<Managed> =
     return done('The regrade has begun.');
   });
 
+export interface RegradeState extends Omit<RegradePreview, 'points'> {
+  /** Whose points would rise, and below it in how many grades an adjustment would stand instead. */
+  moved: ChangeGroup[];
+  adjusted: number;
+}
+
+/** It reads all the kata's failures, so call it only while no task makes the page refresh. */
+export async function readRegradeState({ slug, cohort, regrade }: ManagedKata): Promise<RegradeState> {
+  const { points, ...preview } = await previewRegrade(asCohort(cohort.id), slug, regrade?.id);
+  const changes = points
+    .filter(({ from, to }) => from !== to)
+    .map((effect) => ({ ...effect, accountId: effect.learner.id }));
+  const moved = await nameChanges(database(), cohort.id, changes);
+  return { ...preview, moved, adjusted: points.length - changes.length };
+}
+
 export async function finishRegrade(actor: Actor, named: NamedKata): Promise<Managed> {
   const { cohort, kata } = named;
   const admitted = await manageKata(actor, named, async ({ transaction, about }) =>
@@ -28,7 +48,7 @@ export async function finishRegrade(actor: Actor, named: NamedKata): Promise<Man
   if (admitted.kind === 'refused') return admitted;
 
   // This takes learners' locks, so the cohort's must be free again.
-  const { pass, settled, stages } = await applyRegrade(database(), kata, actor.id);
+  const { pass, settled, stages } = await applyRegrade(asCohort(cohort), kata, actor.id);
   await keepChange(database(), { ...admitted, by: actor.id, cohort });
   return done(`Replaced ${counted(pass + settled + stages, 'verdict')}.`);
 }

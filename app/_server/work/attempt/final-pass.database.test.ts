@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { withClock } from '#domain/clock.ts';
-import { applyVerdicts } from '#domain/regrade/apply.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '#server/database.ts';
@@ -46,7 +47,7 @@ it.each([0, 1])('a regrade serves the other learner first while attempt %i is lo
   }
   await withConnection(databaseUrl(), async (holder) => {
     await holder.query(`begin; select from "Attempt" where id = '${both[index]!.attempt}' for update`);
-    const adding = applyVerdicts(database(), ids);
+    const adding = applyVerdicts(unrestricted(database(), 'regrade'), ids);
     await eventually(async () => expect(await met(both[1 - index]!.actor)).toBe(1));
     await holder.query('commit');
     expect(await adding).toMatchObject({ pass: 2 });
@@ -105,7 +106,7 @@ describe('giving up', () => {
       // The learner's request has found no pass, but has not committed yet.
       await transaction.attempt.update({ where: { id: attempt }, data: { endedAt: second(3), end: 'abandoned' } });
       let added = false;
-      const adding = applyVerdicts(database(), [submission]).finally(() => (added = true));
+      const adding = applyVerdicts(unrestricted(database(), 'regrade'), [submission]).finally(() => (added = true));
       await eventually(async () => expect(added || (await someoneAwaitsALock())).toBe(true));
       return { adding };
     });

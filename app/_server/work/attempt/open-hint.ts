@@ -4,7 +4,7 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied } from '#domain/decision.ts';
-import { currentHintNumber } from '#domain/kata/move-progress.ts';
+import { currentHintNumber } from '#domain/kata/numbered-hints.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';

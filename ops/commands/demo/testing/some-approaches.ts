@@ -2,8 +2,9 @@
 import { findKata } from '#content/catalogue.ts';
 import { languageOfFile } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Program } from '#domain/work/demo/write-term.ts';
 import { approaches, examApproach } from '../approaches.ts';
-import type { Approach, Program } from '../programs.ts';
+import type { Approach } from '../programs.ts';
 
 const violation = (rule: string) => ({
   invariant: rule,

@@ -5,11 +5,10 @@ import { cache } from 'react';
 import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
 import { UploadKata } from '#app/(teach)/cohorts/_katas/upload-kata.tsx';
 import { ownKataAddress } from '#contract/folder/upload.ts';
-import { listSuiteFailures } from '#server/cohorts/kata/select-failures.ts';
+import { listSuiteFailures, listWeakVersions, readKataUse } from '#domain/work/own-kata/use.ts';
 import { selectOptionalManagedKata } from '#server/cohorts/kata/select-managed.ts';
 import { listLatestTexts } from '#server/cohorts/kata/select-texts.ts';
-import { readKataUse } from '#server/cohorts/kata/select-use.ts';
-import { listWeakVersions } from '#server/cohorts/kata/select-weak-spots.ts';
+import { asCohort } from '#server/readers.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { CheckReport } from './_kata/check-report.tsx';
@@ -40,10 +39,11 @@ export default async function OwnKataPage({ params }: OwnKataPageProps) {
   const kata = await selectAsked(id, own);
   if (kata === null) notFound();
   const { cohort, version, withdrawn, showsSolutions } = kata;
+  const reader = asCohort(kata.cohort.id);
   const [use, failures, weakVersions, written] = await Promise.all([
-    readKataUse(kata),
-    listSuiteFailures(actor, id),
-    listWeakVersions(kata),
+    readKataUse(reader, kata.slug),
+    listSuiteFailures(reader),
+    listWeakVersions(reader, kata.slug),
     listLatestTexts(kata),
   ]);
   const textLinks = <TextLinks address={ownKataAddress(id, own)} files={written} />;

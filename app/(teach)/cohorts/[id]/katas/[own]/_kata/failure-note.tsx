@@ -1,7 +1,7 @@
 /** How a version's suite failed on somebody's code, and what mends it. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { SuiteFailure } from '#server/cohorts/kata/select-failures.ts';
+import type { SuiteFailure } from '#domain/work/own-kata/use.ts';
 import { Link } from '#ui/controls/link.tsx';
 
 /** `address` is the kata's page. */

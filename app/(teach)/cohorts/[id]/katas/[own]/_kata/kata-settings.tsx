@@ -3,8 +3,8 @@
 import { useOptimistic } from 'react';
 import { Tick } from '#app/(teach)/cohorts/_forms/tick.tsx';
 import { useSending } from '#app/(teach)/cohorts/_forms/use-sending.tsx';
+import type { KataUse } from '#domain/work/own-kata/use.ts';
 import { deleteKataByForm, showKataSolutions, withdrawKataByForm } from '#server/cohorts/kata/actions.ts';
-import type { KataUse } from '#server/cohorts/kata/select-use.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';

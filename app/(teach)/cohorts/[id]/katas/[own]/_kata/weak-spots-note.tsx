@@ -2,7 +2,7 @@
 import { Fragment } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { type WeakSpot, weakSpotSchema } from '#contract/folder/task.ts';
-import type { WeakVersion } from '#server/cohorts/kata/select-weak-spots.ts';
+import type { WeakVersion } from '#domain/work/own-kata/use.ts';
 
 const labels: Record<WeakSpot['kind'], string> = {
   missed: 'Passed with at least one seed',

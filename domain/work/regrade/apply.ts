@@ -5,14 +5,14 @@
 import { OperatorError } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { uuids } from '../bulk-sql.ts';
-import { keepChange, keepChanges } from '../change/keep-change.ts';
-import { tell } from '../queue.ts';
-import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import { uuids } from '#domain/bulk-sql.ts';
+import { keepChange, keepChanges } from '#domain/change/keep-change.ts';
+import { tell } from '#domain/queue.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { eachWhenFree, givingWay } from '#prisma/give-way.ts';
-import type { Gain } from './gain.ts';
-import { type Graded, type PointEffect, pointEffects, readGraded } from './point-effects.ts';
-import { readWaiting, type Waiting } from './waiting.ts';
+import { unrestricted, type Unrestricted } from '../access/reader.ts';
+import { countGains, type Gain } from './gain.ts';
+import { pointEffects, readGraded, readWaiting, type Graded, type PointEffect, type Waiting } from './waiting.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -21,26 +21,26 @@ type Transaction = Prisma.TransactionClient;
  * once with its entry in the log. That names the account `by` as its author, or else the command.
  */
 export async function applyVerdicts(
-  database: PrismaClient,
+  regrade: Unrestricted,
   ids: readonly string[],
   by: string | null = null,
 ): Promise<Record<Gain, number>> {
-  const counts = { pass: 0, settled: 0, stages: 0 };
-  const all = await readWaiting(database, ids);
+  const applied: Waiting[] = [];
+  const all = await readWaiting(regrade, ids);
   const groups = Map.groupBy(all, ({ accountId, submission }) => `${accountId} ${submission.kata}`);
   const apply = async (own: readonly Waiting[]): Promise<void> => {
-    const graded = await readGraded(database, own);
-    const applied = await database.$transaction((transaction) =>
+    const graded = await readGraded(regrade, own);
+    const replaced = await regrade.database.$transaction((transaction) =>
       givingWay(transaction, () => applyOwn(transaction, own, graded, by)),
     );
-    for (const { gain } of applied) counts[gain] += 1;
+    applied.push(...replaced);
   };
   const busy = (await eachWhenFree([...groups.values()], apply, minuteMs)).flat();
   if (busy.length > 0)
     throw new OperatorError(
       `another process kept ${counted(busy.length, 'submission')} locked. All other verdicts are stored; run this command again for the rest.`,
     );
-  return counts;
+  return countGains(applied);
 }
 
 async function applyOwn(
@@ -61,7 +61,7 @@ async function applyOwn(
   // A worker may be about to requeue one.
   await transaction.$executeRaw`select from "Submission" where id = any(${uuids(ids)}) order by id for no key update`;
 
-  const waiting = await readWaiting(transaction, ids);
+  const waiting = await readWaiting(unrestricted(transaction, 'regrade'), ids);
   for (const one of waiting) {
     if (one.gain === 'stages') await keepDiscussedExecutions(transaction, one.submission.id);
     await replaceVerdict(transaction, one.submission.id);

@@ -1,7 +1,13 @@
 /** The submissions that an older suite failed, or that got an internal error, and what today's suite makes of them. */
-import { graceMs } from '#contract/attempt/attempt.ts';
-import type { Language } from '#contract/language/languages.ts';
-import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { graceMs, type Mode } from '#contract/attempt/attempt.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import type { Unrestricted } from '../access/reader.ts';
+import { regradeGain, type Result } from './gain.ts';
+import { resultIn } from './waiting.ts';
 
 /**
  * What a pass would change. It may count towards the standard (timed and in time), merely be kept (practice or
@@ -42,12 +48,15 @@ export interface Scope {
   since: Date | null;
 }
 
+export const hasSubmissions = async ({ database }: Unrestricted, kata: string, language: Language): Promise<boolean> =>
+  (await database.submission.findFirst({ where: { kata, language }, select: { id: true } })) !== null;
+
 const stagesDiscarded = Prisma.sql`(not r."stagesCompared" and r.pass is null and r.outcome in ('failed', 'crashed'))`;
 
 /** The failures that today's suite has not judged. Those whose pass would count come first, oldest first. */
-export const listLeft = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
+export const listLeft = (regrade: Unrestricted, scope: Scope): Promise<StoredFailure[]> =>
   read(
-    database,
+    regrade,
     scope,
     Prisma.sql`(s.outcome = 'internal-error' or s.verdict->>'suite' is distinct from today.suite)
       and (r.suite is distinct from today.suite or ${stagesDiscarded})`,
@@ -55,8 +64,8 @@ export const listLeft = (database: PrismaClient, scope: Scope): Promise<StoredFa
   );
 
 /** Those with a verdict of today's suite that waits to be applied, learner by learner. */
-export const listRejudged = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
-  read(database, scope, Prisma.sql`r.suite = today.suite and r.pass is not null`, Prisma.sql`name, email, at, id`);
+export const listRejudged = (regrade: Unrestricted, scope: Scope): Promise<StoredFailure[]> =>
+  read(regrade, scope, Prisma.sql`r.suite = today.suite and r.pass is not null`, Prisma.sql`name, email, at, id`);
 
 /** Only an attempt's first pass counts, so adding an earlier pass of a part would take a whole pass away. */
 const wholePassInTime = Prisma.sql`
@@ -65,7 +74,7 @@ const wholePassInTime = Prisma.sql`
     and other."createdAt" <= attempt."deadlineAt" + ${graceMs} * interval '1 ms'`;
 
 function read(
-  database: PrismaClient,
+  { database }: Unrestricted,
   { suites, since }: Scope,
   which: Prisma.Sql,
   order: Prisma.Sql,
@@ -91,4 +100,36 @@ function read(
         and (today.part is null or not exists (${wholePassInTime}))
     ) as failure
     order by ${order}`;
+}
+
+interface Rejudging {
+  judge: { grade(request: GradeRequest): Promise<Verdict> };
+  /** The `suite` of the verdict's row in `Regrade`, by which a later run knows what is left. Null keeps no row. */
+  mark(verdict: Verdict): string | null;
+}
+
+/**
+ * Judges a stored failure again, and keeps the result beside it. The submission's own verdict stays. Undefined if, since
+ * the submission was listed, its account has been erased or a worker has taken it.
+ */
+export async function judgeOnceMore(
+  { database }: Unrestricted,
+  { id, kata, part }: Pick<StoredFailure, 'id' | 'kata' | 'part'>,
+  { judge, mark }: Rejudging,
+): Promise<Verdict | undefined> {
+  const [row] = await database.$queryRaw<{ language: string; source: Uint8Array; stored: Result; mode: Mode }[]>`
+    select language, source, ${resultIn('verdict')} as stored, a.mode::text
+    from "Submission" s join "Attempt" a on a.id = s."attemptId" where s.id = ${id}::uuid and state = 'done'`;
+  if (row === undefined) return undefined;
+  const language = languageSchema.parse(row.language);
+  const verdict = await judge.grade({ kata, part: part ?? undefined, language, source: decodeText(row.source) });
+  const suite = mark(verdict);
+  if (suite === null) return verdict;
+  const pass = regradeGain({ kata, mode: row.mode }, row.stored, verdict)
+    ? (verdict as Prisma.InputJsonObject)
+    : Prisma.DbNull;
+  const sharesCompared = verdict.kind !== 'internal-error';
+  const data = { suite, at: new Date(), outcome: verdict.kind, stagesCompared: true, sharesCompared, pass };
+  await database.regrade.upsert({ where: { submissionId: id }, create: { submissionId: id, ...data }, update: data });
+  return verdict;
 }

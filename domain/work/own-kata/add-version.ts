@@ -1,22 +1,17 @@
 /** Makes a folder that has passed its check the newest version of an own kata. */
-import { randomBytes } from 'node:crypto';
 import { keepsContract, keepsStarters } from '#content/folder-files/contract.ts';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
 import { parseDescription, parseStarters } from '#content/folder-files/parse-folder.ts';
 import { stageIds } from '#content/kata-definition/folder-kata.ts';
 import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
-import { ownPrefix } from '#contract/folder/own-slug.ts';
 import type { WeakSpot } from '#contract/folder/task.ts';
 import { languages, languageTraits, type Language } from '#contract/language/languages.ts';
 import { withAnd, withOr } from '#contract/text/lists.ts';
+import { now } from '#domain/clock.ts';
+import { parseStored, type Version } from '#domain/kata/read-version.ts';
+import { decodeFiles, encodeFiles } from '#domain/kata/stored-files.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { Reading } from '../bulk-sql.ts';
-import { now } from '../clock.ts';
 import { moveProgress } from './move-progress.ts';
-import { parseStored, type Version } from './read-version.ts';
-import { decodeFiles, encodeFiles } from './stored-files.ts';
-
-export const newOwnSlug = (): string => ownPrefix + randomBytes(6).toString('hex');
 
 export type AddedVersion =
   /** `changesContract`: running attempts stay with an earlier version. */
@@ -29,8 +24,8 @@ export async function addVersion(
   { files, pictures }: Pick<Version, 'files' | 'pictures'>,
   weakSpots: readonly WeakSpot[] = [],
 ): Promise<AddedVersion> {
-  const terms = termsIn(files);
-  const listing = listingOf(terms.description, terms.starters);
+  const next = contractIn(files);
+  const listing = listingOf(next.description, next.starters);
   await transaction.$executeRaw`select from "OwnKata" where slug = ${kata} for update`;
   const message = await whyPointsWouldMove(transaction, kata, listing);
   if (message !== null) return { kind: 'refused', message };
@@ -41,7 +36,7 @@ export async function addVersion(
     order by number desc`;
   const [newest] = newestOfEach;
   const number = (newest?.number ?? 0) + 1;
-  const contract = contractToJoin(newestOfEach, terms) ?? number;
+  const contract = contractToJoin(newestOfEach, next) ?? number;
   const at = now();
   await transaction.kataVersion.create({
     data: { kata, number, contract, files: encodeFiles(files), pictures, weakSpots, createdAt: at },
@@ -60,10 +55,10 @@ export async function addVersion(
 }
 
 /** What an attempt keeps of the version that it began with. */
-const termsIn = (files: FolderFiles) => ({ description: parseDescription(files), starters: parseStarters(files) });
-type Terms = ReturnType<typeof termsIn>;
+const contractIn = (files: FolderFiles) => ({ description: parseDescription(files), starters: parseStarters(files) });
+type Contract = ReturnType<typeof contractIn>;
 
-const keeps = (earlier: Terms, next: Terms): boolean =>
+const keeps = (earlier: Contract, next: Contract): boolean =>
   keepsContract(earlier.description, next.description) && keepsStarters(earlier.starters, next.starters);
 
 /** A contract's newest version. */
@@ -78,11 +73,11 @@ interface Serving {
  * An upload keeps every contract that asks more of a program, so it joins the one that it was most likely written for:
  * one that is just like it, or else one that needs mending, or else the newest, which comes first in `serving`.
  */
-function contractToJoin(serving: readonly Serving[], next: Terms): number | undefined {
+function contractToJoin(serving: readonly Serving[], next: Contract): number | undefined {
   const kept = serving
-    .map((one) => ({ ...one, terms: parseStored(termsIn, decodeFiles(one.files)) }))
-    .filter(({ terms }) => terms !== null && keeps(terms, next));
-  const alike = kept.filter(({ terms }) => keeps(next, terms!));
+    .map((one) => ({ ...one, parsed: parseStored(contractIn, decodeFiles(one.files)) }))
+    .filter(({ parsed }) => parsed !== null && keeps(parsed, next));
+  const alike = kept.filter(({ parsed }) => keeps(next, parsed!));
   const closest = alike.length > 0 ? alike : kept;
   return (closest.find(({ hasFailed }) => hasFailed) ?? closest[0])?.contract;
 }
@@ -91,12 +86,16 @@ function contractToJoin(serving: readonly Serving[], next: Terms): number | unde
  * Grades are computed afresh from a kata's stages, and due times from its minutes, so both stay once a learner has begun.
  * So do its languages, or their drafts could no longer be submitted. Null if the listing may be the next version's.
  */
-export async function whyPointsWouldMove(reading: Reading, kata: string, next: Listing): Promise<string | null> {
-  const [begun] = await reading.$queryRaw<{ listing: Listing }[]>`
+export async function whyPointsWouldMove(
+  transaction: Prisma.TransactionClient,
+  kata: string,
+  next: Listing,
+): Promise<string | null> {
+  const [begun] = await transaction.$queryRaw<{ listing: Listing }[]>`
     select listing from "OwnKata" k where slug = ${kata} and exists (
       select from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and a.kata = k.slug
       where m."cohortId" = k."cohortId" and m.role = 'learner')`;
-  if (begun === undefined) return whyNoLanguageWouldEarn(reading, kata, next);
+  if (begun === undefined) return whyNoLanguageWouldEarn(transaction, kata, next);
   const { minutes } = begun.listing;
   const stages = stageIds(begun.listing).join(', ');
   const keep = (what: string): string =>
@@ -112,8 +111,12 @@ export async function whyPointsWouldMove(reading: Reading, kata: string, next: L
 const offeredIn = ({ starters }: Listing): readonly Language[] => starters ?? languages;
 const languageName = (language: Language): string => languageTraits[language].name;
 
-async function whyNoLanguageWouldEarn(reading: Reading, kata: string, next: Listing): Promise<string | null> {
-  const [stranded] = await reading.$queryRaw<{ languages: Language[] }[]>`
+async function whyNoLanguageWouldEarn(
+  transaction: Prisma.TransactionClient,
+  kata: string,
+  next: Listing,
+): Promise<string | null> {
+  const [stranded] = await transaction.$queryRaw<{ languages: Language[] }[]>`
     select languages from "Assignment"
     where kata = ${kata} and "isSet" and languages <> '{}' and not languages && ${[...offeredIn(next)]}::text[]`;
   if (stranded === undefined) return null;

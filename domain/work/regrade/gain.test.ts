@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { type Gain, gainOf, type Result } from './gain.ts';
+import { regradeGain, type Gain, type Result } from './gain.ts';
 
 const kata = 'idempotent-payments';
 const olderThree = ['handler', 'table', 'failure-modes'];
@@ -23,7 +23,7 @@ it.each<[string, Result, Result, Gain | null]>([
   ['trades no shares for the pass of a part', holding(1), { kind: 'passed', part: 'one' }, null],
   ['keeps a pass', { kind: 'passed' }, holding(6), null],
   ['settles an internal error', { kind: 'internal-error' }, { kind: 'exhausted' }, 'settled'],
-])('a regrade %s', (_, stored, today, gain) => expect(gainOf({ kata, mode: 'timed' }, stored, today)).toBe(gain));
+])('a regrade %s', (_, stored, today, gain) => expect(regradeGain({ kata, mode: 'timed' }, stored, today)).toBe(gain));
 
 describe('in a folder kata', () => {
   const folder = 'quorum-register';
@@ -40,6 +40,6 @@ describe('in a folder kata', () => {
     ['keeps a newer verdict that earns more, although it holds fewer', 'timed', earning(1, 5), earning(4, 4), null],
     ['takes no steps from practice, where shares are worth nothing', 'practice', strict(3), earning(1, 5), null],
   ])('a regrade %s', (_, mode, stored, today, gain) =>
-    expect(gainOf({ kata: folder, mode }, stored, today)).toBe(gain),
+    expect(regradeGain({ kata: folder, mode }, stored, today)).toBe(gain),
   );
 });

@@ -15,7 +15,7 @@ export interface Result {
 export type Gain = 'pass' | 'settled' | 'stages';
 
 /** Null if the stored verdict stays. It always does if today's could earn fewer points. */
-export function gainOf({ kata, mode }: { kata: string; mode: Mode }, stored: Result, today: Result): Gain | null {
+export function regradeGain({ kata, mode }: { kata: string; mode: Mode }, stored: Result, today: Result): Gain | null {
   if (stored.kind === 'passed' || today.kind === 'internal-error') return null;
   // Practice earns no points, and its steps rest on the stages that hold, which today's verdict may have fewer of.
   const compared = (stage: StageResult): StageResult => (mode === 'practice' ? { ...stage, earns: undefined } : stage);
@@ -25,4 +25,10 @@ export function gainOf({ kata, mode }: { kata: string; mode: Mode }, stored: Res
   if (today.part || sharesIn(today) < sharesIn(stored)) return null;
   const lacksOne = stagesOf(today).some(({ id }) => !stagesOf(stored).some((stage) => stage.id === id));
   return lacksOne || sharesIn(today) > sharesIn(stored) ? 'stages' : null;
+}
+
+export function countGains(verdicts: readonly { gain: Gain }[]): Record<Gain, number> {
+  const counts = { pass: 0, settled: 0, stages: 0 };
+  for (const { gain } of verdicts) counts[gain] += 1;
+  return counts;
 }

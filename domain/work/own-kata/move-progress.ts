@@ -2,22 +2,18 @@
  * Stored hints and steps go by their numbers in the version that serves their attempt. When those change, this moves
  * what learners have opened and reached.
  */
-import type { FolderFiles } from '#content/folder-files/layout.ts';
-import { outline } from '#content/folder-files/outline.ts';
+import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
+import { outline, releasedHintMoves, releasedSteps } from '#content/folder-files/outline.ts';
 import {
-  type HintMoves,
   hintMovesBetween,
   movesNoHint,
-  type NumberedHint,
-  type StepMoves,
   stepMoves,
-  withWithdrawn,
+  type HintMoves,
+  type StepMoves,
 } from '#content/folder-files/renumber.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
+import { readNumberedHints, readOutline } from '#domain/kata/numbered-hints.ts';
+import { readVersion } from '#domain/kata/read-version.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import type { Reading } from '../bulk-sql.ts';
-import { readMaterial } from './read-material.ts';
-import { oncePerVersion, parseStored } from './read-version.ts';
 
 /** The attempts at an own kata that one version serves. */
 interface Served {
@@ -43,47 +39,8 @@ export async function moveProgress(
   await moveSteps(transaction, served, stepMoves(from.steps, to.steps));
 }
 
-const readOutline = oncePerVersion((files) => parseStored(outline, files));
-
-/** Bounds the parsing. A hint that returns after more versions than this counts as a new one. */
-const recalledVersionsMax = 20;
-
-/** The hints that stored numbers mean while `version` serves. Its predecessors tell which were withdrawn. */
-async function readNumberedHints(reading: Reading, kata: string, version: number): Promise<NumberedHint[]> {
-  const recalled = await reading.$queryRaw<{ number: number }[]>`
-    select v.number from "KataVersion" serving join "KataVersion" v using (kata, contract)
-    where kata = ${kata} and serving.number = ${version}::int and v.number <= serving.number
-    order by v.number desc limit ${recalledVersionsMax}::int`;
-  let hints: NumberedHint[] = [];
-  for (const { number } of recalled.toReversed()) {
-    const outlined = await readOutline(reading, kata, number);
-    hints = outlined === null ? [] : withWithdrawn(hints, outlined.hints);
-  }
-  return hints;
-}
-
-/**
- * The number to store for a hint that a page showed. That page may have loaded before the kata's version was added.
- * Undefined if its version had no such hint.
- */
-export async function currentHintNumber(
-  reading: Reading,
-  kata: Kata,
-  { hint, version }: { hint: number; version?: number | undefined },
-): Promise<number | undefined> {
-  if (!kata.own || version === undefined || version >= kata.own.version)
-    return hint <= (await readMaterial(reading, kata)).texts.hints.length ? hint : undefined;
-  const shown = await readOutline(reading, kata.slug, version);
-  const current = await readNumberedHints(reading, kata.slug, kata.own.version);
-  return hintMovesBetween(shown?.hints ?? [], current).numbers[hint - 1];
-}
-
 /** Hints that become one keep the time at which the first was opened. */
-export async function moveHints(
-  transaction: Prisma.TransactionClient,
-  served: Served,
-  moves: HintMoves,
-): Promise<void> {
+async function moveHints(transaction: Prisma.TransactionClient, served: Served, moves: HintMoves): Promise<void> {
   if (movesNoHint(moves)) return;
   // An update would trip over the primary key, which PostgreSQL checks row by row.
   await transaction.$executeRaw`
@@ -101,7 +58,7 @@ export async function moveHints(
  * Only practice has a lesson, and so only its submissions have `steps`, which a trigger derives again. With `version`,
  * it moves only that version's verdicts.
  */
-export async function moveSteps(
+async function moveSteps(
   transaction: Prisma.TransactionClient,
   { kata, contract, version }: Served & { version?: number },
   moves: StepMoves | null,
@@ -117,4 +74,40 @@ export async function moveSteps(
     where a.id = s."attemptId" and a.kata = ${kata} and a.contract = ${contract}::int
       and s.steps -> 'perStage' = ${json(moves.earlierPerStage)}
       ${version === undefined ? Prisma.empty : Prisma.sql`and verdict -> 'version' = ${json(version)}`}`;
+}
+
+/**
+ * The fifth release began a hint or step at every line that starts with `## `, and moved nothing when a version was
+ * added. This brings the numbers that it stored up to date. The kata's mark goes in the same transaction, so of several
+ * machines one does the work, and a crash leaves it undone.
+ */
+export async function renumberReleased(transaction: Prisma.TransactionClient, kata: string): Promise<void> {
+  const where = { slug: kata, hasReleasedNumbers: true };
+  const { count } = await transaction.ownKata.updateMany({ where, data: { hasReleasedNumbers: false } });
+  if (count === 0) return;
+  const contracts = await transaction.$queryRaw<Contract[]>`
+      select contract, array_agg(number order by number) as versions from "KataVersion"
+      where kata = ${kata} group by contract`;
+  for (const contract of contracts)
+    await renumberContract(transaction, kata, contract).catch((error: unknown) => {
+      // No page can show such a version's hints or steps, and it must not keep the site from starting.
+      if (!(error instanceof FolderError)) throw error;
+    });
+}
+
+interface Contract {
+  contract: number;
+  /** The last serves its attempts. */
+  versions: number[];
+}
+
+/** A verdict names the version that counted its steps. A hint's use names none, and pages took it for the newest's. */
+async function renumberContract(transaction: Prisma.TransactionClient, kata: string, { contract, versions }: Contract) {
+  const { files: serving } = await readVersion(transaction, kata, versions.at(-1)!);
+  await moveHints(transaction, { kata, contract }, releasedHintMoves(serving));
+  const { steps } = outline(serving);
+  for (const version of versions) {
+    const counted = releasedSteps((await readVersion(transaction, kata, version)).files);
+    await moveSteps(transaction, { kata, contract, version }, stepMoves(counted, steps));
+  }
 }
