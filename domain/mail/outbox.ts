@@ -76,27 +76,30 @@ export const queueInvitations = (
 
 const isRealInstructor = (id: string) => Prisma.sql`not (select demo from "Account" where id = ${id}::uuid)`;
 
+type Work = { id: string; accountId: string };
+
 /** Tells the writers that `by` has reviewed these writings. */
-export const queueReviewNotices = (transaction: Transaction, by: string, writingIds: readonly string[]) =>
+export const queueReviewNotices = (transaction: Transaction, by: string, writings: readonly Work[]) =>
   queue(
     transaction,
     Prisma.sql`
       insert into "Mail" (kind, email, "accountId", "writingId", "createdAt", "dueAt")
       select 'review', email, account.id, writing.id, ${now()}, ${now()}
-      from "Writing" writing join "Account" account on account.id = "accountId"
-      where writing.id = any(${writingIds}::uuid[]) and ${wantsNotices} and ${isRealInstructor(by)}
+      from unnest(${writings.map(({ id }) => id)}::uuid[], ${writings.map(({ accountId }) => accountId)}::uuid[])
+        as writing (id, "accountId") join "Account" account on account.id = "accountId"
+      where ${wantsNotices} and ${isRealInstructor(by)}
         and not exists (select from "Mail" where "writingId" = writing.id and state = 'waiting')`,
   );
 
 /** Tells a learner that `by` has commented. One mail covers all comments on the submission until they have read them. */
-export const queueAnswerNotice = (transaction: Transaction, by: string, submissionId: string) =>
+export const queueAnswerNotice = (transaction: Transaction, by: string, { id, accountId }: Work) =>
   queue(
     transaction,
     Prisma.sql`
       insert into "Mail" (kind, email, "accountId", "submissionId", "createdAt", "dueAt")
       select 'answer', email, account.id, submission.id, ${now()}, ${new Date(+now() + answerDelayMs)}
-      from "Submission" submission join "Account" account on account.id = "accountId"
-      where submission.id = ${submissionId}::uuid and ${wantsNotices} and ${isRealInstructor(by)}
+      from (select ${id}::uuid as id) as submission, "Account" account
+      where account.id = ${accountId}::uuid and ${wantsNotices} and ${isRealInstructor(by)}
         and not exists (
           select from "Mail" where "submissionId" = submission.id and (state = 'waiting' or state = 'sent'
             and "triedAt" >= (select min("unreadSince") from "Conversation" where "submissionId" = submission.id)))`,

@@ -1,16 +1,17 @@
 import { expect, it } from 'vitest';
 import { shortcomingsOf } from '#content/katas/outage-postmortem/shortcomings.ts';
 import { now, withClock } from '#domain/clock.ts';
+import { listWaiting } from '#domain/work/writing/queue.ts';
 import { makeCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { joinCohort } from '#server/cohorts/cohort/members.ts';
 import * as own from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { saved } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/end.ts';
 import { recordReview } from '#server/work/review/record-review.ts';
 import { writtenBy } from '#server/work/review/testing/classroom.ts';
-import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { after, expireAt, startedAt, timed } from '../testing/timed-attempts.ts';
@@ -66,7 +67,7 @@ it('an instructor can accept a 200-word analysis that the deadline submitted, an
   await joinCohort(actor, (await database().cohort.findFirstOrThrow()).joinCode);
   const { id, rubric } = await runOut();
   expect(rubric).toBeNull();
-  expect(await listWaiting(instructor)).toMatchObject([{ id }]);
+  expect(await listWaiting(asViewer(instructor))).toMatchObject([{ id }]);
   const marks = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'partly']));
   await recordReview(instructor, { writing: id, outcome: 'accepted', marks, remarks: [], reasons: '', seen: null });
   expect((await selectStanding(actor)).requirements[3]).toMatchObject({ have: 1 });
@@ -79,7 +80,7 @@ it('the deadline submits an analysis of an instructor’s own incident, even a w
   const attempt = await withClock(startedAt, () => own.drafted(learner, slug));
   await database().ownIncident.update({ where: { id }, data: { withdrawnAt: now() } });
   await expireAt(after(startedAt, 61 * 60_000), attempt);
-  expect(await listWaiting(place.instructor)).toMatchObject([{ incident: slug }]);
+  expect(await listWaiting(asViewer(place.instructor))).toMatchObject([{ incident: slug }]);
 });
 
 it('a field over its limit is cut and marked, and the rest is reviewed', async () => {

@@ -1,7 +1,6 @@
 /** What a return means in each of the writer's cohorts, which may disagree. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { WritingDetail } from '#server/work/writing/queries.ts';
-import type { CohortView } from '#server/work/writing/text-cohorts.ts';
+import type { CohortView, WritingDetail } from '#server/work/writing/queries.ts';
 
 export function InCohorts({ writing }: { writing: WritingDetail }) {
   if (writing.used?.mode === 'practice') return null;

@@ -1,8 +1,9 @@
 /** Leads to the oldest free text that matches the filter, or says that there is none. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { takeNextText } from '#server/work/review/next-text.ts';
-import { filterOf, reviewAddress, type Query, type QueueFilter } from '#server/work/review/queue-filter.ts';
+import { takeNextText, type QueueFilter } from '#domain/work/writing/queue.ts';
+import { asViewer } from '#server/readers.ts';
+import { filterOf, reviewAddress, type Query } from '#server/work/review/queue-filter.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -18,7 +19,7 @@ export const metadata: Metadata = { title: 'Reviews' };
 export default async function ReviewsPage({ searchParams }: { searchParams: Promise<Query> }) {
   const actor = await requireTeacher();
   const filter = filterOf(await searchParams) ?? notFound();
-  const next = await takeNextText(actor, filter);
+  const next = await takeNextText(asViewer(actor), filter);
   if (next.kind === 'free') redirect(reviewAddress(next.id, filter));
   const facts = await selectQueueFacts(actor);
   const { wider, title, advice } = whatIsLeft(facts, filter);

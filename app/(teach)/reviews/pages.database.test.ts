@@ -1,6 +1,9 @@
 import { expect, it, vi } from 'vitest';
 import WritingPage from '#app/(learn)/writings/[id]/page.tsx';
+import { listWaitingIds } from '#domain/work/writing/queue.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -9,9 +12,8 @@ import { acceptExplanations } from '#server/work/review/accept-explanations.ts';
 import { recordSelfAssessment } from '#server/work/review/record-review.ts';
 import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/work/review/testing/classroom.ts';
 import { selectExplanationsPage } from '#server/work/review/waiting-explanations.ts';
-import { listWaitingIds } from '#server/work/review/waiting.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
-import { listWritings, selectOptionalWriting } from '#server/work/writing/queries.ts';
+import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { selectStandaloneState } from '#server/work/writing/standalone-drafts.ts';
 import { receiveExplanation } from '#server/work/writing/submit.ts';
 import ReviewPage from './[id]/page.tsx';
@@ -86,10 +88,10 @@ it.for(ways)('a return stands, and hides the key, after another cohort accepts t
     /Needs another try By Sam, Name the disk\. In “Autumn”, it’s still accepted.*In “Spring”, .*doesn’t count.*Submit sentence/,
   );
   expect(await selectOptionalWriting(learner, id)).toMatchObject({ rubric: null });
-  expect(await listWritings(learner)).toMatchObject([{ state: { kind: 'returned' } }]);
+  expect(await listWritings(asViewer(learner))).toMatchObject([{ state: { kind: 'returned' } }]);
   expect((await selectLearnerWork(learner)).work).toMatchObject([{ review: { kind: 'accepted', alsoReturned: true } }]);
   const revised = await revise(learner);
-  expect(await listWaitingIds(sam, {})).toEqual([revised]);
+  expect(await listWaitingIds(asViewer(sam), {})).toEqual([revised]);
 });
 
 it('an instructor returns what another cohort accepted, and the learner reads every cohort’s reasons', async () => {
@@ -112,11 +114,11 @@ it.for(ways)('a former member’s last version is accepted $way, and their later
   expect(await recordSelfAssessment(learner, { writing: await revise(learner), marks })).toMatchObject({
     outcome: 'accepted',
   });
-  expect(await listWaitingIds(ann, {})).toEqual([id]);
+  expect(await listWaitingIds(asViewer(ann), {})).toEqual([id]);
   expect(await selectOptionalWriting(ann, id)).toMatchObject({ followedBy: null, writerSawKey: false });
   expect(await selectStandaloneState(database(), ann, { kind: 'review', writing: id })).toMatchObject({ kind: 'open' });
   await accept(ann, id);
-  expect(await listWaitingIds(ann, {})).toEqual([]);
+  expect(await listWaitingIds(asViewer(ann), {})).toEqual([]);
 });
 
 it('a section narrows the queue and the page of explanations, whatever its name holds', async () => {
@@ -134,7 +136,7 @@ it('a section narrows the queue and the page of explanations, whatever its name 
   const href = `/?${query}`;
   const review = await readPage(ReviewPage, term.instructor, { params: { id: ids[0]! }, href });
   expect(review.text).toContain(`All sections 4 ${section} 2 B 2 Kind of text`);
-  expect(await listWaitingIds(term.instructor, { section })).toEqual([ids[0], ids[2]]);
+  expect(await listWaitingIds(asViewer(term.instructor), { section })).toEqual([ids[0], ids[2]]);
   expect(review.targetsOf('Review a page at once')).toEqual([`/reviews/explanations/${kata}?${query}`]);
   const page = await readPage(ExplanationsPage, term.instructor, { params: { kata }, href });
   expect(page.text).toContain(`2 of 2 waiting sentences, section ${section}`);

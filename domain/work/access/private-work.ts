@@ -53,11 +53,3 @@ export const incidentsOfferedTo = ({ id: accountId }: Person): Where => ({
 export const incidentsKnownTo = (person: Person): Where => ({
   OR: [incidentsManagedBy(person), incidentsOfferedTo(person)],
 });
-
-/**
- * SQL for whether a cohort may review a text on `incident`. Both arguments name columns. An analysis retells its
- * incident, so one of an own incident reaches none of its writer's other cohorts.
- */
-export const reviewableIn = (incident: Prisma.Sql, cohortId: Prisma.Sql): Prisma.Sql => Prisma.sql`(
-  ${incident} is null or ${incident} not like 'own-%'
-  or exists (select from "OwnIncident" own where own."cohortId" = ${cohortId} and 'own-' || own.id = ${incident}))`;

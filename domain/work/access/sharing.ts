@@ -122,13 +122,3 @@ export const seesSomeWork = (viewer: Viewer, accountId: string): Promise<boolean
     sql`(${sharesGrades} or exists (
       select from "Attempt" where "accountId" = m."accountId" and "examCohortId" = m."cohortId" and sitting is not null))`,
   );
-
-/**
- * Whether a text belongs to a cohort: its writer is a member now, or was when they submitted it. Otherwise a learner
- * could leave, read the key to a waiting text, and rejoin with an answer based on it. `leftAt` is null for a current
- * member.
- */
-export const isOfCohort = (
-  { joinedAt, leftAt }: { joinedAt: Date; leftAt: Date | null },
-  writing: { createdAt: Date },
-): boolean => leftAt === null || (joinedAt <= writing.createdAt && writing.createdAt < leftAt);

@@ -8,6 +8,7 @@ import { findHiding, maySeeOldWork, type Hiding } from './hiding.ts';
 import { isKataKnownTo, knowsSubject } from './private-work.ts';
 import { listHidings } from './read-hidings.ts';
 import type { Seen, Viewer } from './reader.ts';
+import { reviewingCohorts, type ReviewingCohort } from './reviewers.ts';
 import { isManagedBy, isShown, joinShown, selectWorkOwner, type WorkOwner } from './sharing.ts';
 
 export type Visibility<Work> =
@@ -81,10 +82,31 @@ export const isSharedWith = (viewer: Viewer, owner: string, attempt: Prisma.Sql,
       select from "Attempt" a join "Membership" m on m."accountId" = ${owner}::uuid and ${isManagedBy(viewer)} ${joinShown}
       where a.id = ${attempt} and ${isShown(at)} and ${isKataKnownTo(viewer, Prisma.sql`a.kata`)})`;
 
-type Text = Pick<Writing, 'accountId' | 'kata' | 'incident' | 'createdAt'>;
+export type WritingHead = Pick<Writing, 'id' | 'accountId' | 'kind' | 'kata' | 'incident' | 'attemptId' | 'createdAt'>;
 
-/** Whether another person's text is shared with the viewer, and whether its incident lets them read it. */
-export async function sharingOfWriting(viewer: Viewer, text: Text): Promise<'shown' | 'withheld' | 'unknown'> {
-  if (text.accountId === viewer.id || (await selectWorkOwner(viewer, text, text.createdAt)) === null) return 'unknown';
-  return (await knowsSubject(viewer, text)) ? 'shown' : 'withheld';
+export type WritingVisibility =
+  /** A text is `shared` with a viewer who sees its writer's work, but does not review it. */
+  | { kind: 'shown'; work: Seen<WritingHead>; relationship: 'writer' | 'reviewer' | 'shared' }
+  | Exclude<Visibility<never>, { kind: 'shown' }>;
+
+/** `id` may be any string. A former learner's versions of one text differ in this, so ask about each one. */
+export async function visibilityOfWriting(viewer: Viewer, id: string): Promise<WritingVisibility> {
+  if (!isUuid(id)) return { kind: 'unknown' };
+  const [row] = await viewer.select<(WritingHead & { cohorts: ReviewingCohort[] })[]>`
+    select id, "accountId", kind::text, kata, incident, "attemptId", "createdAt", ${reviewingCohorts(viewer)} as cohorts
+    from "Writing" w where id = ${id}::uuid`;
+  if (row === undefined) return { kind: 'unknown' };
+  const { cohorts, ...text } = row;
+  const { accountId, kata, attemptId, createdAt } = text;
+  const relationship =
+    accountId === viewer.id ? 'writer' : cohorts.some(({ taught }) => taught) ? 'reviewer' : 'shared';
+  if (relationship === 'shared') {
+    if ((await selectWorkOwner(viewer, text, createdAt)) === null) return { kind: 'unknown' };
+    if (!(await knowsSubject(viewer, text))) return { kind: 'withheld' };
+  }
+  // An instructor may go on reviewing during an attempt from memory.
+  const hidings = (await listHidings(viewer)).filter(({ kind }) => kind !== 'from-memory' || relationship === 'writer');
+  if (maySeeOldWork(hidings, { kata, attempt: attemptId }).kind === 'denied')
+    return { kind: 'hidden', kata, by: findHiding(hidings, kata)! };
+  return { kind: 'shown', work: text as Seen<WritingHead>, relationship };
 }

@@ -1,11 +1,10 @@
 /** A writing's reviews, and the state that follows from them. Pure. */
 import { z } from 'zod';
-import { marksSchema, type Marks } from '#content/prose/rubric.ts';
+import type { Marks } from '#content/prose/rubric.ts';
 import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
 import { grouped } from '#contract/text/counted.ts';
-import { nameOrErased } from '#domain/erasure/erased-name.ts';
-import type { Miss, Prisma } from '#prisma/generated/client.ts';
+import type { Miss } from '#prisma/generated/client.ts';
 
 export type ReviewSummary = {
   id: string;
@@ -91,38 +90,6 @@ export const remarksSchema = z
   )
   .max(50);
 
-type Remarks = z.infer<typeof remarksSchema>;
+export type Remarks = z.infer<typeof remarksSchema>;
 
 export type ReviewDetail = ReviewSummary & { marks: Marks; remarks: Remarks };
-
-export const withReviews = {
-  reviews: { include: { reviewer: { select: { name: true } } }, orderBy: [{ createdAt: 'asc' }, { id: 'asc' }] },
-} satisfies Prisma.WritingInclude;
-
-type Reviewed = {
-  reviews: {
-    id: string;
-    outcome: 'accepted' | 'returned';
-    selfAssessed: boolean;
-    cohortIds: string[];
-    reasons: string;
-    createdAt: Date;
-    marks: unknown;
-    remarks: unknown;
-    reviewer: { name: string } | null;
-  }[];
-};
-
-/** A row's reviews, oldest first, in the shape that pages use. */
-export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
-  reviews.map(({ id, outcome, selfAssessed, cohortIds, reasons, createdAt, marks, remarks, reviewer }) => ({
-    id,
-    outcome,
-    selfAssessed,
-    cohortIds,
-    reasons,
-    at: createdAt,
-    by: nameOrErased(reviewer),
-    marks: marksSchema.parse(marks),
-    remarks: remarksSchema.parse(remarks),
-  }));

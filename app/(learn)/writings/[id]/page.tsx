@@ -3,14 +3,15 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { familySteps } from '#content/standing/family-steps.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { visibilityOfWriting } from '#domain/work/access/visibility.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { quotedIn } from '#server/work/publication/queries.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { isWithheld, selectExamHiding } from '#server/work/writing/hidden.ts';
 import { selectOptionalSentence } from '#server/work/writing/own-sentence.ts';
-import { selectOptionalWriting, type WritingDetail } from '#server/work/writing/queries.ts';
+import { isClosedByExam, selectWriting, type WritingDetail } from '#server/work/writing/queries.ts';
 import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
@@ -30,25 +31,25 @@ interface WritingPageProps {
 
 export async function generateMetadata({ params }: WritingPageProps): Promise<Metadata> {
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
-  const writing = await selectOptionalWriting(actor, id);
-  if (writing === null && (await selectExamHiding(actor, id))) return titled('Hidden work');
-  if (writing === null) return (await isWithheld(actor, id)) ? withheldTitle : notFoundTitle;
-  return titled(writingName(writing, publicKatas, await selectIncidentTitles(actor)));
+  const visibility = await visibilityOfWriting(asViewer(actor), id);
+  if (isClosedByExam(visibility)) return titled('Hidden work');
+  if (visibility.kind !== 'shown') return visibility.kind === 'withheld' ? withheldTitle : notFoundTitle;
+  return titled(writingName(visibility.work, publicKatas, await selectIncidentTitles(actor)));
 }
 
 export default async function WritingPage({ params }: WritingPageProps) {
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
-  const writing = await selectOptionalWriting(actor, id);
-  const hiding = writing === null && (await selectExamHiding(actor, id));
-  if (hiding || (writing === null && (await isWithheld(actor, id))))
+  const visibility = await visibilityOfWriting(asViewer(actor), id);
+  if (isClosedByExam(visibility) || visibility.kind === 'withheld')
     return (
       <>
         <TopBar person={actor} />
-        {hiding ? <HiddenPage by={hiding} /> : <Withheld />}
+        {visibility.kind === 'hidden' ? <HiddenPage by={visibility.by} /> : <Withheld />}
       </>
     );
-  if (writing === null) notFound();
-  if (!writing.own) redirect(`/reviews/${writing.id}`);
+  if (visibility.kind !== 'shown') notFound();
+  if (visibility.relationship !== 'writer') redirect(`/reviews/${id}`);
+  const writing = await selectWriting(actor, visibility.work);
   if (writing.kind === 'explanation' && writing.followedBy === null) return sentencePage(actor, writing.kata);
   const quoted = await quotedIn(actor, writing);
   const draft = await selectOptionalStandaloneDraft(actor, { kind: 'assessment', writing: writing.id });

@@ -3,18 +3,19 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { visibilityOfWriting } from '#domain/work/access/visibility.ts';
+import { selectArgumentCode } from '#domain/work/writing/argument-code.ts';
+import { takeHold } from '#domain/work/writing/queue.ts';
+import { listEarlierVersions } from '#domain/work/writing/versions.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { asViewer } from '#server/readers.ts';
 import { quotedIn } from '#server/work/publication/queries.ts';
-import { selectArgumentCode } from '#server/work/review/argument-code.ts';
-import { takeHold } from '#server/work/review/holds.ts';
 import { filterOf, type Query } from '#server/work/review/queue-filter.ts';
 import { listReturnCosts } from '#server/work/review/return-costs.ts';
 import { listSavedRemarks } from '#server/work/review/saved-remarks.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { listEarlierVersions } from '#server/work/writing/earlier.ts';
-import { selectExamHiding } from '#server/work/writing/hidden.ts';
-import { selectOptionalWriting } from '#server/work/writing/queries.ts';
-import { selectUnsentReview } from '#server/work/writing/standalone-drafts.ts';
+import { isClosedByExam, selectWriting } from '#server/work/writing/queries.ts';
+import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
@@ -32,10 +33,12 @@ interface ReviewPageProps {
 /** The title and the page share one reading. */
 const selectReviewed = cache(async (id: string) => {
   const actor = await requireTeacher();
-  const [writing, titles] = await Promise.all([selectOptionalWriting(actor, id), selectIncidentTitles(actor)]);
-  if (writing === null && (await selectExamHiding(actor, id))) redirect(`/writings/${id}`);
-  if (writing === null || writing.own || writing.rubric === null) return null;
-  return { actor, writing, rubric: writing.rubric, name: writingName(writing, publicKatas, titles) };
+  const visibility = await visibilityOfWriting(asViewer(actor), id);
+  if (isClosedByExam(visibility)) redirect(`/writings/${id}`);
+  if (visibility.kind !== 'shown' || visibility.relationship === 'writer') return null;
+  const { work } = visibility;
+  const [writing, titles] = await Promise.all([selectWriting(actor, work), selectIncidentTitles(actor)]);
+  return { actor, work, writing, name: writingName(writing, publicKatas, titles) };
 });
 
 export async function generateMetadata({ params }: ReviewPageProps): Promise<Metadata> {
@@ -44,17 +47,17 @@ export async function generateMetadata({ params }: ReviewPageProps): Promise<Met
 }
 
 export default async function ReviewPage({ params, searchParams }: ReviewPageProps) {
-  const { actor, writing, rubric, name } = (await selectReviewed((await params).id)) ?? notFound();
+  const { actor, work, writing, name } = (await selectReviewed((await params).id)) ?? notFound();
   const query = await searchParams;
-  const [queue, earlier, { text: unsent, draft }, quoted, code, savedRemarks, returnCosts, isFree] = await Promise.all([
+  const [queue, earlier, draft, quoted, code, savedRemarks, returnCosts, isFree] = await Promise.all([
     selectQueueView(actor, writing, filterOf(query) ?? notFound(), query['page']),
-    listEarlierVersions(actor, writing),
-    selectUnsentReview(actor, writing.id),
+    listEarlierVersions(asViewer(actor), work),
+    selectOptionalStandaloneDraft(actor, writing.nextReview),
     quotedIn(actor, writing),
-    selectArgumentCode(actor, writing),
+    selectArgumentCode(asViewer(actor), work),
     listSavedRemarks(actor),
     listReturnCosts(writing),
-    !writing.may.review || takeHold(actor, writing.id),
+    !writing.may.review || takeHold(asViewer(actor), writing.id),
   ]);
   const before = earlier[0];
   return (
@@ -63,10 +66,10 @@ export default async function ReviewPage({ params, searchParams }: ReviewPagePro
       <ReviewDesk
         key={`${writing.id} ${writing.reviews.length}`}
         account={actor.id}
-        unsent={{ text: unsent, draft: proseDraft(draft) }}
+        unsent={{ text: writing.nextReview, draft: proseDraft(draft) }}
         queue={queue}
         writing={writing}
-        rubric={rubric}
+        rubric={writing.rubric!}
         name={name}
         quoted={quoted}
         savedRemarks={savedRemarks}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { QueueFilter } from '#server/work/review/queue-filter.ts';
+import type { QueueFilter } from '#domain/work/writing/queue.ts';
 import { filterMenus, type QueueFacts } from './filter-menus.ts';
 
 const own = 'own-0190c1de-0000-7000-8000-00000000000a';

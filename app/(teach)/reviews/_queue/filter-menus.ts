@@ -3,8 +3,8 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { visibleText } from '#content/words/visible-text.ts';
 import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import { queueAddress, type QueueFilter } from '#server/work/review/queue-filter.ts';
-import type { Tally } from '#server/work/review/waiting.ts';
+import type { QueueFilter, Tally } from '#domain/work/writing/queue.ts';
+import { queueAddress } from '#server/work/review/queue-filter.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 
 export interface FilterChoice {

@@ -3,17 +3,11 @@ import { z } from 'zod';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { listHeld, selectQueueAround, type QueueFilter } from '#domain/work/writing/queue.ts';
+import type { WritingRow } from '#domain/work/writing/versions.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listHeld } from '#server/work/review/holds.ts';
-import {
-  explanationsAddress,
-  queueAddress,
-  reviewAddress,
-  type Query,
-  type QueueFilter,
-} from '#server/work/review/queue-filter.ts';
-import { selectQueueAround } from '#server/work/review/queue-page.ts';
-import type { WritingRow } from '#server/work/writing/queries.ts';
+import { explanationsAddress, queueAddress, reviewAddress, type Query } from '#server/work/review/queue-filter.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { countOf, filterMenus } from './filter-menus.ts';
 import { selectQueueFacts } from './select-queue-facts.ts';
@@ -36,10 +30,13 @@ export type QueueEntry = QueueView['entries'][number];
 
 /** `page` is set if the reviewer came from a page of explanations: to the text that precedes it, or to `first`. */
 export async function selectQueueView(actor: Actor, writing: WritingRow, filter: QueueFilter, page: Query[string]) {
-  const [around, facts] = await Promise.all([selectQueueAround(actor, filter, writing.id), selectQueueFacts(actor)]);
+  const [around, facts] = await Promise.all([
+    selectQueueAround(asViewer(actor), filter, writing.id),
+    selectQueueFacts(actor),
+  ]);
   const addressOf = (id: string | null) => (id === null ? null : reviewAddress(id, filter));
   const held = await listHeld(
-    actor,
+    asViewer(actor),
     around.rows.map(({ id }) => id),
   );
   const time = now().getTime();

@@ -1,6 +1,6 @@
 /** What a reviewer may want beside a text: an argument's code, or the other explanations of its kata. */
 import { ExternalLink, ListChecks } from 'lucide-react';
-import type { ArgumentCode } from '#server/work/review/argument-code.ts';
+import type { ArgumentCode } from '#domain/work/writing/argument-code.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';

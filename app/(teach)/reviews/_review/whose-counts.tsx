@@ -1,7 +1,6 @@
 /** Says whose review counts in each of the reviewer's cohorts, if another cohort has reviewed the text too. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { WritingDetail } from '#server/work/writing/queries.ts';
-import type { CohortView } from '#server/work/writing/text-cohorts.ts';
+import type { CohortView, WritingDetail } from '#server/work/writing/queries.ts';
 
 export function WhoseCounts({ writing: { cohorts, reviews } }: { writing: WritingDetail }) {
   return cohorts

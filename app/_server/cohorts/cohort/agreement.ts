@@ -3,8 +3,10 @@ import { lacksFigure } from '#content/course/score.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
 import type { OwnMembership } from '#domain/work/access/own-courses.ts';
-import { isOfCohort } from '#domain/work/access/sharing.ts';
+import { isOfCohort } from '#domain/work/access/reviewers.ts';
+import { listWritingTimes } from '#domain/work/writing/versions.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
@@ -58,7 +60,7 @@ export async function listPlaces(actor: Actor): Promise<DescribedMembership[]> {
       },
       orderBy: [{ joinedAt: 'asc' }, { cohortId: 'asc' }],
     }),
-    database().writing.findMany({ where: { accountId: actor.id }, select: { createdAt: true } }),
+    listWritingTimes(asViewer(actor)),
   ]);
   return memberships.flatMap(({ cohort, ...membership }): DescribedMembership[] => {
     const instructors = cohort.memberships.map(({ account }) => account.name);
@@ -91,7 +93,7 @@ export async function listPlaces(actor: Actor): Promise<DescribedMembership[]> {
   });
 }
 
-/** A cohort whose learner is on earlier terms. `shares`: those already show their work. */
+/** A cohort whose learner has given only an earlier consent. `shares`: that already shows their work. */
 export type Question = Pick<OwnMembership, 'id' | 'name' | 'shares'>;
 
 /** The next cohort whose sharing question the actor has not answered, or null. */
@@ -102,7 +104,7 @@ export async function selectOptionalQuestion(actor: Actor): Promise<Question | n
   return oldest ? { id: oldest.id, name: oldest.name, shares: oldest.shares } : null;
 }
 
-/** Stores a learner's answer to today's terms, which include sharing. A no leaves their earlier terms as they are. */
+/** Stores a learner's answer to today's consent, which includes sharing. A no leaves their earlier consent as it is. */
 export async function answerSharing(actor: Pick<Actor, 'id'>, cohortId: string, agrees: boolean): Promise<CohortDone> {
   const present = { cohortId, accountId: actor.id, leftAt: null };
   const membership = await database().membership.findFirst({ where: present, include: { cohort: true } });

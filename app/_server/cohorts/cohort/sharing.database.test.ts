@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { visibilityOfAttempt, visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -15,7 +16,7 @@ import { noteHint } from '#server/work/attempt/open-hint.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { listWritings, selectOptionalWriting } from '#server/work/writing/queries.ts';
+import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 
 withServerDatabase();
 
@@ -74,7 +75,7 @@ async function seenBy(actor: Actor): Promise<{ shown: number; of: number }> {
     (await listComparable(actor, attempt)).length === 1,
     (await selectOptionalSubmission(actor, submission)) !== null,
     (await listSubmissions(actor, { owner: learner.id, limit: 9 })).length === 2,
-    (await listWritings(actor, { owner: learner.id })).length === 1,
+    (await listWritings(asViewer(actor), { owner: learner.id })).length === 1,
   ];
   return { shown: answers.filter(Boolean).length, of: answers.length };
 }

@@ -2,13 +2,13 @@
 import { expect, it } from 'vitest';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
+import { listWaiting } from '#domain/work/writing/queue.ts';
 import { database } from '#server/database.ts';
-import { asCohort } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { isStored, quotedIn, verbatimOf } from '#server/work/publication/queries.ts';
 import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
-import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectLearnerWork, selectStanding } from '#server/work/standing/work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { receiveRevision } from '#server/work/writing/submit.ts';
@@ -42,7 +42,7 @@ async function setUp(over: object = {}) {
 it('an analysis is returned, revised and accepted, and only then does its writer see the key', async () => {
   const { learner, instructor, slug } = await setUp();
   const first = await received(learner, await drafted(learner, slug));
-  expect(await listWaiting(instructor)).toMatchObject([{ id: first }]);
+  expect(await listWaiting(asViewer(instructor))).toMatchObject([{ id: first }]);
   const desk = (await selectOptionalWriting(instructor, first))!;
   expect(desk.rubric?.instructorsKey).toBe(fields.key);
   expect(desk.rubric?.lines.map(({ id }) => id)).toEqual(Object.keys(allMet));

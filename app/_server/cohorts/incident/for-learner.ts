@@ -6,6 +6,7 @@ import { isOwnIncident, isPersonalIncident, ownSlug } from '#content/katas/outag
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { managesIncident } from '#domain/work/access/private-work.ts';
+import { listStartedIncidents } from '#domain/work/writing/incidents.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { missing } from '#server/refusal.ts';
@@ -65,7 +66,7 @@ export async function selectOptionalShown(actor: Actor, slug: string): Promise<S
   }
   const report = await selectOptionalOwnReport(actor, slug);
   if (report?.withdrawnAt === null) return { kind: 'own', report };
-  const started = (await database().attempt.count({ where: { accountId: actor.id, incident: slug } })) > 0;
+  const started = (await listStartedIncidents(asViewer(actor))).includes(slug);
   if (report === null) return started ? { kind: 'out-of-reach' } : null;
   return started || (await managesIncident(asViewer(actor), slug)) ? { kind: 'own', report } : null;
 }

@@ -10,7 +10,9 @@
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { ownIdOf, ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { hasLink, linkedOf, overlapsLink, type Linked } from '#content/katas/outage-postmortem/report-link.ts';
+import { listAnalysedIncidents, listStartedIncidents } from '#domain/work/writing/incidents.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { asViewer } from '#server/readers.ts';
 import { holdPersonal } from './save-personal.ts';
 
 /** Call it in the transaction that has opened the attempt, which also renews the learner's remembered grades. */
@@ -23,15 +25,14 @@ export async function pairIncident(
   await holdPersonal(transaction, accountId);
   const personal = await transaction.ownIncident.findMany({ where: { accountId }, orderBy: { id: 'asc' } });
   if (personal.length === 0) return;
-  const writings = await transaction.writing.groupBy({ by: ['incident'], where: { accountId } });
-  const isAnalysed = (slug: string) => writings.some((writing) => writing.incident === slug);
-  if (isAnalysed(incident)) return;
+  const learner = asViewer({ id: accountId }, transaction);
+  const analysed = await listAnalysedIncidents(learner);
+  if (analysed.includes(incident)) return;
 
-  const attempts = await transaction.attempt.groupBy({ by: ['incident'], where: { accountId } });
   const paired = new Set(
-    personal.flatMap(({ id, sameAs }) => (sameAs && isAnalysed(sameAs) ? [personalSlug(id), sameAs] : [])),
+    personal.flatMap(({ id, sameAs }) => (sameAs && analysed.includes(sameAs) ? [personalSlug(id), sameAs] : [])),
   );
-  const unpaired = attempts.flatMap((attempt) => attempt.incident ?? []).filter((slug) => !paired.has(slug));
+  const unpaired = (await listStartedIncidents(learner)).filter((slug) => !paired.has(slug));
   const others = await readLinked(transaction, unpaired);
   // Two personal incidents with one twin would count as one.
   const free = others.filter(({ slug }) => !personal.some(({ sameAs }) => sameAs === slug));

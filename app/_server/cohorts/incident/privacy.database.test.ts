@@ -6,7 +6,9 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { ownIdOf, ownSlug, personalIdOf, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { now } from '#domain/clock.ts';
-import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { visibilityOfAttempt, visibilityOfWriting } from '#domain/work/access/visibility.ts';
+import { listWaiting, tallyWaiting } from '#domain/work/writing/queue.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -27,11 +29,9 @@ import { start } from '#server/work/attempt/start.ts';
 import { selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { answerDraftText } from '#server/work/draft/requests.ts';
 import { isStored, quotedIn, verbatimOf } from '#server/work/publication/queries.ts';
-import { listWaiting, tallyWaiting } from '#server/work/review/waiting.ts';
+import { earlierVersions } from '#server/work/review/testing/classroom.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
-import { listEarlierVersions } from '#server/work/writing/earlier.ts';
-import { isWithheld } from '#server/work/writing/hidden.ts';
-import { listWritings, selectOptionalWriting } from '#server/work/writing/queries.ts';
+import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { receiveRevision } from '#server/work/writing/submit.ts';
 import { selectOptionalCohortChanges } from '../change/queries.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
@@ -105,10 +105,10 @@ async function everythingFor(actor: Actor, cohort: string, scene: Scene): Promis
     sheet: place && (await selectLearnerSheet(actor, place)),
     files: [await file('matrix.csv'), await file('attempts.json'), await file('submissions.csv')],
     gradebook: await selectGradebook(actor, cohort),
-    queue: [await listWaiting(actor), await tallyWaiting(actor)],
-    writings: await listWritings(actor, { owner: learner.id }),
+    queue: [await listWaiting(asViewer(actor)), await tallyWaiting(asViewer(actor))],
+    writings: await listWritings(asViewer(actor), { owner: learner.id }),
     writing: await selectOptionalWriting(actor, writing),
-    earlier: await listEarlierVersions(actor, { id: writing }),
+    earlier: await earlierVersions(actor, { id: writing }),
     subject: await selectAttemptSubject(actor, attempt),
     timeline: await selectOptionalTimeline(actor, attempt, { measure: () => ({ added: 0, removed: 0 }) }),
     draft: await selectOptionalDraft(actor, attempt, 1),
@@ -147,7 +147,7 @@ it('the learner’s other instructor learns only that the analysis exists, and i
   expect(marked(found)).toEqual([]);
   expect(found['queue']).toEqual([[], []]);
   expect(JSON.stringify(found['sheet'])).toContain(scene.writing);
-  expect(await isWithheld(instructor, scene.writing)).toBe(true);
+  expect((await visibilityOfWriting(asViewer(instructor), scene.writing)).kind).toBe('withheld');
   expect((await visibilityOfAttempt(asViewer(instructor), scene.attempt)).kind).toBe('withheld');
   expect((await visibilityOfAttempt(asViewer(instructor), scene.practice)).kind).not.toBe('withheld');
   expect(await reviewed(instructor, scene.writing, 'accepted')).toMatchObject({ message: 'Written work not found.' });
@@ -172,7 +172,7 @@ it('a stranger who knows the slug gets the same answers as for one that doesn’
   ];
   expect(await answers(scene.id)).toEqual(await answers(randomUUID()));
   expect(marked(await everythingFor(stranger, scene.owning.cohort, scene))).toEqual([]);
-  expect(await isWithheld(stranger, scene.writing)).toBe(false);
+  expect((await visibilityOfWriting(asViewer(stranger), scene.writing)).kind).toBe('unknown');
 });
 
 it.each(['has left', 'was in an archived cohort'])('a learner who %s keeps only their own work', async (how) => {
@@ -227,7 +227,7 @@ it('neither an operator nor a classmate reads or starts a personal incident', as
     expect(marked(await everythingFor(actor, cohort, scene))).toEqual([]);
     expect(await start(actor, { kata, mode: 'timed', incident: scene.slug })).toMatchObject({ kind: 'refused' });
   }
-  expect(await isWithheld(operator, scene.writing)).toBe(true);
+  expect((await visibilityOfWriting(asViewer(operator), scene.writing)).kind).toBe('withheld');
 });
 
 it('a cohort knows only the personal incidents that a member worked on, and none once it is archived', async () => {

@@ -7,8 +7,10 @@ import { workedReport } from '#content/katas/outage-postmortem/worked-analysis.t
 import { visibleText } from '#content/words/visible-text.ts';
 import { now } from '#domain/clock.ts';
 import { incidentsOfferedTo } from '#domain/work/access/private-work.ts';
+import { listStartedIncidents } from '#domain/work/writing/incidents.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 
@@ -87,7 +89,7 @@ async function edit(
   if (row === null) return refused(missing.incident);
   const slug = personalSlug(row.id);
   if (fields.url !== row.url) {
-    if ((await transaction.attempt.count({ where: { accountId: actor.id, incident: slug } })) > 0)
+    if ((await listStartedIncidents(asViewer(actor, transaction))).includes(slug))
       return badLink('You’ve started an attempt, so this link is fixed. Add the other link as a new outage.');
     const others = (await listChoosable(transaction, actor)).filter((other) => other.slug !== slug);
     if (findKnown(others, fields)) return badLink('Another incident has this link. Choose that one from the list.');

@@ -4,8 +4,10 @@ import { earnsPoints, type Choosable } from '#content/course/incident-choice.ts'
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import { countAnalysers } from '#domain/work/writing/incidents.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 
@@ -45,7 +47,7 @@ export async function selectOptionalCohortIncidents(actor: Actor, cohortId: stri
   if (cohort === null) return null;
   const [course, counts] = await Promise.all([
     readCourse(database(), cohortId),
-    cohort.archived ? [] : countAnalysers(cohortId),
+    cohort.archived ? [] : countAnalysers(asCohort(cohortId)),
   ]);
   const choices = await readChoices(database(), cohortId, course);
   const personal = counts.filter(({ slug }) => isPersonalIncident(slug));
@@ -62,12 +64,3 @@ export async function selectOptionalCohortIncidents(actor: Actor, cohortId: stri
     analysesFromElsewhere: foreign.reduce((sum, { learners }) => sum + learners, 0),
   };
 }
-
-const countAnalysers = (cohortId: string): Promise<{ slug: string; learners: number }[]> => database().$queryRaw`
-  select w.incident as slug, count(distinct w."accountId")::int as learners
-  from "Membership" m
-  join "Account" learner on learner.id = m."accountId" and learner."removedAt" is null
-  join "Writing" w on w."accountId" = m."accountId" and w.kind = 'analysis' and w.complete
-  join "Attempt" a on a.id = w."attemptId" and a.mode <> 'practice'
-  where m."cohortId" = ${cohortId}::uuid and m.role = 'learner' and m."leftAt" is null
-  group by w.incident`;

@@ -3,7 +3,9 @@ import { cache } from 'react';
 import { ownSlug, personalSlug, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { incidentsKnownTo, incidentsManagedBy } from '#domain/work/access/private-work.ts';
+import { listStartedIncidents } from '#domain/work/writing/incidents.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { listReviewedTitles } from './select-personal.ts';
@@ -39,12 +41,7 @@ async function listHidden(actor: Actor, withdrawn: string[]): Promise<string[]> 
       where: { id: { in: withdrawn }, ...incidentsManagedBy(actor) },
       select: { id: true },
     }),
-    database().attempt.findMany({
-      where: { accountId: actor.id, incident: { in: withdrawn.map(ownSlug) } },
-      select: { incident: true },
-    }),
+    listStartedIncidents(asViewer(actor)),
   ]);
-  return withdrawn.filter(
-    (id) => !managed.some((one) => one.id === id) && !started.some(({ incident }) => incident === ownSlug(id)),
-  );
+  return withdrawn.filter((id) => !managed.some((one) => one.id === id) && !started.includes(ownSlug(id)));
 }

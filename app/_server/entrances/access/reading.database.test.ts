@@ -6,6 +6,7 @@ import { previewErasure } from '#domain/erasure/preview.ts';
 import { canAsk, selectConversationAccess } from '#domain/work/access/conversations.ts';
 import { seesAllWork, seesSomeWork } from '#domain/work/access/sharing.ts';
 import { listConversations, listOpenRequests } from '#domain/work/conversation/conversations.ts';
+import { listWaiting } from '#domain/work/writing/queue.ts';
 import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
 import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -34,7 +35,6 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { askAboutCopy } from '#server/work/attempt/unsaved-copy.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
-import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { longAgo, someCast, whoOf, type Cast, type Name, type Person, type Question } from './testing/cast.ts';
@@ -110,7 +110,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['compare a learner’s unsaved copy', comparesCopy, ['learner'], ['learner']],
   ['instruct a learner', (one) => instructsLearner(one, cast.learner.id), ['assistant', 'instructor'], []],
   ['count as teaching', async (one) => (await selectTeaching(one)).instructs, instructors, instructors],
-  ['have texts to review', (one) => listWaiting(one), instructors, ['other instructor']],
+  ['have texts to review', (one) => listWaiting(asViewer(one)), instructors, ['other instructor']],
   ['are a cohort’s last instructor', isLastInstructor, ['instructor', 'other instructor'], ['other instructor']],
   ['show its instructor their work', ({ id }) => seesAllWork(asViewer(cast.instructor), id), ['learner'], []],
   [
@@ -144,7 +144,7 @@ describe('an open cohort', () => {
   it('a cohort’s lists hold its current learners, without removed accounts', async () => {
     expect(namesIn(await listBareRows((await selectOptionalCohort(cast.instructor, cohort))!))).toEqual(withRows);
     expect(ownersOf(await listAtWork(cast.instructor, cohort))).toEqual(learners);
-    expect((await listWaiting(cast.instructor)).map(({ writer }) => writer)).toEqual(learners);
+    expect((await listWaiting(asViewer(cast.instructor))).map(({ writer }) => writer)).toEqual(learners);
     expect(await listCohorts(cast.instructor)).toMatchObject([{ role: 'instructor', learners: 2, archived: false }]);
     const file = await selectOptionalExport(cast.instructor, cohort, 'matrix.csv');
     const csv = await new Response(file!.body).text();

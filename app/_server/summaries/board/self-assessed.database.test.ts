@@ -4,17 +4,18 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
+import { listWaiting } from '#domain/work/writing/queue.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { archiveCohort, makeCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listSharing } from '#server/cohorts/cohort/managed.ts';
 import { joinCohort, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
-import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectNextStep, selectProgress } from '#server/work/standing/progress.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
@@ -45,7 +46,7 @@ async function someCohort(name = 'Autumn') {
     id,
     instructor,
     join: async (learner: Actor) => expect(await joinCohort(learner, joinCode)).toMatchObject({ kind: 'done' }),
-    queue: async () => (await listWaiting(instructor)).map((waiting) => waiting.id),
+    queue: async () => (await listWaiting(asViewer(instructor))).map((waiting) => waiting.id),
     /** The first learner's row. */
     work: async () => (await selectOptionalBoard(instructor, id))!.rows[0]!.work!,
     exported: async (what: string) =>
@@ -124,10 +125,10 @@ describe('work that a learner assessed before joining', () => {
   it('self-assessed work waits, marked as such, in the instructors’ queue and in no operator’s', async () => {
     const { cohort, argument, analyses, sentences } = await joinedComplete();
     expect((await cohort.queue()).toSorted()).toEqual([argument, ...analyses, ...sentences].toSorted());
-    for (const waiting of await listWaiting(cohort.instructor))
+    for (const waiting of await listWaiting(asViewer(cohort.instructor)))
       expect(waiting).toMatchObject({ selfAssessed: true, again: false });
     const operator = await someActor(true);
-    expect(await listWaiting(operator)).toEqual([]);
+    expect(await listWaiting(asViewer(operator))).toEqual([]);
     expect((await selectOptionalWriting(operator, analyses[0]!))!.may.review).toBe(false);
   });
 
@@ -184,7 +185,7 @@ describe('a self-assessed text that an instructor returns', () => {
 
     const revised = await receiveRevision(learner, { writing: github, prose: goodGithubAnalysis });
     if (revised.kind !== 'accepted') throw new Error(JSON.stringify(revised));
-    expect((await listWaiting(cohort.instructor)).at(-1)).toMatchObject({
+    expect((await listWaiting(asViewer(cohort.instructor))).at(-1)).toMatchObject({
       id: revised.id,
       again: true,
       selfAssessed: false,

@@ -6,10 +6,9 @@ import { z } from 'zod';
 import { isUuid } from '#domain/uuid.ts';
 import { closingHidings, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { listWritings, type WritingRow } from '#domain/work/writing/versions.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listWritings, type WritingRow } from '#server/work/writing/queries.ts';
-import { relationshipOf } from '#server/work/writing/relationship.ts';
 import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
 
 export type WritingEntry = {
@@ -56,18 +55,16 @@ export async function listHistory(
   const before = cursorSchema.safeParse(after).data;
   const [found, writings, hidings] = await Promise.all([
     listAttempts(actor, { kata, before, limit: attempts + 1 }),
-    listWritings(actor, { kata }),
+    listWritings(asViewer(actor), { kata }),
     listHidings(asViewer(actor)),
   ]);
   const shown = found.slice(0, attempts);
   const last = found.length > attempts ? shown.at(-1)! : null;
   const seen = writings.filter((writing) => isSeen(hidings, writing));
-  const entries = await Promise.all([
-    ...shown.map((attempt) => attemptEntry(actor, attempt, seen)),
-    ...seen
-      .filter(({ kind, createdAt }) => kind !== 'analysis' && isWithin(createdAt, before, last))
-      .map((writing) => writingEntry(actor, writing)),
-  ]);
+  const entries = [
+    ...shown.map((attempt) => attemptEntry(attempt, seen)),
+    ...seen.filter(({ kind, createdAt }) => kind !== 'analysis' && isWithin(createdAt, before, last)).map(writingEntry),
+  ];
   return {
     entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
     next: last && cursorOf(last),
@@ -76,15 +73,14 @@ export async function listHistory(
 }
 
 /** `writings` are newest first. */
-async function attemptEntry(actor: Actor, attempt: AttemptRow, writings: readonly WritingRow[]): Promise<HistoryEntry> {
+function attemptEntry(attempt: AttemptRow, writings: readonly WritingRow[]): HistoryEntry {
   const newest = writings.find(({ kind, attemptId }) => kind === 'analysis' && attemptId === attempt.id);
-  const analysis = newest ? await writingEntry(actor, newest) : null;
+  const analysis = newest ? writingEntry(newest) : null;
   return { kind: 'attempt', at: attempt.startedAt, attempt, analysis };
 }
 
-async function writingEntry(actor: Actor, writing: WritingRow): Promise<WritingEntry> {
-  const waits = writing.state.kind === 'waiting';
-  const toAssess = waits && !(await relationshipOf(actor, { ...writing, accountId: actor.id })).writerInCohort;
+function writingEntry(writing: WritingRow): WritingEntry {
+  const toAssess = writing.state.kind === 'waiting' && !writing.hasReviewer;
   return { kind: 'writing', at: writing.createdAt, writing, toAssess };
 }
 

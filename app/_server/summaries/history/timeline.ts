@@ -12,13 +12,13 @@ import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { listWritings, type WritingRow } from '#domain/work/writing/versions.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
 import { listSubmissions, type SubmissionRow } from '#server/work/submission/queries.ts';
-import { listWritings, type WritingRow } from '#server/work/writing/queries.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
 export type TimelineEvent = { at: Date } & (
@@ -97,7 +97,7 @@ export async function selectOptionalTimeline(
       omit: { source: true },
     }),
     listSubmissions(actor, { owner, attempt: id, limit: submissionsMax }),
-    listWritings(actor, { owner, attemptId: id }),
+    listWritings(asViewer(actor), { owner, attemptId: id }),
     selectKata(actor, row.kata),
   ]);
   const drafts = found.slice(0, limit).reverse();

@@ -16,7 +16,7 @@ import { readCourse } from '#domain/course/read-course.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { closingHidings, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
-import { isOfCohort } from '#domain/work/access/sharing.ts';
+import { isOfCohort } from '#domain/work/access/reviewers.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/queries.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';

@@ -3,14 +3,30 @@ import type { Assignment, Course } from '#content/course/course.ts';
 import { marksOn, timelyTexts, type TimelyText } from '#content/course/marked.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { inScope, ofAssignment } from '#content/course/scope.ts';
+import type { Choice } from '#content/katas/outage-postmortem/choices.ts';
+import { judgeClaim } from '#content/katas/outage-postmortem/claims.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
+import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { sumOfMarks, type Mark } from '#content/prose/rubric.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
-import { rubricOf } from '#domain/writing/rubric-of.ts';
+import { listFirstClaims, type MadeClaims } from '#domain/work/writing/incidents.ts';
+import { findRubric, rubricOf } from '#domain/writing/rubric-of.ts';
+import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listWrongClaims, type WrongClaim } from './wrong-claims.ts';
+
+export interface WrongClaim {
+  incident: string;
+  /** From 1. */
+  question: number;
+  choice: Choice;
+  why: string;
+  /** `learners` made it, `of` those who made claims about this incident. */
+  learners: number;
+  of: number;
+}
 
 export interface Written {
   /** For each rubric line, how many texts got each mark. */
@@ -27,7 +43,7 @@ interface Subject {
   assignment: Assignment;
 }
 
-/** Covers the texts that can earn its points. Null if it asks for none. The caller must have checked the policy. */
+/** Covers the texts that can earn its points. Null if it asks for none. */
 export async function readWritten(
   actor: Actor,
   { cohortId, course, assignment }: Subject,
@@ -55,7 +71,10 @@ export async function readWritten(
       missing: count(id, 'missing'),
     })),
     reviewers: await listReviewers(cohortId, texts, lines.length),
-    wrongClaims: kind === 'analysis' ? await listWrongClaims(actor, kata, firstIds) : null,
+    wrongClaims:
+      kind === 'analysis'
+        ? await listWrongClaims(actor, kata, await listFirstClaims(asCohort(cohortId), firstIds))
+        : null,
   };
 }
 
@@ -81,3 +100,31 @@ async function listReviewers(
     mean: ids.reduce((sum, id) => sum + sums.get(id)!, 0) / ids.length,
   }));
 }
+
+const shownMax = 12;
+
+/** The commonest first. */
+async function listWrongClaims(actor: Actor, kata: string, rows: readonly MadeClaims[]): Promise<WrongClaim[]> {
+  const found: WrongClaim[] = [];
+  for (const [incident, made] of Map.groupBy(rows, (row) => row.incident)) {
+    const own = await selectOptionalOwnKey(actor, incident, { earned: false });
+    const keys = (own ?? findRubric({ kind: 'analysis', kata, incident }))?.keys;
+    if (keys) found.push(...wrongIn(incident, made, keys));
+  }
+  return found.toSorted((one, other) => other.learners - one.learners).slice(0, shownMax);
+}
+
+const wrongIn = (incident: string, made: readonly MadeClaims[], keys: readonly QuestionKey[]): WrongClaim[] =>
+  questions.flatMap((question, index) => {
+    const wrong = made
+      .flatMap(({ claims }) => judgeClaim(question, claims, keys[index]!.claimKey)?.chosen ?? [])
+      .filter(({ verdict }) => verdict === 'wrong');
+    return [...Map.groupBy(wrong, ({ choice }) => choice)].map(([choice, alike]) => ({
+      incident,
+      question: index + 1,
+      choice,
+      why: alike[0]!.why,
+      learners: alike.length,
+      of: made.length,
+    }));
+  });

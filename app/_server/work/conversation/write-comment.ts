@@ -89,7 +89,7 @@ async function add(
     const whose = { by: actor.id, cohort: cohortId, about: submission.accountId };
     const detail = { kata: submission.kata, submission: submission.id };
     await keepChange(transaction, { kind: 'comment-written', detail, ...whose });
-    await queueAnswerNotice(transaction, actor.id, submission.id);
+    await queueAnswerNotice(transaction, actor.id, submission);
   }
   return allowed;
 }

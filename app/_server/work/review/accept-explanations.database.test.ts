@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
+import { countWaiting } from '#domain/work/writing/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
@@ -10,7 +12,6 @@ import { acceptExplanations } from './accept-explanations.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { cohortOf, learnerIn, sentence, writtenBy } from './testing/classroom.ts';
 import { selectExplanationsPage } from './waiting-explanations.ts';
-import { countWaiting } from './waiting.ts';
 
 withServerDatabase();
 
@@ -61,7 +62,7 @@ it('accepting many explanations takes no more SQL statements than accepting one'
   const cost = async ({ instructor }: typeof small) =>
     (await statementsOf(async () => accept(instructor, (await pageOf(instructor)).slice(-24)))).length;
   expect(await cost(large)).toBe(await cost(small));
-  expect(await countWaiting(large.instructor)).toBe(3);
+  expect(await countWaiting(asViewer(large.instructor))).toBe(3);
   const next = await pageOf(large.instructor, large.ids[explanationsPerPage - 1]);
   expect(next.map(({ id }) => id)).toEqual(large.ids.slice(-2));
 });

@@ -3,16 +3,18 @@ import { z } from 'zod';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { now } from '#domain/clock.ts';
 import { changeSince, type ChangeSince } from '#domain/work/writing/state.ts';
+import { lockJudged, type Judged } from '#domain/work/writing/versions.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { mayReview } from '../writing/policy.ts';
-import { announceReviews } from './announce.ts';
-import { readExplanations, type Explanation } from './explanation-versions.ts';
+import { announceReviews } from './record-review.ts';
+import { selectBegun } from './waiting-explanations.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -43,32 +45,27 @@ const accept = (actor: Actor, page: Page): Promise<PageAccepted> =>
 
 async function acceptShown(transaction: Transaction, actor: Actor, { shown }: Page): Promise<PageAccepted> {
   const seen = new Map(shown.map((each) => [each.writing, each.seen]));
-  const reviewable = await lockReviewable(transaction, actor, [...seen.keys()]);
+  const viewer = asViewer(actor, transaction);
+  const locked = await lockJudged(viewer, [...seen.keys()]);
+  const reviewable = locked.filter((text) => text.kind === 'explanation' && mayReview(actor, text).kind === 'allowed');
   if (reviewable.length === 0) return refused(missing.writing);
-  const obstacles = reviewable.map((text) => obstacleTo(text, seen.get(text.id) ?? null));
+  const isBegun = await selectBegun(viewer);
+  const obstacles = reviewable.map((text) => obstacleTo(text, seen.get(text.id) ?? null, isBegun(text)));
   const accepted = reviewable.filter((_text, index) => obstacles[index] === null);
   await record(transaction, actor, accepted);
   const passedOver = obstacles.filter((obstacle) => obstacle !== null);
   return { kind: 'done', accepted: accepted.length, passedOver, unavailable: seen.size - reviewable.length };
 }
 
-/** Takes the same locks as a single review. Their order keeps two overlapping pages from waiting for each other. */
-async function lockReviewable(transaction: Transaction, actor: Actor, ids: string[]): Promise<Explanation[]> {
-  await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
-  await transaction.$queryRaw`select id from "Writing" where id = any(${ids}::uuid[]) order by id for update`;
-  const texts = await readExplanations(transaction, actor, ids);
-  return texts.filter((text) => mayReview(actor, text, text).kind === 'allowed');
-}
-
-function obstacleTo(text: Explanation, seen: string | null): PassedOver | null {
-  const about = { writer: text.account.name, open: text.newest };
+function obstacleTo(text: Judged, seen: string | null, isBegun: boolean): PassedOver | null {
+  const about = { writer: text.writer, open: text.newest };
   const change = changeSince(text, seen);
   if (change !== null) return { ...about, ...change };
   // Accepting would discard marks and remarks that this page did not show.
-  return text.begun ? { ...about, why: 'begun' } : null;
+  return isBegun ? { ...about, why: 'begun' } : null;
 }
 
-async function record(transaction: Transaction, actor: Actor, texts: readonly Explanation[]): Promise<void> {
+async function record(transaction: Transaction, actor: Actor, texts: readonly Judged[]): Promise<void> {
   const outcome = 'accepted';
   const review = { reviewerId: actor.id, selfAssessed: false, marks: {}, remarks: [], reasons: '', createdAt: now() };
   const data = texts.map(({ id, cohortIds }) => ({ ...review, outcome, writingId: id, cohortIds }) as const);

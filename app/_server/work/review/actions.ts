@@ -2,10 +2,8 @@
 /** The server actions for reviews. Refusals are values, so that a redirect never loses a user's text. */
 import { currentCaller } from '#server/requests/session/session.ts';
 import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
-import { renewHold, type HoldRenewed } from './holds.ts';
-import { findNextText, type NextFound } from './next-text.ts';
-import type { Reviewed } from './record-judgement.ts';
-import { recordReview, recordSelfAssessment } from './record-review.ts';
+import { findNextText, renewHold, type HoldRenewed, type NextFound } from './holds.ts';
+import { recordReview, recordSelfAssessment, type Reviewed } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
 
 /** Accepts or returns a learner's prose. */

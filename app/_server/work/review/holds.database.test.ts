@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { holdMs } from '#contract/teaching/review-limits.ts';
 import { withClock } from '#domain/clock.ts';
+import { listHeld, takeNextText } from '#domain/work/writing/queue.ts';
+import { asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { listHeld, renewHold } from './holds.ts';
-import { takeNextText } from './next-text.ts';
+import { renewHold } from './holds.ts';
 import { cohortOf, decide, learnerIn, writtenBy } from './testing/classroom.ts';
 
 withServerDatabase();
@@ -22,11 +23,11 @@ it('two reviewers who ask at the same moment never get the same text', async () 
   const marked: string[] = [];
   await Promise.all(
     [ann, bob].map(async (reviewer) => {
-      let next = await takeNextText(reviewer, {});
+      let next = await takeNextText(asViewer(reviewer), {});
       while (next.kind === 'free') {
         marked.push(next.id);
         await decide(reviewer, next.id, 'accepted');
-        next = await takeNextText(reviewer, {}, next.id);
+        next = await takeNextText(asViewer(reviewer), {}, next.id);
       }
     }),
   );
@@ -35,20 +36,20 @@ it('two reviewers who ask at the same moment never get the same text', async () 
 
 it('Next skips a colleague’s text, and wraps around to one that was let go', async () => {
   const { ann, bob, ids } = await someQueue(3);
-  await takeNextText(ann, {});
-  expect(await takeNextText(bob, {})).toMatchObject({ id: ids[1] });
-  expect(await takeNextText(ann, {}, ids[0])).toMatchObject({ id: ids[2] });
-  expect(await takeNextText(bob, {}, ids[1])).toMatchObject({ id: ids[0] });
-  expect(await listHeld(bob, ids)).toEqual([ids[2]]);
+  await takeNextText(asViewer(ann), {});
+  expect(await takeNextText(asViewer(bob), {})).toMatchObject({ id: ids[1] });
+  expect(await takeNextText(asViewer(ann), {}, ids[0])).toMatchObject({ id: ids[2] });
+  expect(await takeNextText(asViewer(bob), {}, ids[1])).toMatchObject({ id: ids[0] });
+  expect(await listHeld(asViewer(bob), ids)).toEqual([ids[2]]);
 });
 
 it('a hold lapses unless its page renews it', async () => {
   const { ann, bob, ids } = await someQueue(1);
   const at = <T>(holds: number, act: () => Promise<T>) => withClock(new Date(holds * holdMs), act);
   const renew = () => renewHold(ann, { writing: ids[0] });
-  await at(0, () => takeNextText(ann, {}));
+  await at(0, () => takeNextText(asViewer(ann), {}));
   expect(await at(0.5, renew)).toMatchObject({ heldElsewhere: false });
-  expect(await at(1, () => takeNextText(bob, {}))).toEqual({ kind: 'all-held', id: ids[0] });
-  expect(await at(1.5, () => takeNextText(bob, {}))).toEqual({ kind: 'free', id: ids[0] });
+  expect(await at(1, () => takeNextText(asViewer(bob), {}))).toEqual({ kind: 'all-held', id: ids[0] });
+  expect(await at(1.5, () => takeNextText(asViewer(bob), {}))).toEqual({ kind: 'free', id: ids[0] });
   expect(await at(2, renew)).toMatchObject({ heldElsewhere: true });
 });

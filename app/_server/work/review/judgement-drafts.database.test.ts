@@ -11,12 +11,14 @@ import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { saveDraft } from '../draft/save.ts';
-import { nextReview } from '../writing/judgement.ts';
+import { selectOptionalWriting } from '../writing/queries.ts';
 import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { receiveExplanation } from '../writing/submit.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 
 withServerDatabase();
+
+const nextReview = async (reviewer: Actor, id: string) => (await selectOptionalWriting(reviewer, id))!.nextReview;
 
 const kata = 'raft-election';
 const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
@@ -73,7 +75,7 @@ const review = (writing: string, more: object = {}) => ({
 describe('a draft review', () => {
   it('a draft review follows its reviewer to any machine, and is never overwritten unseen', async () => {
     const { instructor, writing } = await teaching();
-    const text = await nextReview(database(), instructor.id, writing);
+    const text = await nextReview(instructor, writing);
     expect(text).toEqual(reviewOf(writing));
     expect(await save(instructor, text, begun)).toMatchObject({ kind: 'saved', revision: 1 });
     expect(await kept(instructor, text)).toEqual(begun);
@@ -130,11 +132,11 @@ describe('a draft review', () => {
   it('a second review of the same text has its own private draft', async () => {
     const { instructor, colleague, writing } = await teaching();
     await recordReview(instructor, review(writing));
-    const text = await nextReview(database(), instructor.id, writing);
+    const text = await nextReview(instructor, writing);
     expect(text.kind).toBe('review-again');
     expect(await save(instructor, text, { reasons: 'On second thoughts' })).toMatchObject({ kind: 'saved' });
     expect(await save(colleague, text, begun)).toMatchObject({ kind: 'refused', because: 'unknown' });
-    expect(await nextReview(database(), colleague.id, writing)).toEqual(reviewOf(writing));
+    expect(await nextReview(colleague, writing)).toEqual(reviewOf(writing));
     const { id: seen } = await database().review.findFirstOrThrow({ where: { writingId: writing } });
     const second = review(writing, { outcome: 'returned', reasons: 'On second thoughts', seen, revision: 1 });
     expect(await recordReview(instructor, second)).toMatchObject({ kind: 'recorded' });

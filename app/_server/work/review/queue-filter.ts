@@ -1,15 +1,6 @@
 /** The part of the review queue that a reviewer works on, as a page's address holds it. Pure. */
 import { z } from 'zod';
-import type { WritingKind } from '#domain/writing/texts.ts';
-
-export interface QueueFilter {
-  cohort?: string;
-  /** As the roster spells it. */
-  section?: string;
-  kind?: WritingKind;
-  incident?: string;
-  kata?: string;
-}
+import type { QueueFilter } from '#domain/work/writing/queue.ts';
 
 export type Query = Readonly<Record<string, string | string[] | undefined>>;
 

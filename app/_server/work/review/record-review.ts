@@ -1,21 +1,37 @@
 /** The two ways to judge a writing: an instructor's review and the writer's self-assessment. */
 import { z } from 'zod';
-import { assess, marksSchema } from '#content/prose/rubric.ts';
+import { assess, marksSchema, type Rubric } from '#content/prose/rubric.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
+import { keepChanges } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { remarksSchema, changeSince } from '#domain/work/writing/state.ts';
-import { decodeWriting } from '#domain/writing/texts.ts';
-import { refused, missing } from '#server/refusal.ts';
+import { queueReviewNotices } from '#domain/mail/outbox.ts';
+import { tellAll } from '#domain/queue.ts';
+import type { Seen } from '#domain/work/access/reader.ts';
+import { changeSince, remarksSchema, type Remarks, type ReviewSummary } from '#domain/work/writing/state.ts';
+import { lockJudged, readTexts, type Judged } from '#domain/work/writing/versions.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
+import type { WritingText } from '#domain/writing/texts.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
+import { changedElsewhere, missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { nextReview } from '../writing/judgement.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
-import { revisionField } from '../writing/standalone-drafts.ts';
-import { claimCountOf } from '../writing/written-claims.ts';
-import { announceReviews } from './announce.ts';
-import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
+import { listMarking } from '../writing/queries.ts';
+import { countWrittenClaims } from '../writing/select-key.ts';
+import { dropStandaloneDraft, revisionField, standaloneRevision } from '../writing/standalone-drafts.ts';
+
+type Transaction = Prisma.TransactionClient;
+type Outcome = ReviewSummary['outcome'];
+
+export type Reviewed = { kind: 'recorded'; outcome: Outcome } | Refused;
+
+/** What the marks and remarks amount to, or why they are not enough. */
+type Conclusion = { kind: 'concluded'; outcome: Outcome; remarks: Remarks; reasons: string } | Refused;
 
 const reviewSchema = z.object({
   writing: z.uuid(missing.writing),
@@ -36,17 +52,17 @@ export const recordReview = (actor: Caller, given: unknown): Promise<Reviewed> =
 const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
   recordJudgement(actor, given, {
     selfAssessed: false,
-    may(writing, relationship) {
-      const decision = mayReview(actor, writing, relationship);
+    may(writing) {
+      const decision = mayReview(actor, writing);
       return decision.kind === 'denied' ? decision : stillAsSeen(writing, given.seen);
     },
-    draft: (transaction) => nextReview(transaction, actor.id, given.writing),
-    conclude: (writing) => concludeReview(writing, given),
-    announce: (transaction, writing) => announceReviews(transaction, actor, given.outcome, [writing]),
+    async conclude(transaction, writing) {
+      return concludeReview(rubricOf(writing), await listMarking(transaction, writing, writing.cohortIds), given);
+    },
   });
 
 /** An instructor may not overrule a review that they have not seen, or review an outdated version. */
-function stillAsSeen(writing: JudgedWriting, seen: string | null): Decision {
+function stillAsSeen(writing: Judged, seen: string | null): Decision {
   const change = changeSince(writing, seen);
   if (change === null) return allowed;
   return change.why === 'replaced'
@@ -54,7 +70,7 @@ function stillAsSeen(writing: JudgedWriting, seen: string | null): Decision {
     : denied(`${change.by} has reviewed this since you opened it. Reload the page before you decide.`);
 }
 
-function concludeReview({ rubric, markedIn }: JudgedWriting, given: ReviewGiven): Conclusion {
+function concludeReview(rubric: Rubric, markedIn: string[], given: ReviewGiven): Conclusion {
   const { outcome, marks } = given;
   // Text pasted from a PDF may hold characters that PostgreSQL refuses.
   const { reasons, remarks } = wellFormedJson(
@@ -78,22 +94,22 @@ const selfAssessmentSchema = z.object({
 });
 type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
 
-/**
- * Records the marks of a writer who has no instructor. The marks and the claims determine the outcome.
- */
+/** Records the marks of a writer who has no instructor. The marks and the claims determine the outcome. */
 export const recordSelfAssessment = (actor: Caller, given: unknown): Promise<Reviewed> =>
   answerJson({ schema: selfAssessmentSchema, act: selfAssess }, actor, given);
 
 const selfAssess = (actor: Actor, given: SelfAssessmentGiven): Promise<Reviewed> =>
   recordJudgement(actor, given, {
     selfAssessed: true,
-    may: (writing, relationship) => maySelfAssess(actor, writing, relationship),
-    draft: async () => ({ kind: 'assessment', writing: given.writing }),
-    conclude: (writing) => concludeSelfAssessment(writing, given),
+    may: (writing) => maySelfAssess(actor, writing),
+    async conclude(transaction, writing) {
+      const texts = await readTexts(asViewer(actor, transaction), [writing]);
+      return concludeSelfAssessment(rubricOf(writing), texts.get(writing.id)!, given);
+    },
   });
 
-function concludeSelfAssessment({ kind, text, rubric }: JudgedWriting, { marks }: SelfAssessmentGiven): Conclusion {
-  if (claimCountOf(decodeWriting(kind, text), rubric)?.tooFew)
+function concludeSelfAssessment(rubric: Rubric, text: WritingText, { marks }: SelfAssessmentGiven): Conclusion {
+  if (countWrittenClaims(text, rubric)?.tooFew)
     return { kind: 'concluded', outcome: 'returned', remarks: [], reasons: 'Too few of your claims hold.' };
   const assessment = assess(rubric, marks);
   if (assessment.kind === 'unfinished')
@@ -101,4 +117,73 @@ function concludeSelfAssessment({ kind, text, rubric }: JudgedWriting, { marks }
   const { outcome } = assessment;
   const reasons = outcome === 'accepted' ? '' : 'Your marks show that this doesn’t cover the required points yet.';
   return { kind: 'concluded', outcome, remarks: [], reasons };
+}
+
+/** What differs between a review and a self-assessment. */
+interface Procedure {
+  selfAssessed: boolean;
+  may: (writing: Judged) => Decision;
+  conclude: (transaction: Transaction, writing: Seen<Judged>) => Promise<Conclusion>;
+}
+
+/** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than `revision`. */
+const recordJudgement = (
+  actor: Actor,
+  { writing: id, marks, revision }: SelfAssessmentGiven,
+  { selfAssessed, may, conclude }: Procedure,
+): Promise<Reviewed> =>
+  database().$transaction(async (transaction) => {
+    const [writing] = await lockJudged(asViewer(actor, transaction), [id]);
+    if (writing === undefined) return refused(missing.writing);
+    const decision = may(writing);
+    if (decision.kind === 'denied') return refused(decision.message);
+    const draft = selfAssessed ? ({ kind: 'assessment', writing: id } as const) : writing.nextReview;
+    if ((await standaloneRevision(transaction, actor.id, draft)) > revision) return changedElsewhere;
+    const conclusion = await conclude(transaction, writing);
+    if (conclusion.kind === 'refused') return conclusion;
+
+    const { outcome, remarks, reasons } = conclusion;
+    const { cohortIds } = writing;
+    const judgement = {
+      selfAssessed,
+      cohortIds,
+      outcome,
+      marks: knownMarks(marks, rubricOf(writing)),
+      remarks,
+      reasons,
+    };
+    await transaction.review.create({ data: { writingId: id, reviewerId: actor.id, ...judgement, createdAt: now() } });
+    await dropStandaloneDraft(transaction, actor.id, draft);
+    if (!selfAssessed) await announceReviews(transaction, actor, outcome, [writing]);
+    return { kind: 'recorded', outcome };
+  });
+
+/** Drops the marks for lines that the rubric does not have. */
+const knownMarks = (marks: Record<string, string>, { lines }: Rubric) =>
+  Object.fromEntries(lines.flatMap(({ id }) => (marks[id] === undefined ? [] : [[id, marks[id]]])));
+
+/** Logs each review in every cohort whose points it decides, mails the writers and tells their open pages. */
+export async function announceReviews(
+  transaction: Transaction,
+  actor: Actor,
+  outcome: Outcome,
+  texts: readonly Judged[],
+): Promise<void> {
+  await keepChanges(
+    transaction,
+    texts.flatMap(({ id, kata, accountId, cohortIds }) =>
+      cohortIds.map((cohort) => ({
+        kind: 'text-reviewed' as const,
+        detail: { kata, writing: id, outcome },
+        by: actor.id,
+        about: accountId,
+        cohort,
+      })),
+    ),
+  );
+  await queueReviewNotices(transaction, actor.id, texts);
+  await tellAll(
+    transaction,
+    texts.map(({ id }) => ({ kind: 'writing', id })),
+  );
 }

@@ -9,8 +9,7 @@ import { readWork } from '#domain/work/standing/graded-work.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
-import type { WritingDetail } from '../writing/queries.ts';
-import type { CohortView } from '../writing/text-cohorts.ts';
+import type { CohortView, WritingDetail } from '../writing/queries.ts';
 
 /** The points for a cohort's homework on the text's kata. */
 export interface ReturnCost {

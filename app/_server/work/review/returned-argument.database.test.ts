@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { now } from '#domain/clock.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
+import { listWaitingIds } from '#domain/work/writing/queue.ts';
 import { received } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
-import { asCohort } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { saved, started, submitted } from '#server/testing/attempt.ts';
@@ -15,7 +16,6 @@ import { receiveRevision } from '../writing/submit.ts';
 import { recordSelfAssessment } from './record-review.ts';
 import { listReturnCosts } from './return-costs.ts';
 import { cohortOf, decide, learnerIn, writtenBy } from './testing/classroom.ts';
-import { listWaitingIds } from './waiting.ts';
 
 withServerDatabase();
 
@@ -75,7 +75,7 @@ it('a returned argument is refused as a revision, after another version, and at 
   await decide(instructor, writing, 'returned');
   for (const same of [bananas, `\n${bananas.toUpperCase()}.\u200B`]) expect(await revise(same)).toEqual(unchanged);
   await revise('cherry '.repeat(55));
-  await decide(instructor, (await listWaitingIds(instructor, {}))[0]!, 'returned');
+  await decide(instructor, (await listWaitingIds(asViewer(instructor), {}))[0]!, 'returned');
   expect(await revise(bananas)).toEqual(unchanged);
   expect(await end(learner, { attempt: await passWithBananas(learner), as: 'handed-in' })).toEqual(unchanged);
   expect(await points()).toBe(0);
@@ -101,7 +101,7 @@ it.for(['met', 'missing'])(
     const marks = Object.fromEntries(lines.map(({ id }) => [id, mark]));
     expect(await recordSelfAssessment(learner, { writing, marks })).toMatchObject({ kind: 'recorded' });
     await database().cohort.update({ where: { id: cohortId }, data: { archivedAt: null } });
-    expect(await listWaitingIds(instructor, {})).toEqual([writing]);
+    expect(await listWaitingIds(asViewer(instructor), {})).toEqual([writing]);
     expect(await points()).toBe(16);
   },
 );

@@ -1,19 +1,21 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { listWaiting } from '#domain/work/writing/queue.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import { archiveCohort, makeCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
 import { appointInstructor, joinCohort, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { listCohorts, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { start } from '../attempt/start.ts';
-import { listEarlierVersions } from '../writing/earlier.ts';
-import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
+import { selectOptionalWriting } from '../writing/queries.ts';
 import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
-import { listWaiting } from './waiting.ts';
+import { earlierVersions } from './testing/classroom.ts';
 
 withServerDatabase();
 
@@ -90,7 +92,7 @@ describe('an explanation outside a cohort', () => {
     });
     const second = await explained(learner, again);
     expect((await selectOptionalWriting(learner, id))?.followedBy).toBe(second);
-    expect(await listWritings(learner, { kind: 'explanation' })).toMatchObject([
+    expect(await listWritings(asViewer(learner), { kind: 'explanation' })).toMatchObject([
       { id: second, state: { kind: 'waiting' } },
       { id, state: { kind: 'returned' } },
     ]);
@@ -148,7 +150,7 @@ it('writings about a kata, and their keys, are hidden during a from-memory attem
   expect(await selectOptionalWriting(learner, id)).not.toBeNull();
   const attempt = await database().attempt.create({ data: { ...fields, kata: 'raft-election' } });
   expect(await selectOptionalWriting(learner, id)).toBeNull();
-  expect(await listWritings(learner)).toEqual([]);
+  expect(await listWritings(asViewer(learner))).toEqual([]);
   for (const { id: open } of [elsewhere, attempt])
     await database().attempt.update({ where: { id: open }, data: { endedAt: new Date(), end: 'abandoned' } });
   expect((await selectOptionalWriting(learner, id))?.rubric).not.toBeNull();
@@ -158,12 +160,12 @@ describe('a review', () => {
   it('an instructor accepts a learner’s text, and it leaves the review queue', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
-    expect(await listWaiting(instructor)).toMatchObject([
+    expect(await listWaiting(asViewer(instructor))).toMatchObject([
       { id, writer: 'Somebody', again: false, kind: 'explanation' },
     ]);
     expect((await selectOptionalWriting(instructor, id))?.may).toEqual({ review: true, selfAssess: false });
     expect(await recordReview(instructor, review(id))).toEqual({ kind: 'recorded', outcome: 'accepted' });
-    expect(await listWaiting(instructor)).toEqual([]);
+    expect(await listWaiting(asViewer(instructor))).toEqual([]);
     expect((await selectOptionalWriting(learner, id))?.state).toMatchObject({
       kind: 'accepted',
       review: { selfAssessed: false, by: 'Somebody' },
@@ -188,7 +190,7 @@ describe('a review', () => {
     expect(await recordSelfAssessment(stranger, { writing: id, marks: allMet })).toMatchObject({ kind: 'refused' });
     expect(await selectOptionalWriting(stranger, id)).toBeNull();
     expect(await selectOptionalWriting(operator, id)).toMatchObject({ own: false, may: { review: false } });
-    expect(await listWaiting(operator)).toEqual([]);
+    expect(await listWaiting(asViewer(operator))).toEqual([]);
     expect(await recordReview(instructor, review(randomUUID()))).toMatchObject({ kind: 'refused' });
     expect(await recordReview(instructor, { writing: id })).toMatchObject({ kind: 'refused' });
     const own = await explained(instructor);
@@ -206,12 +208,12 @@ describe('a review', () => {
     expect((await selectOptionalWriting(learner, id))?.rubric).toBeNull();
     const second = await receiveRevision(learner, { writing: id, prose: { sentence: again } });
     if (second.kind !== 'accepted') throw new Error(JSON.stringify(second));
-    expect(await listWaiting(instructor)).toMatchObject([{ id: second.id, again: true }]);
-    expect(await listEarlierVersions(instructor, second)).toMatchObject([
+    expect(await listWaiting(asViewer(instructor))).toMatchObject([{ id: second.id, again: true }]);
+    expect(await earlierVersions(instructor, second)).toMatchObject([
       { id, text: { sentence }, reviews: [{ outcome: 'returned' }] },
     ]);
-    expect(await listEarlierVersions(instructor, { id })).toEqual([]);
-    expect(await listEarlierVersions(await someActor(), second)).toEqual([]);
+    expect(await earlierVersions(instructor, { id })).toEqual([]);
+    expect(await earlierVersions(await someActor(), second)).toEqual([]);
     await recordReview(instructor, review(second.id));
     expect((await selectOptionalWriting(learner, second.id))?.rubric).not.toBeNull();
   });

@@ -3,14 +3,14 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
+import { countWaiting, listWaitingIds, tallyWaiting } from '#domain/work/writing/queue.ts';
+import { selectLatestVersion } from '#domain/work/writing/versions.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { asCohort } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectLatest } from '../writing/next-version.ts';
 import { cohortOf } from './testing/classroom.ts';
-import { countWaiting, listWaitingIds, tallyWaiting } from './waiting.ts';
 
 withServerDatabase();
 
@@ -91,14 +91,17 @@ it('a cohort’s queue holds the texts that it counts as waiting, and a member c
       for (const { id, kind, kata, review } of new Map(visible.map((text) => [text.kind + text.kata, text])).values()) {
         if (review.kind === 'waiting') waiting.push(id);
         if (review.kind !== 'returned' || leftAt !== null) continue;
-        const about = { accountId, kind, kata, incident: null, attemptId: null };
-        expect(await selectLatest(database(), about)).toMatchObject({ id, state: { kind: 'returned' } });
+        const subject = { kind, kata, incident: null, attemptId: null };
+        expect(await selectLatestVersion(asViewer({ id: accountId }), subject)).toMatchObject({
+          id,
+          state: { kind: 'returned' },
+        });
       }
     }
     expect(waiting.length).toBeGreaterThan(30);
-    expect((await listWaitingIds(instructor, { cohort })).toSorted()).toEqual(waiting.toSorted());
-    expect(await countWaiting(instructor, { cohort })).toBe(waiting.length);
-    const tallies = (await tallyWaiting(instructor)).filter((tally) => tally.cohorts.includes(cohort));
+    expect((await listWaitingIds(asViewer(instructor), { cohort })).toSorted()).toEqual(waiting.toSorted());
+    expect(await countWaiting(asViewer(instructor), { cohort })).toBe(waiting.length);
+    const tallies = (await tallyWaiting(asViewer(instructor))).filter((tally) => tally.cohorts.includes(cohort));
     expect(tallies.reduce((sum, { count }) => sum + count, 0)).toBe(waiting.length);
   }
 });

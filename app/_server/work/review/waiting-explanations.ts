@@ -1,12 +1,14 @@
 /** A page of one kata's waiting explanations, for a reviewer who accepts many at once. */
 import type { Rubric } from '#content/prose/rubric.ts';
+import { standaloneName } from '#contract/attempt/draft.ts';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
+import type { Viewer } from '#domain/work/access/reader.ts';
+import { countWaiting, listWaiting } from '#domain/work/writing/queue.ts';
+import { listJudged, readTexts, type Judged } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import { decodeWriting } from '#domain/writing/texts.ts';
-import { database } from '#server/database.ts';
+import type { WritingText } from '#domain/writing/texts.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { readExplanations, type Explanation } from './explanation-versions.ts';
-import { countWaiting, listWaiting } from './waiting.ts';
 
 export interface WaitingExplanation {
   id: string;
@@ -37,30 +39,39 @@ export async function selectExplanationsPage(
   { kata, cohort, section, after }: { kata: string; cohort?: string; section?: string; after?: string },
 ): Promise<ExplanationsPage> {
   const filter = { cohort, section, kind: 'explanation', kata } as const;
+  const viewer = asViewer(actor);
   const [total, rows] = await Promise.all([
-    countWaiting(actor, filter),
-    listWaiting(actor, filter, { after, take: explanationsPerPage }),
+    countWaiting(viewer, filter),
+    listWaiting(viewer, filter, { after, take: explanationsPerPage }),
   ]);
-  const ids = rows.map(({ id }) => id);
-  const explanations = (await readExplanations(database(), actor, ids)).map(shownOf);
+  const judged = await listJudged(
+    viewer,
+    rows.map(({ id }) => id),
+  );
+  const [texts, isBegun] = await Promise.all([readTexts(viewer, judged), selectBegun(viewer)]);
+  const explanations = judged.map((one) => ({ ...waitingExplanation(one, texts.get(one.id)!), begun: isBegun(one) }));
   if (explanations.length === 0) return { total, shown: null };
   return { total, shown: { rubric: rubricOf({ ...filter, incident: null }), explanations } };
 }
 
-function shownOf({ id, account, text, reviews, earlierReviews, begun }: Explanation): WaitingExplanation {
-  const decoded = decodeWriting('explanation', text);
+/** Tells whether the viewer has an unsent review of a text. */
+export async function selectBegun({ database, id: accountId }: Viewer): Promise<(writing: Judged) => boolean> {
+  const drafts = await database.standaloneDraft.findMany({ where: { accountId }, select: { text: true } });
+  return ({ nextReview }) => drafts.some(({ text }) => text === standaloneName(nextReview));
+}
+
+function waitingExplanation({ id, writer, reviews, earlierReviews }: Judged, text: WritingText) {
   const before = earlierReviews.findLast(({ outcome }) => outcome === 'returned');
   // An acceptance that arrived while this page was read is not shown, so it must not count as seen.
   const seen = reviews.findLast(({ selfAssessed, outcome }) => selfAssessed || outcome === 'returned');
   const said = before && !before.selfAssessed ? [before.reasons, ...before.remarks.map((remark) => remark.text)] : [];
   return {
     id,
-    writer: account.name,
-    sentence: decoded.kind === 'explanation' ? decoded.sentence : '',
+    writer,
+    sentence: text.kind === 'explanation' ? text.sentence : '',
     seen: seen?.id ?? null,
     returnedBy: seen && !seen.selfAssessed ? seen.by : null,
     writerSawKey: [...earlierReviews, ...reviews].some(({ selfAssessed }) => selfAssessed),
     returnedFor: said.filter((each) => each !== ''),
-    begun,
   };
 }

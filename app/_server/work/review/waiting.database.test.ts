@@ -1,14 +1,22 @@
 import { expect, it } from 'vitest';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Seen } from '#domain/work/access/reader.ts';
+import type { WritingHead } from '#domain/work/access/visibility.ts';
+import { selectArgumentCode } from '#domain/work/writing/argument-code.ts';
+import {
+  countWaiting,
+  listWaiting,
+  listWaitingIds,
+  selectQueueAround,
+  tallyWaiting,
+  type QueueFilter,
+} from '#domain/work/writing/queue.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectArgumentCode } from './argument-code.ts';
-import type { QueueFilter } from './queue-filter.ts';
-import { selectQueueAround } from './queue-page.ts';
 import { cohortOf, learnerIn, writtenBy } from './testing/classroom.ts';
-import { countWaiting, listWaiting, listWaitingIds, tallyWaiting } from './waiting.ts';
 
 withServerDatabase();
 
@@ -36,11 +44,11 @@ it('a filter narrows the list and the count alike, and a learner in two cohorts 
     [{ kind: 'argument' }, []],
   ];
   for (const [filter, ids] of cases) {
-    expect((await listWaiting(instructor, filter)).map(({ id }) => id)).toEqual(ids);
-    expect(await listWaitingIds(instructor, filter)).toEqual(ids);
-    expect(await countWaiting(instructor, filter)).toBe(ids.length);
+    expect((await listWaiting(asViewer(instructor), filter)).map(({ id }) => id)).toEqual(ids);
+    expect(await listWaitingIds(asViewer(instructor), filter)).toEqual(ids);
+    expect(await countWaiting(asViewer(instructor), filter)).toBe(ids.length);
   }
-  const tallies = await tallyWaiting(instructor);
+  const tallies = await tallyWaiting(asViewer(instructor));
   expect(tallies.map(({ count }) => count)).toEqual([1, 1, 1, 1]);
   expect(tallies.find(({ kata }) => kata === 'raft-election')?.cohorts.toSorted()).toEqual([autumn, spring].toSorted());
 });
@@ -53,8 +61,8 @@ it('an analysis of a cohort’s own incident waits in that cohort alone', async 
   const incident = { cohortId: own, title: 'Our outage', text: 'It fell.', key: 'Why.', createdAt: new Date() };
   const { id } = await database().ownIncident.create({ data: incident });
   await writtenBy(await learnerIn(own, second), analysisOf(ownSlug(id)));
-  expect(await countWaiting(instructor, { incident: ownSlug(id) })).toBe(1);
-  expect(await tallyWaiting(other)).toEqual([]);
+  expect(await countWaiting(asViewer(instructor), { incident: ownSlug(id) })).toBe(1);
+  expect(await tallyWaiting(asViewer(other))).toEqual([]);
 });
 
 it('a long review queue is paged, and “next” crosses the pages', async () => {
@@ -65,18 +73,19 @@ it('a long review queue is paged, and “next” crosses the pages', async () =>
   const ids: string[] = [];
   for (let count = 0; count < 103; count += 1) ids.push(await writtenBy(learner, { createdAt }));
   ids.sort();
-  const middle = await selectQueueAround(instructor, {}, ids[99]!);
+  const middle = await selectQueueAround(asViewer(instructor), {}, ids[99]!);
   expect(middle).toMatchObject({ total: 103, start: 50, older: ids[0], newer: ids[100] });
   expect(middle.rows.map(({ id }) => id)).toEqual(ids.slice(50, 100));
-  expect(await selectQueueAround(instructor, {}, ids[102]!)).toMatchObject({ start: 100, newer: null });
-  expect(await selectQueueAround(instructor, { kind: 'analysis' }, ids[0]!)).toMatchObject({ rows: [] });
+  expect(await selectQueueAround(asViewer(instructor), {}, ids[102]!)).toMatchObject({ start: 100, newer: null });
+  expect(await selectQueueAround(asViewer(instructor), { kind: 'analysis' }, ids[0]!)).toMatchObject({ rows: [] });
 });
 
 it('an argument leads to its attempt’s pass, or else to its last code, if the learner shares it', async () => {
   const instructor = await someActor();
   const { id: accountId } = await learnerIn(await cohortOf(instructor));
   const { id: attemptId, kata } = await someAttempt(database(), accountId);
-  const code = () => selectArgumentCode(instructor, { kind: 'argument', attemptId });
+  const code = (kind = 'argument') =>
+    selectArgumentCode(asViewer(instructor), { accountId, kind, attemptId } as Seen<WritingHead>);
   const submit = async (kind: string, second: number) => {
     const verdict = { ...internalErrorVerdict({ id: '', kata }), kind };
     const work = { accountId, attemptId, kata, language: 'typescript', source: new Uint8Array(), verdict };
@@ -88,7 +97,7 @@ it('an argument leads to its attempt’s pass, or else to its last code, if the 
   expect(await code()).toEqual({ kind: 'latest', submission: last });
   const pass = await submit('passed', 2);
   expect(await code()).toEqual({ kind: 'passed', submission: pass });
-  expect(await selectArgumentCode(instructor, { kind: 'analysis', attemptId })).toBeNull();
+  expect(await code('analysis')).toBeNull();
   for (const data of [{ sharesSince: null }, { sharesSince: new Date(), leftAt: new Date() }]) {
     await database().membership.updateMany({ where: { accountId }, data });
     expect(await code()).toEqual({ kind: 'not-shared' });

@@ -8,7 +8,7 @@ import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } fro
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
-import { isOfCohort } from '#domain/work/access/sharing.ts';
+import { isOfCohort } from '#domain/work/access/reviewers.ts';
 import {
   selfAcceptance,
   withMiss,

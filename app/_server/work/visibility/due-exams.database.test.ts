@@ -4,6 +4,7 @@ import { judgedKatas } from '#content/catalogue.ts';
 import { withClock } from '#domain/clock.ts';
 import { canAsk } from '#domain/work/access/conversations.ts';
 import { listHidings, selectDueExam } from '#domain/work/access/read-hidings.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -20,7 +21,7 @@ import { answerLevel } from '../level/requests.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import { listSubmissions } from '../submission/queries.ts';
-import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
+import { selectOptionalWriting } from '../writing/queries.ts';
 import { everyWay, families, waysTo, workIn } from './testing/earlier-work.ts';
 
 withServerDatabase();
@@ -64,7 +65,7 @@ it.each(families)('a due exam on $exam closes its whole family, and no other kat
     }
     const open = slugs.filter((kata) => !family.includes(kata)).toSorted();
     expect(katasOf(await listAttempts(learner, { limit: 99 }))).toEqual(open);
-    expect(katasOf(await listWritings(learner))).toEqual(open);
+    expect(katasOf(await listWritings(asViewer(learner)))).toEqual(open);
     expect(katasOf(await listUnread(learner.id))).toEqual(open);
     expect(await canAsk(asViewer(learner))).toBe(true);
   }),

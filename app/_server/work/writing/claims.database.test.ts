@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { analysisSchema } from '#content/katas/outage-postmortem/structure.ts';
 import { someAnalysis, wrongClaims } from '#content/katas/outage-postmortem/testing/some-analysis.ts';
 import { now } from '#domain/clock.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import {
   added,
   allMet,
@@ -13,6 +14,7 @@ import {
   someCohort,
 } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -20,7 +22,7 @@ import { end } from '../attempt/end.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 import { selectStanding } from '../standing/work.ts';
 import { giveFeedback, selectFeedback } from './feedback.ts';
-import { listWritings, selectOptionalWriting } from './queries.ts';
+import { selectOptionalWriting } from './queries.ts';
 import { receiveRevision } from './submit.ts';
 
 withServerDatabase();
@@ -54,7 +56,7 @@ describe('without a reviewer', () => {
   it('a writer cannot accept, revise or repeat a wrong analysis, but another incident counts', async () => {
     const learner = await someActor();
     const id = await submitted(learner, wrong);
-    expect(await listWritings(learner)).toMatchObject([{ state: { kind: 'missed', why: 'claims' } }]);
+    expect(await listWritings(asViewer(learner))).toMatchObject([{ state: { kind: 'missed', why: 'claims' } }]);
     expect(await assessed(learner, id)).toMatchObject({ kind: 'refused' });
     await expect(revised(learner, id)).rejects.toThrow('Analyse another incident');
     expect((await read(learner, await submitted(learner))).state).toEqual({ kind: 'missed', why: 'seen' });

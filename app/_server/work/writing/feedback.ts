@@ -4,18 +4,15 @@ import { isPersonalIncident } from '#content/katas/outage-postmortem/own-inciden
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { analysisSchema, isAnswered, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
-import { now } from '#domain/clock.ts';
 import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { noteKeyShown } from '#domain/work/writing/seen-keys.ts';
-import { detailsOf, withReviews, writersState } from '#domain/work/writing/state.ts';
-import { database } from '#server/database.ts';
+import { selectIncidentReviews } from '#domain/work/writing/versions.ts';
 import { asViewer } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { isKeyClosed, selectRubric } from './select-key.ts';
-import { cohortsOf, idsOf, readWritersCohorts } from './text-cohorts.ts';
 
 type PracticeKey = { kind: 'open'; keys: readonly QuestionKey[] } | { kind: 'closed' } | { kind: 'none' };
 
@@ -23,22 +20,12 @@ type PracticeKey = { kind: 'open'; keys: readonly QuestionKey[] } | { kind: 'clo
 async function selectPracticeKey(actor: Actor, kata: string, incident: string): Promise<PracticeKey> {
   if (isPersonalIncident(incident)) return { kind: 'none' };
   const subject = { kind: 'analysis', kata, incident } as const;
-  const [texts, memberships, { keys }] = await Promise.all([
-    database().writing.findMany({
-      where: { accountId: actor.id, ...subject },
-      omit: { text: true },
-      include: withReviews,
-    }),
-    readWritersCohorts(database(), actor.id, [actor.id]),
+  const [{ cohortIds, isAccepted }, { keys }] = await Promise.all([
+    selectIncidentReviews(asViewer(actor), kata, incident),
     selectRubric(actor, subject, { earned: false, closed: false }),
   ]);
   if (keys === undefined) return { kind: 'none' };
-  const next = { accountId: actor.id, incident, createdAt: now() };
-  const cohortIds = [...new Set([...texts, next].flatMap((text) => idsOf(cohortsOf(text, memberships))))];
-  const earned = texts
-    .map((text) => writersState(text.complete, detailsOf(text), cohortIds))
-    .some((state) => state.kind === 'accepted' && !state.review.selfAssessed);
-  return !earned && (await isKeyClosed(subject, cohortIds)) ? { kind: 'closed' } : { kind: 'open', keys };
+  return !isAccepted && (await isKeyClosed(subject, cohortIds)) ? { kind: 'closed' } : { kind: 'open', keys };
 }
 
 export interface Feedback {
@@ -93,6 +80,6 @@ async function answer(
   if (key.kind === 'none') return refused('This incident has no model answers.');
   if (key.kind === 'closed')
     return refused('This incident earns points, so you see its model answers once your analysis is accepted.');
-  await noteKeyShown(database(), id, now());
+  await noteKeyShown(asViewer(actor), id);
   return { kind: 'done', key: key.keys[question]! };
 }

@@ -4,12 +4,12 @@ import type { Rubric } from '#content/prose/rubric.ts';
 import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
 import { maySeeOldWork } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { explanationOf, findExplanationTask, nextText } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
-import { listWritings, selectOptionalWriting, type WritingDetail } from './queries.ts';
-import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
+import { selectOptionalWriting, type WritingDetail } from './queries.ts';
+import { findExplanationTask, nextText, selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 
 type SentenceStage =
   | { kind: 'write'; text: StandaloneText; draft: Draft | null }
@@ -37,7 +37,7 @@ export async function selectOptionalSentence(actor: Actor, kata: string): Promis
   if (task === undefined) return null;
   const seen = maySeeOldWork(await listHidings(asViewer(actor)), { kata, attempt: null });
   if (seen.kind === 'denied') return { kata, task, writings: [], now: { kind: 'hidden', message: seen.message } };
-  const rows = await listWritings(actor, { kind: 'explanation', kata });
+  const rows = await listWritings(asViewer(actor), { kind: 'explanation', kata });
   const read = await Promise.all(rows.slice(0, shown).map(({ id }) => selectOptionalWriting(actor, id)));
   const writings = read.filter((writing) => writing !== null);
   return { kata, task, writings, now: await selectStage(actor, kata, writings[0] ?? null) };
@@ -49,6 +49,6 @@ async function selectStage(actor: Actor, kata: string, latest: WritingDetail | n
     return { kind: 'check', writing: latest, rubric: latest.rubric, draft };
   }
   if (mayResubmit(latest?.state ?? null).kind === 'denied') return { kind: 'settled' };
-  const text = nextText(explanationOf(actor.id, kata), latest);
+  const text = nextText(kata, latest);
   return { kind: 'write', text, draft: await selectOptionalStandaloneDraft(actor, text) };
 }

@@ -4,8 +4,8 @@ import { mayResubmit, mayReview, maySeeKey, maySelfAssess } from './policy.ts';
 
 const writer = { id: 'ada', name: 'Ada', email: 'ada@example.test', operator: false };
 const reader = { ...writer, id: 'ben' };
-const alone = { writerInCohort: false, instructs: false, attemptOpen: false, shared: false };
-const taught = { ...alone, writerInCohort: true };
+const alone = { hasReviewer: false, instructs: false };
+const taught = { ...alone, hasReviewer: true };
 
 const review = (outcome: ReviewSummary['outcome'], ms = 0, id = 'a'): ReviewSummary => ({
   id,
@@ -29,28 +29,28 @@ const allowedIn = (may: (text: { accountId: string; state: WritingState }) => { 
   states.filter((state) => may({ accountId: writer.id, state }).kind === 'allowed').map(({ kind }) => kind);
 
 it('an instructor reviews any finished text but their own', () => {
-  expect(allowedIn((text) => mayReview(reader, text, { instructs: true }))).toEqual([
+  expect(allowedIn((text) => mayReview(reader, { ...text, ...taught, instructs: true }))).toEqual([
     'waiting',
     'returned',
     'accepted',
   ]);
-  expect(allowedIn((text) => mayReview(writer, text, { instructs: true }))).toEqual([]);
+  expect(allowedIn((text) => mayReview(writer, { ...text, ...taught, instructs: true }))).toEqual([]);
 });
 
 it('only a writer without a cohort assesses their text, and only once', () => {
-  expect(allowedIn((text) => maySelfAssess(writer, text, alone))).toEqual(['waiting']);
-  expect(allowedIn((text) => maySelfAssess(writer, text, taught))).toEqual([]);
-  expect(allowedIn((text) => maySelfAssess(reader, text, alone))).toEqual([]);
+  expect(allowedIn((text) => maySelfAssess(writer, { ...text, ...alone }))).toEqual(['waiting']);
+  expect(allowedIn((text) => maySelfAssess(writer, { ...text, ...taught }))).toEqual([]);
+  expect(allowedIn((text) => maySelfAssess(reader, { ...text, ...alone }))).toEqual([]);
 });
 
 it('a writer sees the key after acceptance or to assess themselves, but never during an attempt', () => {
-  expect(allowedIn((text) => maySeeKey(writer, text, { ...taught, closed: true }))).toEqual(['accepted']);
-  expect(allowedIn((text) => maySeeKey(writer, text, { ...alone, closed: false }))).toEqual([
+  expect(allowedIn(({ state }) => maySeeKey(state, { closed: true, attemptOpen: false }))).toEqual(['accepted']);
+  expect(allowedIn(({ state }) => maySeeKey(state, { closed: false, attemptOpen: false }))).toEqual([
     'waiting',
     'returned',
     'accepted',
   ]);
-  expect(allowedIn((text) => maySeeKey(writer, text, { ...alone, closed: false, attemptOpen: true }))).toEqual([]);
+  expect(allowedIn(({ state }) => maySeeKey(state, { closed: false, attemptOpen: true }))).toEqual([]);
 });
 
 it('a writer cannot replace a waiting or accepted text', () => {

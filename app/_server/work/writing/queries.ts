@@ -1,55 +1,23 @@
-/** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
+/** Composes what the pages show of one writing. */
+import { earnsPoints } from '#content/course/incident-choice.ts';
 import { bareRubricOf, type Marks, type Rubric } from '#content/prose/rubric.ts';
-import { now } from '#domain/clock.ts';
-import { isUuid } from '#domain/uuid.ts';
-import { knowsSubject } from '#domain/work/access/private-work.ts';
-import { listHidings } from '#domain/work/access/read-hidings.ts';
-import { seesAllWork } from '#domain/work/access/sharing.ts';
-import { sharingOfWriting } from '#domain/work/access/visibility.ts';
-import { noteKeyShown } from '#domain/work/writing/seen-keys.ts';
-import {
-  selfAcceptance,
-  writersState,
-  withMiss,
-  withReviews,
-  detailsOf,
-  type WritingState,
-  type ReviewDetail,
-} from '#domain/work/writing/state.ts';
+import { decidingReview } from '#content/standing/cohort-count.ts';
+import type { Reading } from '#domain/bulk-sql.ts';
+import { readCourse } from '#domain/course/read-course.ts';
+import type { ExamDue } from '#domain/work/access/read-hidings.ts';
+import type { Seen } from '#domain/work/access/reader.ts';
+import type { ReviewingCohort } from '#domain/work/access/reviewers.ts';
+import { visibilityOfWriting, type WritingHead, type WritingVisibility } from '#domain/work/access/visibility.ts';
+import { hasSeenKey, noteKeyShown, wouldKeyHelp } from '#domain/work/writing/seen-keys.ts';
+import { selfAcceptance, type ReviewDetail, type ReviewSummary } from '#domain/work/writing/state.ts';
+import { selectVersion, writingRow, type Version, type WritingRow } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
-import type { Attempt, Writing } from '#prisma/generated/client.ts';
+import type { WritingText } from '#domain/writing/texts.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isHidden } from './hidden.ts';
-import { listLaterVersions } from './next-version.ts';
-import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
-import { relationshipOf } from './relationship.ts';
-import { seesWriting } from './sees-writing.ts';
-import { hasSeenKey, isKeyClosed, selectRubric } from './select-key.ts';
-import {
-  cohortsOf,
-  cohortViewOf,
-  idsOf,
-  listMarking,
-  newestIn,
-  readWritersCohorts,
-  reviewingIn,
-  type CohortView,
-} from './text-cohorts.ts';
-import { claimCountOf, type WrittenClaims } from './written-claims.ts';
-
-export type WritingRow = {
-  id: string;
-  kind: WritingKind;
-  kata: string;
-  incident: string | null;
-  attemptId: string | null;
-  words: number;
-  createdAt: Date;
-  state: WritingState;
-};
+import { maySeeKey, mayReview, maySelfAssess } from './policy.ts';
+import { countWrittenClaims, isKeyClosed, selectRubric, type WrittenClaims } from './select-key.ts';
 
 export type WritingDetail = WritingRow & {
   own: boolean;
@@ -77,136 +45,101 @@ export type WritingDetail = WritingRow & {
   cohorts: CohortView[];
   /** The ids of those in which marks are points. */
   markedIn: string[];
+  nextReview: Version['nextReview'];
   /** The newest of the later versions that the actor may see. */
   followedBy: string | null;
 };
 
 /** Null if the writing does not exist or this actor may not see it. */
 export async function selectOptionalWriting(actor: Actor, id: string): Promise<WritingDetail | null> {
-  if (!isUuid(id)) return null;
-  const row = await database().writing.findUnique({
-    where: { id },
-    include: { ...withReviews, account: { select: { name: true } }, attempt: true },
-  });
-  if (row === null) return null;
-  const relationship = {
-    ...(await relationshipOf(actor, row)),
-    shared: (await sharingOfWriting(asViewer(actor), row)) === 'shown',
-  };
-  if (maySeeWriting(actor, row, relationship).kind === 'denied') return null;
-  // An instructor may go on reviewing during an attempt from memory.
-  const hidings = (await listHidings(asViewer(actor))).filter(
-    ({ kind }) => kind !== 'from-memory' || row.accountId === actor.id,
-  );
-  if (isHidden(row, hidings)) return null;
-  const reviews = detailsOf(row);
-  const cohortIds = idsOf(relationship.cohorts);
-  const state = withMiss(writersState(row.complete, reviews, cohortIds), row.miss, relationship.writerInCohort);
-  const judged = { accountId: row.accountId, state };
-  const allowedTo = (decision: { kind: string }): boolean => decision.kind === 'allowed';
-  const { attempt, accountId, kind } = row;
+  const visibility = await visibilityOfWriting(asViewer(actor), id);
+  return visibility.kind === 'shown' ? selectWriting(actor, visibility.work) : null;
+}
+
+/** Only a due exam gets a page that says why a text is hidden. */
+export const isClosedByExam = (visibility: WritingVisibility): visibility is WritingVisibility & { by: ExamDue } =>
+  visibility.kind === 'hidden' && visibility.by.kind === 'exam-due';
+
+export async function selectWriting(actor: Actor, seen: Seen<WritingHead>): Promise<WritingDetail> {
+  const viewer = asViewer(actor);
+  const version = await selectVersion(viewer, seen);
+  const { accountId, kind, attemptId, attempt, text, reviews, state } = version;
   const own = accountId === actor.id;
-  const later = await listLaterVersions(database(), row);
-  const cohorts = (own ? newestIn : reviewingIn)(relationship.cohorts, later);
-  const text = decodeWriting(kind, row.text);
-  const closed = !own || (await isKeyClosed(row, cohortIds));
+  const cohorts = version.newestIn.filter(({ taught }) => own || taught);
+  const closed =
+    !own ||
+    (await isKeyClosed(
+      seen,
+      version.cohorts.map(({ id }) => id),
+    ));
   const earned = state.kind === 'accepted' && !state.review.selfAssessed;
-  const seesKey = allowedTo(maySeeKey(actor, judged, { ...relationship, closed }));
-  const rubric = seesKey ? await selectRubric(actor, row, { earned, closed }) : null;
+  const seesKey =
+    !own || maySeeKey(state, { closed, attemptOpen: await wouldKeyHelp(viewer, seen) }).kind === 'allowed';
+  const rubric = seesKey ? await selectRubric(actor, seen, { earned, closed }) : null;
   const marks = reviews.find((review) => 'review' in state && review.id === state.review.id)?.marks ?? {};
   const hasMarks = kind !== 'explanation' && Object.keys(marks).length > 0;
-  if (own && rubric?.keys && attempt?.keyShownAt === null) await noteKeyShown(database(), attempt.id, now());
+  if (own && rubric?.keys && attemptId !== null) await noteKeyShown(viewer, attemptId);
   return {
-    id,
-    kind: row.kind,
-    kata: row.kata,
-    incident: row.incident,
-    attemptId: row.attemptId,
-    words: row.words,
-    createdAt: row.createdAt,
-    state,
+    ...writingRow(version),
     own,
-    writer: row.account.name,
+    writer: version.writer,
     writerId: accountId,
     text,
-    used: attempt && {
-      ms: row.createdAt.getTime() - attempt.startedAt.getTime(),
-      limitMs: limitMsOf(attempt),
-      mode: attempt.mode,
-    },
+    used: attempt && { ms: seen.createdAt.getTime() - attempt.startedMs, limitMs: attempt.limitMs, mode: attempt.mode },
     reviews,
     marks,
     rubric,
-    bareRubric: rubric === null && hasMarks ? bareRubricOf(rubricOf(row)) : null,
-    claims: claimCountOf(text, rubric),
-    isCopy: row.miss === 'copy',
+    bareRubric: rubric === null && hasMarks ? bareRubricOf(rubricOf(seen)) : null,
+    claims: countWrittenClaims(text, rubric),
+    isCopy: version.miss === 'copy',
     may: {
-      review: allowedTo(mayReview(actor, judged, relationship)) && cohorts.length > 0,
-      selfAssess: allowedTo(maySelfAssess(actor, judged, relationship)),
+      review: mayReview(actor, version).kind === 'allowed' && cohorts.length > 0,
+      selfAssess: maySelfAssess(actor, version).kind === 'allowed',
     },
     acceptedByWriterOnly:
-      relationship.writerInCohort &&
+      version.hasReviewer &&
       kind !== 'argument' &&
       attempt?.mode !== 'practice' &&
       selfAcceptance(reviews) !== undefined &&
-      !(state.kind === 'accepted' && !state.review.selfAssessed),
-    writerSawKey: await hasSeenKey(actor, row),
-    cohorts: cohorts.map((cohort) => cohortViewOf(cohort, kind, reviews)),
-    markedIn: await listMarking(database(), row, idsOf(cohorts)),
-    followedBy: await newestVisible(actor, later),
+      !earned,
+    writerSawKey: await hasSeenKey(viewer, seen),
+    cohorts: cohorts.map((cohort) => cohortView(cohort, version)),
+    markedIn: await listMarking(
+      database(),
+      version,
+      cohorts.map(({ id }) => id),
+    ),
+    nextReview: version.nextReview,
+    followedBy: version.followedBy,
   };
 }
 
-/** An exam's window may have cut its duration short. */
-function limitMsOf({ examCohortId, startedAt, deadlineAt, limitSeconds }: Attempt): number | null {
-  if (examCohortId !== null && deadlineAt !== null) return deadlineAt.getTime() - startedAt.getTime();
-  return limitSeconds === null ? null : limitSeconds * 1000;
+export interface CohortView {
+  id: string;
+  name: string;
+  /** The writer is no longer a member. */
+  left: boolean;
+  /** The review that it counts, which may be another cohort's. Null if it counts none. */
+  review: ReviewSummary | null;
 }
 
-/** `later` is newest first. A former learner's cohort sees their versions only up to the day they left. */
-async function newestVisible(actor: Actor, later: readonly Omit<Writing, 'text'>[]): Promise<string | null> {
-  if (later[0] && (await seesWriting(actor, later[0]))) return later[0].id;
-  let newest: string | null = null;
-  for (const version of later.slice(1).toReversed()) {
-    if (!(await seesWriting(actor, version))) break;
-    newest = version.id;
+function cohortView({ id, name, joinedMs, left }: ReviewingCohort, { kind, reviews: all }: Version): CohortView {
+  const reviews = all.filter(({ selfAssessed }) => !selfAssessed);
+  return { id, name, left, review: decidingReview({ kind, reviews }, { cohortId: id, joinedMs }) ?? null };
+}
+
+/** The ids of those cohorts whose homework gives points for the marks on such a text. */
+export async function listMarking(
+  from: Reading,
+  { kind, kata, incident, attempt }: Version,
+  cohortIds: readonly string[],
+): Promise<string[]> {
+  if (attempt === null || attempt.mode === 'practice') return [];
+  const marking: string[] = [];
+  for (const id of cohortIds.filter((one) => one !== attempt.examCohortId)) {
+    const course = await readCourse(from, id);
+    const isMarked = course.assignments.some((one) => one.kata === kata && one.markedText === kind);
+    if (isMarked && (incident === null || earnsPoints(course, incident))) marking.push(id);
   }
-  return newest;
-}
-
-/**
- * This actor's writings, or those of an `owner` who shares their work with the actor. Newest first, optionally filtered
- * by kind, kata or attempt.
- */
-export async function listWritings(
-  actor: Actor,
-  {
-    owner = actor.id,
-    kind,
-    kata,
-    attemptId,
-  }: { owner?: string; kind?: WritingKind; kata?: string; attemptId?: string } = {},
-): Promise<WritingRow[]> {
-  const shared = await seesAllWork(asViewer(actor), owner);
-  if (maySeeWriting(actor, { accountId: owner }, { instructs: false, shared }).kind === 'denied') return [];
-  const rows = await database().writing.findMany({
-    where: { accountId: owner, kind, kata, attemptId },
-    orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
-    omit: { text: true },
-    include: withReviews,
-  });
-  const hidings = await listHidings(asViewer(actor));
-  // A row holds its reviewer's reasons, which may retell an own incident.
-  const readable = await Promise.all(rows.map(async (row) => owner === actor.id || knowsSubject(asViewer(actor), row)));
-  const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
-  // The cohorts matter only for a miss, and for a return that a second review may hide.
-  const cohorts = seen.some(({ miss, reviews }) => miss !== null || reviews.length > 1)
-    ? await readWritersCohorts(database(), actor.id, [owner])
-    : [];
-  return seen.map((row) => {
-    const { id, kind, kata, incident, attemptId, words, createdAt } = row;
-    const cohortIds = idsOf(cohortsOf(row, cohorts));
-    const state = withMiss(writersState(row.complete, detailsOf(row), cohortIds), row.miss, cohortIds.length > 0);
-    return { id, kind, kata, incident, attemptId, words, createdAt, state };
-  });
+  return marking;
 }

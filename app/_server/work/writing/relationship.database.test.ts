@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { listWaiting } from '#domain/work/writing/queue.ts';
+import { listWritings, selectLatestVersion } from '#domain/work/writing/versions.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { archiveCohort, makeCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
-import { listWaiting } from '../review/waiting.ts';
-import { selectLearnerWork } from '../standing/work.ts';
-import { listWritings, selectOptionalWriting } from './queries.ts';
-import { receiveExplanation } from './submit.ts';
-import { writtenBy } from '../review/testing/classroom.ts';
-import { explanationOf, selectLatest } from './next-version.ts';
-import { listEarlierVersions } from './earlier.ts';
 import { saveDraft } from '../draft/save.ts';
-import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
+import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
+import { earlierVersions, writtenBy } from '../review/testing/classroom.ts';
+import { selectLearnerWork } from '../standing/work.ts';
+import { selectOptionalWriting } from './queries.ts';
+import { explanationSubject, selectOptionalStandaloneDraft } from './standalone-drafts.ts';
+import { receiveExplanation } from './submit.ts';
 
 withServerDatabase();
 
@@ -65,14 +65,14 @@ describe('a writing submitted in a cohort', () => {
     expect(await keyOf(learner, id)).toBeNull();
     await at(5, leave);
     expect(await keyOf(learner, id)).toBeNull();
-    expect(await listWaiting(instructor)).toMatchObject([{ id }]);
+    expect(await listWaiting(asViewer(instructor))).toMatchObject([{ id }]);
   });
 
   it('a cohort still reviews a text after its writer has left', async () => {
     const { instructor, learner, leave } = await someCohort();
     const id = await at(2, () => explained(learner));
     await at(3, leave);
-    expect(await listWaiting(instructor)).toMatchObject([{ id }]);
+    expect(await listWaiting(asViewer(instructor))).toMatchObject([{ id }]);
     const standing = await selectLearnerWork(learner);
     expect(standing?.work).toMatchObject([{ id, review: { kind: 'waiting', for: 'instructor' } }]);
     expect(await recordReview(instructor, reviewOf(id))).toEqual({ kind: 'recorded', outcome: 'accepted' });
@@ -94,7 +94,7 @@ describe('a writing submitted outside a cohort', () => {
     await at(2, leave);
     const id = await at(3, () => explained(learner));
     expect(await selectOptionalWriting(instructor, id)).toBeNull();
-    expect(await listWaiting(instructor)).toEqual([]);
+    expect(await listWaiting(asViewer(instructor))).toEqual([]);
     expect(await selectOptionalWriting(learner, id)).toMatchObject({ may: { selfAssess: true } });
     expect(await keyOf(learner, id)).not.toBeNull();
   });
@@ -107,7 +107,7 @@ describe('a writing submitted outside a cohort', () => {
     expect(await keyOf(learner, id)).toBeNull();
     await at(5, leave);
     expect(await keyOf(learner, id)).toBeNull();
-    expect(await listWaiting(instructor)).toMatchObject([{ id }]);
+    expect(await listWaiting(asViewer(instructor))).toMatchObject([{ id }]);
   });
 });
 
@@ -189,10 +189,12 @@ describe('a writer with several texts', () => {
     for (const other of [{ kata: 'logical-clocks' }, { kind: 'argument' }, { incident: 'one' }, { attemptId }] as const)
       await writtenBy(learner, other);
     expect(await selectOptionalWriting(instructor, first)).toMatchObject({ followedBy: null, may: { review: true } });
-    expect(await selectLatest(database(), explanationOf(learner.id, 'raft-election'))).toMatchObject({ id: first });
+    expect(await selectLatestVersion(asViewer(learner), explanationSubject('raft-election'))).toMatchObject({
+      id: first,
+    });
     expect(await recordReview(instructor, reviewOf(first))).toMatchObject({ kind: 'recorded' });
-    expect(await listWritings(learner, { kind: 'argument' })).toHaveLength(1);
-    expect(await listWritings(learner, { kata: 'logical-clocks' })).toHaveLength(1);
+    expect(await listWritings(asViewer(learner), { kind: 'argument' })).toHaveLength(1);
+    expect(await listWritings(asViewer(learner), { kata: 'logical-clocks' })).toHaveLength(1);
 
     const second = await writtenBy(learner);
     const third = await writtenBy(learner);
@@ -201,7 +203,7 @@ describe('a writer with several texts', () => {
       may: { review: false },
     });
     expect(await recordReview(instructor, reviewOf(second))).toMatchObject({ kind: 'refused' });
-    expect(await listEarlierVersions(instructor, { id: third })).toMatchObject([{ id: second }, { id: first }]);
+    expect(await earlierVersions(instructor, { id: third })).toMatchObject([{ id: second }, { id: first }]);
   });
 
   it('submitting one text keeps the drafts of the others', async () => {
@@ -223,6 +225,6 @@ describe('a writer with several texts', () => {
       { sentence: expect.any(String) },
     ]);
     const own = await writtenBy(learner, { kind: 'argument', attemptId: attempt.id });
-    expect(await listWritings(learner)).toMatchObject([{ id: own }, { id: other }]);
+    expect(await listWritings(asViewer(learner))).toMatchObject([{ id: own }, { id: other }]);
   });
 });

@@ -1,14 +1,15 @@
-/** Reads the key that goes with a text, and what its writer knew of it. `maySeeKey` (policy.ts) says who may see one. */
+/** Reads the key that goes with a text, and counts the text's claims against it. `maySeeKey` (policy.ts) says who may see one. */
 import { closesKey } from '#content/course/incident-choice.ts';
-import { isPersonalIncident, isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { countClaims, meetsBar, type ClaimCount } from '#content/katas/outage-postmortem/claims.ts';
+import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
+import type { WritingText } from '#domain/writing/texts.ts';
 import type { Writing } from '#prisma/generated/client.ts';
 import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { seesWriting } from './sees-writing.ts';
 
 type Subject = Pick<Writing, 'kind' | 'kata' | 'incident'>;
 
@@ -34,23 +35,14 @@ export async function selectRubric(actor: Actor, subject: Subject, { earned, clo
   return open ? { ...rubric, keys: open.keys } : rubric;
 }
 
-/**
- * Whether the writer had seen the key when they submitted this text, or has assessed a text on its subject. It gives
- * away no later text that the actor may not see.
- */
-export async function hasSeenKey(actor: Actor, writing: Writing): Promise<boolean> {
-  const { accountId, kind, kata, incident, createdAt } = writing;
-  if (isPersonalIncident(incident)) return false;
-  const before = { lt: createdAt };
-  const shown = { accountId, kata, incident, keyShownAt: before };
-  if (incident !== null && (await database().attempt.count({ where: shown })) > 0) return true;
-  const accepted = { selfAssessed: false, outcome: 'accepted', createdAt: before } as const;
-  // Assessing an analysis of an own incident shows only the general rubric.
-  const some = isOwnIncident(incident) ? accepted : { OR: [accepted, { selfAssessed: true }] };
-  const first = await database().writing.findFirst({
-    where: { accountId, kind, kata, incident, reviews: { some } },
-    orderBy: { createdAt: 'asc' },
-    omit: { text: true },
-  });
-  return first !== null && (first.createdAt <= createdAt || seesWriting(actor, first));
+export interface WrittenClaims extends ClaimCount {
+  /** Its writer cannot accept this version. Only a listed incident has such a bar. */
+  tooFew: boolean;
+}
+
+/** Null without a key, and for a text without claims, such as an earlier version's. */
+export function countWrittenClaims(text: WritingText, rubric: Rubric | null): WrittenClaims | null {
+  if (text.kind !== 'analysis' || text.analysis.claims === undefined || !rubric?.keys) return null;
+  const count = countClaims(text.analysis.claims, rubric.keys);
+  return { ...count, tooFew: !meetsBar(count) && !isAddedIncident(text.analysis.incident) };
 }

@@ -1,20 +1,51 @@
-/** Reads, writes and deletes standalone drafts. Each text has one row, which goes once the text is submitted. */
+/**
+ * Texts written outside an attempt: an explanation, the answer to a return, a review or a self-assessment. Each has one
+ * draft, which goes once the text is submitted.
+ */
 import { z } from 'zod';
+import type { ExplanationTask } from '#content/kata-definition/kata.ts';
 import { standaloneName, type Draft, type StandaloneText } from '#contract/attempt/draft.ts';
 import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import type { Viewer } from '#domain/work/access/reader.ts';
+import { listJudged, selectLatestVersion, selectOwnSubject, type Subject } from '#domain/work/writing/versions.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectJudgementState, nextReview } from './judgement.ts';
-import { selectProseState, type StandaloneState } from './next-version.ts';
+import { mayReview, maySelfAssess } from './policy.ts';
 
 type Transaction = Prisma.TransactionClient;
 
 const keyOf = (accountId: string, text: StandaloneText) => ({ accountId, text: standaloneName(text) });
+
+/** Undefined unless the kata asks for an explanation, which no own kata does. */
+export const findExplanationTask = (slug: string): ExplanationTask | undefined => publicKatas.find(slug)?.explanation;
+
+/** An explanation belongs to a learner and a kata, never to an attempt or an incident. */
+export const explanationSubject = (kata: string): Subject => ({
+  kind: 'explanation',
+  kata,
+  incident: null,
+  attemptId: null,
+});
+
+type ProseText = Extract<StandaloneText, { kind: 'explanation' | 'again' }>;
+
+/** Names the next version. The answer to a return is a different text from the version that was returned. */
+export const nextText = (kata: string, latest: { id: string } | null): ProseText =>
+  latest === null ? { kind: 'explanation', kata } : { kind: 'again', writing: latest.id };
+
+type StandaloneState =
+  /** A from-memory attempt of `kata` hides the text. Null if nothing can hide it. */
+  | { kind: 'open'; kata: string | null }
+  /** The text was submitted, or the thing that it answers no longer needs an answer. */
+  | { kind: 'ended' }
+  /** This writer has no such text. */
+  | { kind: 'unknown' };
 
 /** Whether this actor may still write `text`, whichever kind it is. */
 export function selectStandaloneState(
@@ -22,15 +53,44 @@ export function selectStandaloneState(
   actor: Actor,
   text: StandaloneText,
 ): Promise<StandaloneState> {
-  switch (text.kind) {
-    case 'explanation':
-    case 'again':
-      return selectProseState(transaction, actor.id, text);
-    case 'review':
-    case 'review-again':
-    case 'assessment':
-      return selectJudgementState(transaction, actor, text);
+  return text.kind === 'explanation' || text.kind === 'again'
+    ? selectProseState(asViewer(actor, transaction), text)
+    : selectJudgementState(asViewer(actor, transaction), text);
+}
+
+/** Open only if `text` is the writer's next version: the first one, or the answer to the latest return. */
+async function selectProseState(writer: Viewer, text: ProseText): Promise<StandaloneState> {
+  const subject =
+    text.kind === 'again'
+      ? await selectOwnSubject(writer, text.writing)
+      : findExplanationTask(text.kata) && explanationSubject(text.kata);
+  if (!subject) return { kind: 'unknown' };
+  const latest = await selectLatestVersion(writer, subject);
+  // A first version can be written at any time; a later one needs a return.
+  const takesWork = latest === null || latest.state.kind === 'returned';
+  const isNext = standaloneName(nextText(subject.kata, latest)) === standaloneName(text);
+  return takesWork && isNext ? { kind: 'open', kata: subject.kata } : { kind: 'ended' };
+}
+
+/** A text that is not the viewer's to review or to assess is unknown. */
+async function selectJudgementState(
+  viewer: Viewer,
+  text: Exclude<StandaloneText, ProseText>,
+): Promise<StandaloneState> {
+  const id =
+    text.kind === 'review-again'
+      ? (await viewer.database.review.findUnique({ where: { id: text.review, reviewerId: viewer.id } }))?.writingId
+      : text.writing;
+  const [writing] = id === undefined ? [] : await listJudged(viewer, [id]);
+  if (writing === undefined) return { kind: 'unknown' };
+  if (text.kind === 'assessment') {
+    if (writing.accountId !== viewer.id) return { kind: 'unknown' };
+    return maySelfAssess(viewer, writing).kind === 'allowed' ? { kind: 'open', kata: writing.kata } : { kind: 'ended' };
   }
+  if (mayReview(viewer, writing).kind === 'denied') return { kind: 'unknown' };
+  const isNext = standaloneName(writing.nextReview) === standaloneName(text);
+  // Reviewers see the key even during an attempt of their own.
+  return isNext && writing.cohortIds.length > 0 ? { kind: 'open', kata: null } : { kind: 'ended' };
 }
 
 /** A standalone text is hidden with its kata's earlier work. */
@@ -109,10 +169,4 @@ export async function dropStandaloneDraft(
   text: StandaloneText,
 ): Promise<void> {
   await transaction.standaloneDraft.deleteMany({ where: keyOf(accountId, text) });
-}
-
-/** The review that the actor would send next, and its draft. An actor who may not review gets no draft. */
-export async function selectUnsentReview(actor: Actor, writing: string) {
-  const text = await nextReview(database(), actor.id, writing);
-  return { text, draft: await selectOptionalStandaloneDraft(actor, text) };
 }

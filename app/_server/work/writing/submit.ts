@@ -3,15 +3,23 @@ import { z } from 'zod';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
 import { submitWriting, type WritingResult } from '#domain/work/writing/submit.ts';
+import { selectLatestVersion, selectOwnSubject, type Subject } from '#domain/work/writing/versions.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { refused, changedElsewhere, missing } from '#server/refusal.ts';
 import { quotaRefusal } from '#server/requests/limit/quota.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { explanationOf, findExplanationTask, nextText, selectLatest, type About } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
-import { dropStandaloneDraft, standaloneRevision, revisionField } from './standalone-drafts.ts';
+import {
+  dropStandaloneDraft,
+  explanationSubject,
+  findExplanationTask,
+  nextText,
+  revisionField,
+  standaloneRevision,
+} from './standalone-drafts.ts';
 
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 
@@ -24,7 +32,7 @@ export const receiveExplanation = (caller: Caller, given: unknown): Promise<Writ
       find: { subject: (_actor, { kata }) => findExplanationTask(kata), orSay: missing.kata },
       limit: 'writings',
       act: (actor, { kata, sentence, revision }) =>
-        submitStandalone(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return'),
+        submitStandalone(actor, explanationSubject(kata), { sentence }, revision, 'first-or-after-return'),
     },
     caller,
     given,
@@ -38,23 +46,17 @@ export const receiveRevision = (caller: Caller, given: unknown): Promise<Writing
     {
       schema: againSchema,
       invalid: missing.writing,
-      find: { subject: (actor, { writing }) => selectOptionalAbout(actor, writing), orSay: missing.writing },
+      find: { subject: (actor, { writing }) => selectOwnSubject(asViewer(actor), writing), orSay: missing.writing },
       limit: 'writings',
-      act: (actor, { prose, revision }, about) => submitStandalone(actor, about, prose, revision, 'after-return'),
+      act: (actor, { prose, revision }, subject) => submitStandalone(actor, subject, prose, revision, 'after-return'),
     },
     caller,
     given,
   );
 
-const selectOptionalAbout = (actor: Actor, id: string): Promise<About | null> =>
-  database().writing.findFirst({
-    where: { id, accountId: actor.id },
-    select: { accountId: true, kind: true, kata: true, incident: true, attemptId: true },
-  });
-
 async function submitStandalone(
   actor: Actor,
-  about: About,
+  subject: Subject,
   prose: unknown,
   revision: number,
   when: 'first-or-after-return' | 'after-return',
@@ -64,14 +66,20 @@ async function submitStandalone(
   return database().$transaction(async (transaction) => {
     // The lock serialises two tabs that submit at once, so the second finds the first one's text awaiting review.
     await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
-    const latest = await selectLatest(transaction, about);
+    const latest = await selectLatestVersion(asViewer(actor, transaction), subject);
     if (when === 'after-return' && (latest === null || latest.state.kind === 'incomplete'))
       return refused('You can only resubmit work that needs another try.');
     const decision = mayResubmit(latest?.state ?? null);
     if (decision.kind === 'denied') return refused(decision.message);
-    const text = nextText(about, latest);
+    const text = nextText(subject.kata, latest);
     if ((await standaloneRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
-    const received = await submitWriting(transaction, { ...about, by: 'learner', prose, at: now() });
+    const received = await submitWriting(transaction, {
+      ...subject,
+      accountId: actor.id,
+      by: 'learner',
+      prose,
+      at: now(),
+    });
     if (received.kind !== 'accepted') return received;
     await dropStandaloneDraft(transaction, actor.id, text);
     await tell(transaction, { kind: 'writing', id: received.id });

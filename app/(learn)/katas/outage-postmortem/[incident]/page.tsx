@@ -23,7 +23,6 @@ import { startClock } from '#server/work/attempt/start-clock.ts';
 import { isStored } from '#server/work/publication/queries.ts';
 import { selectNextStep } from '#server/work/standing/progress.ts';
 import { selectFeedback } from '#server/work/writing/feedback.ts';
-import { listWritings } from '#server/work/writing/queries.ts';
 import { analysisOf } from '#ui/prose/analysis/analysis-draft.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
@@ -37,6 +36,8 @@ import { PersonalReport } from '../_choose/personal-report.tsx';
 import { Opening } from '../_worked/opening.tsx';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
 import { IncidentFacts, IncidentSources, OwnIncidentReport } from './_write/incident-facts.tsx';
+import { listWritings } from '#domain/work/writing/versions.ts';
+import { asViewer } from '#server/readers.ts';
 
 const slug = 'outage-postmortem';
 /** Across all incidents. No learner makes this many. */
@@ -64,7 +65,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       readMaterial(database(), kata),
       selectOpenAttempt(actor, slug),
       listAttempts(actor, { kata: slug, limit: attemptsMax }),
-      listWritings(actor, { kind: 'analysis' }),
+      listWritings(asViewer(actor), { kind: 'analysis' }),
       selectExtraMinutes(actor, kata),
       selectStartTerms(actor, kata),
       isStored(actor, incident),
@@ -81,7 +82,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const [cohorts, feedback, seen] = await Promise.all([
     listOwnCohorts(actor.id),
     selectFeedback(actor, { kata: slug, incident }, open),
-    listSeenKeys(database(), actor.id),
+    listSeenKeys(asViewer(actor)),
   ]);
   const pageAttempt = here && pageAttemptOf(kata, await startClock(here));
   const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);

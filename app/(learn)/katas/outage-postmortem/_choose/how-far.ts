@@ -1,5 +1,5 @@
 /** A learner's progress on one incident. Pure. */
-import type { WritingRow } from '#server/work/writing/queries.ts';
+import type { WritingRow } from '#domain/work/writing/versions.ts';
 
 export type HowFar =
   | { kind: 'none' }

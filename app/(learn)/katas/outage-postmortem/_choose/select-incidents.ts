@@ -5,15 +5,15 @@ import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { assignmentsOn, ownCourses, type OwnCourse } from '#domain/work/access/own-courses.ts';
 import { listSeenKeys } from '#domain/work/writing/seen-keys.ts';
+import { listWritings } from '#domain/work/writing/versions.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
 import { listPersonal } from '#server/cohorts/incident/select-personal.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
-import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { selectReportLengths } from '#server/work/publication/queries.ts';
-import { listWritings } from '#server/work/writing/queries.ts';
 import { dayOf, incidentName } from '#ui/prose/incident-name.ts';
 import { howFar, type HowFar } from './how-far.ts';
 import { incidentGroups } from './incident-groups.ts';
@@ -25,13 +25,13 @@ const kata = 'outage-postmortem';
 export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { isSolved: boolean }> {
   const [attempt, writings, lengths, offers, added, titles, cohorts, seen] = await Promise.all([
     selectOpenAttempt(actor, kata),
-    listWritings(actor, { kind: 'analysis' }),
+    listWritings(asViewer(actor), { kind: 'analysis' }),
     selectReportLengths(),
     listOffers(actor),
     listPersonal(actor),
     selectIncidentTitles(actor),
     listOwnCohorts(actor.id),
-    listSeenKeys(database(), actor.id),
+    listSeenKeys(asViewer(actor)),
   ]);
   const open = attempt?.state.kind === 'open' && attempt.incident !== null ? attempt : null;
   const courses = ownCourses(cohorts);

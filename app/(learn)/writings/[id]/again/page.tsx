@@ -2,11 +2,12 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { visibilityOfWriting } from '#domain/work/access/visibility.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { isStored } from '#server/work/publication/queries.ts';
-import { selectExamHiding } from '#server/work/writing/hidden.ts';
-import { selectOptionalWriting } from '#server/work/writing/queries.ts';
+import { isClosedByExam, selectWriting } from '#server/work/writing/queries.ts';
 import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
@@ -20,17 +21,18 @@ interface RevisePageProps {
 
 export async function generateMetadata({ params }: RevisePageProps): Promise<Metadata> {
   const actor = await requireActor();
-  const writing = await selectOptionalWriting(actor, (await params).id);
-  return writing?.own
-    ? titled('New version', writingName(writing, publicKatas, await selectIncidentTitles(actor)))
+  const visibility = await visibilityOfWriting(asViewer(actor), (await params).id);
+  return visibility.kind === 'shown' && visibility.relationship === 'writer'
+    ? titled('New version', writingName(visibility.work, publicKatas, await selectIncidentTitles(actor)))
     : notFoundTitle;
 }
 
 export default async function RevisePage({ params }: RevisePageProps) {
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
-  const writing = await selectOptionalWriting(actor, id);
-  if (writing === null && (await selectExamHiding(actor, id))) redirect(`/writings/${id}`);
-  if (writing === null || !writing.own) notFound();
+  const visibility = await visibilityOfWriting(asViewer(actor), id);
+  if (isClosedByExam(visibility)) redirect(`/writings/${id}`);
+  if (visibility.kind !== 'shown' || visibility.relationship !== 'writer') notFound();
+  const writing = await selectWriting(actor, visibility.work);
   if (writing.followedBy !== null) redirect(`/writings/${writing.followedBy}`);
   if (writing.state.kind !== 'returned') redirect(`/writings/${writing.id}`);
   if (writing.kind === 'explanation') redirect(`/explanations/${writing.kata}`);

@@ -1,7 +1,10 @@
 /** Cohorts, learners and waiting texts, written straight to the database. */
 import { randomUUID } from 'node:crypto';
+import { visibilityOfWriting } from '#domain/work/access/visibility.ts';
+import { listEarlierVersions } from '#domain/work/writing/versions.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
@@ -46,4 +49,10 @@ export async function decide(
   const seen = shown.reviews.at(-1)?.id ?? null;
   const answer = await recordReview(reviewer, { writing, outcome, marks, remarks: [], reasons, seen });
   if (answer.kind === 'refused') throw new Error(answer.message);
+}
+
+/** Empty unless the reader may see the writing. */
+export async function earlierVersions(reader: Actor, { id }: { id: string }) {
+  const visibility = await visibilityOfWriting(asViewer(reader), id);
+  return visibility.kind === 'shown' ? listEarlierVersions(asViewer(reader), visibility.work) : [];
 }

@@ -1,7 +1,7 @@
 'use client';
 /** The answers, with any notices above them. */
 import type { ReactNode, Ref } from 'react';
-import type { WritingRow } from '#server/work/writing/queries.ts';
+import type { WritingRow } from '#domain/work/writing/versions.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Pane } from '#ui/desk/desk.tsx';

@@ -3,7 +3,9 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import SubmissionPage from '#app/(learn)/submissions/[id]/page.tsx';
 import { atWork, fail, minutesAgo, readThen } from '#app/(teach)/testing/work.ts';
 import { withClock } from '#domain/clock.ts';
-import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import type { Seen } from '#domain/work/access/reader.ts';
+import { visibilityOfAttempt, type WritingHead } from '#domain/work/access/visibility.ts';
+import { selectArgumentCode } from '#domain/work/writing/argument-code.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { addLearner, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
@@ -16,10 +18,9 @@ import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts
 import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { listAbsences } from '#server/summaries/learner/absences.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectArgumentCode } from '#server/work/review/argument-code.ts';
+import { earlierVersions } from '#server/work/review/testing/classroom.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { listEarlierVersions } from '#server/work/writing/earlier.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import LearnerPage from './page.tsx';
 
@@ -104,14 +105,15 @@ it('a kept submission leads neither to its attempt nor to the other submissions 
   expect(page.targets.join()).not.toContain('/attempts');
   const first = await selectOptionalSubmission(instructor, kept[0]!);
   expect(await selectSurroundings(instructor, first!)).toMatchObject({ previous: null, others: [{ id: kept[1] }] });
-  expect(await selectArgumentCode(instructor, { kind: 'argument', attemptId })).toMatchObject({ submission: kept[1] });
+  const argument = { accountId: ben.id, kind: 'argument', attemptId } as Seen<WritingHead>;
+  expect(await selectArgumentCode(asViewer(instructor), argument)).toMatchObject({ submission: kept[1] });
 });
 
 it('a kept text leads to no version from outside the membership', async () => {
   for (const reader of [instructor, await someActor(true)]) {
     expect(await opened(selectOptionalWriting, reader, texts)).toEqual([texts[1]]);
     expect(await selectOptionalWriting(reader, texts[1]!)).toMatchObject({ followedBy: null });
-    expect(await listEarlierVersions(reader, { id: texts[1]! })).toEqual([]);
+    expect(await earlierVersions(reader, { id: texts[1]! })).toEqual([]);
   }
 });
 
