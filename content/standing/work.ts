@@ -32,6 +32,8 @@ interface VerdictDetails {
   headway?: string;
   /** Only in practice, and unless every step passes. */
   steps?: StepsPassed;
+  /** Set if it fails only because the step after a new one is unwritten. */
+  gainedStep?: true;
   /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */
   headline: string | null;
   /** The suite's content hash, and below it the hash of every event. Both are null until judged. */

@@ -7,7 +7,7 @@ import { fileNameIn, type Language, languageTraits } from '#contract/language/la
 import { byDepth } from '#contract/testing/depth.ts';
 import { executionOf, stepName } from '#contract/verdict/execution.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
-import { lessonOf, showsUnwritten } from '#contract/verdict/lesson.ts';
+import { lessonTurn, showsUnwritten } from '#contract/verdict/lesson.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import { asLesson, stepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -46,9 +46,9 @@ export async function expectToFollowSteps(
         continue;
       }
       expect(stepsPassed(verdict), where).toEqual({ passed: written, of: titles.length });
-      const lesson = lessonOf(verdict, titles, { before: Math.max(0, written - 1), isUntouched: written === 0 });
-      expect(lesson?.turn, where).toBe(written === 0 ? 'untried' : 'gained');
-      expect(showsUnwritten(verdict, lesson) || isUnfinished(verdict), where).toBe(true);
+      const turn = lessonTurn(verdict, { before: Math.max(0, written - 1), isUntouched: written === 0 });
+      expect(turn, where).toBe(written === 0 ? 'untried' : 'gained');
+      expect(showsUnwritten(verdict, { turn }) || isUnfinished(verdict), where).toBe(true);
       await expectToReplay(verdict, language, source);
     }
 }

@@ -53,9 +53,11 @@ function wholeTryIn(columns: TryColumns): Omit<Try, 'outcome'> {
 export interface JudgedColumns extends TryColumns {
   language: string;
   outcome: Try['outcome'];
+  gainedStep: boolean;
 }
 
-export function judgedTryIn({ language, outcome, ...columns }: JudgedColumns): TryInLanguage {
+/** A try that gained a step counts as unfinished, and breaks no rule. */
+export function judgedTryIn({ language, outcome, gainedStep, ...columns }: JudgedColumns): TryInLanguage {
   const read = tryIn(columns);
   const failed = read.rules.length > 0 || columns.brokenRules !== '';
   // A step's check may throw where the stage only breaks a rule.
@@ -63,6 +65,7 @@ export function judgedTryIn({ language, outcome, ...columns }: JudgedColumns): T
   return {
     outcome: threw ? 'crashed' : failed ? 'failed' : outcome,
     ...read,
+    ...(gainedStep && read.progress && { rules: [], progress: { ...read.progress, unfinished: true } }),
     language: languageSchema.parse(language),
   };
 }

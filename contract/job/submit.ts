@@ -36,7 +36,7 @@ const submissionRowSchema = z.object({
   headway: z.string().nullish(),
   /** In practice: how many of the kata's steps pass, unless all do. */
   steps: z.object({ passed: z.number(), of: z.number() }).nullish(),
-  /** Only on the workbench: it passes fewer steps than the one before, because its learner started over. */
+  /** It passes fewer steps than the one before, because its learner started over. */
   isRestart: z.boolean().optional(),
   /**
    * What the verdict opens with, if those are our words: a headline, the stages that are not started, or the part

@@ -2,14 +2,13 @@ import { expect, test } from 'vitest';
 import { failedAt, failedAtStep } from '../testing/verdicts.ts';
 import { executionOf, stepName } from './execution.ts';
 import { leadOf } from './lead.ts';
-import { lessonOf, showsUnwritten } from './lesson.ts';
+import { lessonTurn, showsUnwritten } from './lesson.ts';
 import { asLesson, shownHeadwayOf, stepsPassed } from './steps.ts';
 import type { StageResult, Verdict } from './verdict.ts';
 
-const titles = ['a', 'b', 'c', 'd', 'e'];
 const after = (before: number, verdict: Verdict, isUntouched = false) => {
-  const lesson = lessonOf(verdict, titles, { before, isUntouched });
-  return [lesson?.turn, showsUnwritten(verdict, lesson)];
+  const turn = lessonTurn(verdict, { before, isUntouched });
+  return [turn, showsUnwritten(verdict, { turn })];
 };
 const withOutcomes = (verdict: ReturnType<typeof failedAt>, ...outcomes: StageResult['outcome'][]) => ({
   ...verdict,
@@ -52,7 +51,6 @@ test('a mistake in a later step stays one, although the current step is not star
   expect(after(3, verdict)).toEqual([undefined, false]);
 });
 
-test('a verdict with other steps, or none, is no lesson', () => {
-  expect(after(0, failedAtStep(1, [2, 1, 1]))).toEqual([undefined, false]);
+test('a verdict without steps is no lesson', () => {
   expect(after(0, failedAt(1, ['a']))).toEqual([undefined, false]);
 });

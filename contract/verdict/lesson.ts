@@ -24,21 +24,16 @@ interface Earlier {
   isUntouched: boolean;
 }
 
-/** Undefined if the verdict counts other steps, or if its news is a mistake in a later step. */
-export function lessonOf(verdict: Verdict, titles: string[], { before, isUntouched }: Earlier): Lesson | undefined {
-  const steps = stepsPassed(verdict);
-  if (steps?.of !== titles.length) return undefined;
-  const { passed } = steps;
-  const lesson = (turn: Lesson['turn']): Lesson => ({ turn, before, passed, titles });
-  if (passed > before) return lesson('gained');
-  if (isUntouched) return lesson('untried');
-  if (failsAtStep(verdict)) return lesson(passed < before ? 'lost' : 'tried');
-  return 'unfinished' in verdict && verdict.unfinished ? lesson('untried') : undefined;
+/** Undefined if the verdict has no steps, or if its news is a mistake in a later step. */
+export function lessonTurn(verdict: Verdict, { before, isUntouched }: Earlier): Lesson['turn'] | undefined {
+  const passed = stepsPassed(verdict)?.passed;
+  if (passed === undefined) return undefined;
+  if (passed > before) return 'gained';
+  if (isUntouched) return 'untried';
+  if (failsAtStep(verdict)) return passed < before ? 'lost' : 'tried';
+  return 'unfinished' in verdict && verdict.unfinished ? 'untried' : undefined;
 }
 
 /** Whether the verdict's counterexample shows only that the next step is unwritten, which is no mistake. */
-export const showsUnwritten = (verdict: Verdict, lesson: Lesson | undefined): boolean =>
+export const showsUnwritten = (verdict: Verdict, lesson: { turn: Lesson['turn'] | undefined } | undefined): boolean =>
   lesson?.turn === 'untried' || (lesson?.turn === 'gained' && failsAtStep(verdict));
-
-/** A learner who gets three steps past their furthest at once has probably written the next one too. */
-export const writesAhead = (passed: number, furthest: number): boolean => passed - furthest >= 3;

@@ -2,6 +2,8 @@
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { compareLessons } from '#domain/work/submission/comparison.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -52,5 +54,6 @@ export async function judged(
       ...over,
     },
   });
+  await compareLessons(unrestricted(database(), 'backfill'));
   return id;
 }

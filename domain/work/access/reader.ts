@@ -34,6 +34,8 @@ type Purpose =
   | 'worker'
   /** Judges stored failures again, for an operator or for the instructors whose kata it is. */
   | 'regrade'
+  /** Derives stored values for rows that no worker wrote, such as an earlier release's or the demo's. */
+  | 'backfill'
   /** Counts everybody's jobs and verdicts, for a place in the queue or the operator's figures. It names no learner. */
   | 'queue';
 

@@ -4,6 +4,8 @@ import { encodeText } from '#contract/text/codec.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { unrestricted } from '../access/reader.ts';
+import { compareLessons } from '../submission/comparison.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -86,6 +88,7 @@ export async function writeTerm(transaction: Transaction, rows: Rows): Promise<v
   await inPortions(rows.wins, (data) => transaction.win.createMany({ data }));
   const numbers = await writePrograms(transaction, rows);
   await inPortions(rows.submissions, (some) => writeSubmissions(transaction, some, numbers));
+  await compareLessons(unrestricted(transaction, 'backfill'));
   await inPortions(rows.drafts, (some) => writeDrafts(transaction, some, numbers));
   await inPortions(rows.conversations, (data) => transaction.conversation.createMany({ data }));
   await inPortions(rows.comments, (data) => transaction.comment.createMany({ data }));

@@ -16,6 +16,7 @@ import { completingJob } from '#prisma/queue/writes.ts';
 import type { Unrestricted } from '../access/reader.ts';
 import { sweepSpareDrafts } from '../attempt/spare-drafts.ts';
 import { describedSql } from '../queue/turns.ts';
+import { comparisonColumns } from '../submission/comparison.ts';
 
 export interface JobInput extends Job {
   kata: string;
@@ -104,11 +105,12 @@ const rejudgeAt = ({ kind }: Verdict): Prisma.Sql =>
     ? Prisma.sql`now() + (${rejudgeWaitsMinutes}::int[])[rejudgings + 1] * interval '1 minute'`
     : Prisma.sql`null`;
 
-const outcomeColumns = (finished: Finished): Prisma.Sql =>
+const outcomeColumns = async (worker: Unrestricted, finished: Finished): Promise<Prisma.Sql> =>
   finished.kind === 'run'
     ? Prisma.sql`report = ${JSON.stringify(finished.report)}::jsonb`
     : Prisma.sql`verdict = ${JSON.stringify(finished.verdict)}::jsonb, "rejudgeAt" = ${rejudgeAt(finished.verdict)},
-        "schedulesExplored" = ${finished.verdict.schedules}::int, "judgedAt" = ${new Date()}::timestamptz`;
+        "schedulesExplored" = ${finished.verdict.schedules}::int, "judgedAt" = ${new Date()}::timestamptz,
+        ${await comparisonColumns(worker, finished.id, finished.verdict)}`;
 
 /** The queue may give up on a job whose worker is only waiting for the database, with a real outcome in hand. */
 const replacesOurError = (finished: Finished): Prisma.Sql =>
@@ -121,9 +123,9 @@ const replacesOurError = (finished: Finished): Prisma.Sql =>
  * clock by the time for which the job held its slot, or by its CPU time if several threads made that longer. Its
  * counts lock the job and the owner's row before the group's, as a start does.
  */
-const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
+const finishing = (finished: Finished, outcome: Prisma.Sql, cpuMs: number): Prisma.Sql => Prisma.sql`
   with done as (
-    update ${tables[finished.kind]} set state = 'done', "workerId" = null, ${outcomeColumns(finished)}
+    update ${tables[finished.kind]} set state = 'done', "workerId" = null, ${outcome}
     where id = ${finished.id}::uuid and (state <> 'done' or ${replacesOurError(finished)}) returning "accountId"
   ), charged as (
     insert into "JudgingShare" as share ("accountId", "begunAt", "usedMs", "minuteFrom")
@@ -189,7 +191,7 @@ export function createJobStore(worker: Unrestricted, ownId: string) {
      * charged to the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
      */
     async finish(finished: Finished, cpuMs = 0): Promise<boolean> {
-      const statement = finishing(finished, Math.round(cpuMs));
+      const statement = finishing(finished, await outcomeColumns(worker, finished), Math.round(cpuMs));
       const failed = finished.kind === 'submission' && finished.verdict.kind === 'internal-error' && finished.verdict;
       const count =
         failed && failed.version !== undefined

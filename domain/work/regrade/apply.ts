@@ -11,6 +11,7 @@ import { tell } from '#domain/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { eachWhenFree, givingWay } from '#prisma/give-way.ts';
 import { unrestricted, type Unrestricted } from '../access/reader.ts';
+import { compareStored } from '../submission/comparison.ts';
 import { countGains, type Gain } from './gain.ts';
 import { pointEffects, readGraded, readWaiting, type Graded, type PointEffect, type Waiting } from './waiting.ts';
 
@@ -96,6 +97,7 @@ async function replaceVerdict(transaction: Transaction, id: string): Promise<voi
         then now() end
     from "Regrade" r where s.id = ${id}::uuid and r."submissionId" = s.id`;
   await transaction.$executeRaw`update "Regrade" set pass = null where "submissionId" = ${id}::uuid`;
+  await compareStored(unrestricted(transaction, 'regrade'), id);
   await tell(transaction, { kind: 'submission', id });
 }
 

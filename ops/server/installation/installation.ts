@@ -19,8 +19,8 @@ import { pageProcessCount } from '../pages/page-process-count.ts';
 import { hugePages, serverFlags, workerFlags } from '../process-tuning.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
 import { supervise, type Supervised } from '../supervise.ts';
+import { compareOldLessons, renumberKatas } from './finish-upgrade.ts';
 import { superviseGradeWorker } from './grade-worker.ts';
-import { renumberKatas } from './renumber-katas.ts';
 
 export interface Installation {
   databaseUrl: string;
@@ -77,6 +77,7 @@ export async function startInstallation({
     const applied = await applyMigrations(database.url, precautions(settings, log));
     if (applied.length > 0) log(`Applied ${applied.length} ${applied.length === 1 ? 'migration' : 'migrations'}.`);
     await renumberKatas(database.url);
+    await compareOldLessons(database.url);
     const needed = connectionsOf({
       site: parts.includes('web') ? { pageProcesses, sendsMail: settings.smtpUrl !== undefined } : undefined,
       worker: parts.includes('worker') ? { slots: settings.judgeChildren } : undefined,

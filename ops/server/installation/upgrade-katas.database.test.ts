@@ -8,7 +8,7 @@ import { releasedDatabase } from '#prisma/testing/released-database.ts';
 import { allRows, query } from '#prisma/testing/tables.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { withPrisma } from '../with-prisma.ts';
-import { renumberKatas } from './renumber-katas.ts';
+import { compareOldLessons, renumberKatas } from './finish-upgrade.ts';
 
 const marked = 'select slug from "OwnKata" where "hasReleasedNumbers"';
 
@@ -26,6 +26,17 @@ test('katas whose hints and steps keep their numbers are looked at once, and not
   expect(await query(url, marked)).toEqual([]);
   const changed = Object.entries(await allRows(url)).filter(([table, rows]) => rows.join() !== before[table]!.join());
   expect(changed.map(([table]) => table)).toEqual([expect.stringContaining('OwnKata')]);
+});
+
+test('three machines compare the released lessons, and change nothing that the release stored', async () => {
+  const url = await restoredAndMigrated();
+  const stored = `select to_jsonb(s) - 'comparison' - 'gainedStep' as row from "Submission" s order by id`;
+  const before = await query(url, stored);
+  await Promise.all([1, 2, 3].map(() => compareOldLessons(url)));
+  expect(await query(url, stored)).toEqual(before);
+  const lessons = `select count(*) filter (where comparison is null)::int as left, bool_or("gainedStep") as gained
+    from "Submission" where steps is not null`;
+  expect(await query(url, lessons)).toEqual([{ left: 0, gained: true }]);
 });
 
 /** To that release, the hints were One, Merge, Answer and Two, and the first stage's steps b, Draft, c and its last. */

@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import { encodeFiles } from '#domain/kata/stored-files.ts';
 import { hint, lessonFolder, step, submissionAtStep } from '#domain/kata/testing/lesson-folder.ts';
 import { addOwnKata, addOwnVersion } from '#domain/kata/testing/own-kata.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { compareLessons } from '#domain/work/submission/comparison.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -104,6 +106,7 @@ it('a learner stays at their step, and their earlier verdicts name the right one
   const { actor, kata, attempt, upload } = await somePractice();
   const atB = await database().submission.create({ data: submissionAtStep(attempt, 1, 3) });
   await database().submission.create({ data: submissionAtStep(attempt, 3, 3) });
+  await compareLessons(unrestricted(database(), 'backfill'));
   const places = async () =>
     (await listSubmissions(actor, { owner: actor.id, kata, limit: 9 })).map(({ steps }) => steps);
 
@@ -114,7 +117,12 @@ it('a learner stays at their step, and their earlier verdicts name the right one
   ]);
   expect((await selectOptionalSubmission(actor, atB.id))?.state).toMatchObject({
     verdict: { version: 1 },
-    lesson: { passed: 2, titles: ['x', 'a', 'b', 'Pass calm', 'Pass loss', 'Pass restarts'] },
+    lesson: {
+      turn: 'gained',
+      before: 1,
+      passed: 2,
+      titles: ['x', 'a', 'b', 'Pass calm', 'Pass loss', 'Pass restarts'],
+    },
   });
 
   await upload(folder('a b c', 'b'));
@@ -122,4 +130,6 @@ it('a learner stays at their step, and their earlier verdicts name the right one
     { passed: 2, of: 4 },
     { passed: 0, of: 4 },
   ]);
+  // The step that it gained is gone, which is no mistake of the learner's.
+  expect((await selectOptionalSubmission(actor, atB.id))?.state).toMatchObject({ lesson: { turn: 'untried' } });
 });

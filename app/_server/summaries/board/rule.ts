@@ -10,6 +10,7 @@ import type { Language } from '#contract/language/languages.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { showsOthersWork } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { readTries } from '#domain/work/standing/tries.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
 import {
   listSharing,
@@ -21,7 +22,6 @@ import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { readTries } from '#server/work/standing/tries.ts';
 import { brokenIn } from './broken-rules.ts';
 
 export interface CohortRule {

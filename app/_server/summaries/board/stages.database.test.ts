@@ -6,6 +6,8 @@ import { failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testin
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { compareLessons } from '#domain/work/submission/comparison.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -57,10 +59,17 @@ async function after(verdicts: readonly object[], mode: Attempt['mode'] = 'timed
   const cohort = await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } });
   const times = { startedAt: minute(0), deadlineAt: mode === 'practice' ? null : minute(20), endedAt: minute(15) };
   const attempt = await someAttempt(database(), learner.id, { kata, mode, end: 'handed_in', ...times });
-  const work = { accountId: learner.id, attemptId: attempt.id, kata, language, source: Buffer.from('') };
+  const work = { accountId: learner.id, attemptId: attempt.id, kata, language };
   await database().submission.createMany({
-    data: verdicts.map((verdict, index) => ({ ...work, verdict, state: 'done', createdAt: minute(index + 1) })),
+    data: verdicts.map((verdict, index) => ({
+      ...work,
+      source: Buffer.from(`edit${index}`),
+      verdict,
+      state: 'done',
+      createdAt: minute(index + 1),
+    })),
   });
+  await compareLessons(unrestricted(database(), 'backfill'));
   return withClock(minute(30), async () => {
     const board = (await selectOptionalBoard(instructor, cohort.id))!;
     const { members } = (await selectOptionalCohort(instructor, cohort.id))!;

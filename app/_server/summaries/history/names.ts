@@ -3,12 +3,12 @@ import type { Language } from '#contract/language/languages.ts';
 import { shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { shownHeadwayOf } from '#contract/verdict/steps.ts';
 import { visibilityOfSubmission, visibilityOfAttempt, type Visibility } from '#domain/work/access/visibility.ts';
+import { type Gist, stepsColumn } from '#domain/work/submission/gist.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { type Gist, stepsColumn } from '#server/work/submission/summary.ts';
 
 export type AttemptSubject =
   /** `learner`: null for the actor's own attempt. */

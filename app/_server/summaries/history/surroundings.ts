@@ -5,11 +5,11 @@ import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Gist } from '#domain/work/submission/gist.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listSubmissions, type SubmissionDetail, type SubmissionRow } from '#server/work/submission/queries.ts';
 import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
-import type { Gist } from '#server/work/submission/summary.ts';
 
 export type Surroundings = {
   /** The other submissions for the same kata, newest first. */

@@ -1,9 +1,4 @@
-/**
- * The context of a learner's attempts: who granted them time, which hints they opened, when they last saved, and which
- * rules they broke.
- */
-import { excusingGains } from '#content/trouble/gained-steps.ts';
-import { judgedTryIn, type JudgedColumns } from '#content/trouble/stored-try.ts';
+/** The context of a learner's attempts: who granted them time, which hints they opened, and when they last saved. */
 import type { Try } from '#content/trouble/stuck.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
@@ -49,15 +44,4 @@ export async function readAround(accountId: string): Promise<(attempt: string) =
     hints: of(hints, attempt).map(({ hint, openedAt: at }) => ({ hint, at })),
     savedAt: of(drafts, attempt)[0]?._max.savedAt ?? null,
   });
-}
-
-/** The rules that each submission broke and how far it got, by submission id. Reads no verdicts. */
-export async function readResults(accountId: string): Promise<Map<string, Omit<Try, 'outcome'>>> {
-  const rows = await database().$queryRaw<(JudgedColumns & { id: string; kata: string })[]>`
-    select id, kata, language, outcome, "brokenRules", progress, outline, "judgedPart", steps from "Submission"
-    where "accountId" = ${accountId}::uuid and outcome <> 'internal-error' order by "createdAt", id`;
-  const tries = [...Map.groupBy(rows, ({ kata }) => kata).values()].flatMap((own) =>
-    excusingGains(own.map((row) => ({ ...judgedTryIn(row), id: row.id }))),
-  );
-  return new Map(tries.map((one) => [one.id, one]));
 }

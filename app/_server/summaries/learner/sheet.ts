@@ -17,6 +17,7 @@ import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { closingHidings, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { isOfCohort } from '#domain/work/access/reviewers.ts';
+import { readItemTries } from '#domain/work/standing/tries.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/queries.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
@@ -32,7 +33,7 @@ import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
 import { listAbsences, type Absence } from './absences.ts';
-import { readAround, readResults, type Around } from './around.ts';
+import { readAround, type Around } from './around.ts';
 import { withExams, type ExamAttempt } from './exam-attempts.ts';
 import { readTodaysStages, stagesOf, type KataStage, type TodaysStages } from './stages.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
@@ -94,11 +95,10 @@ export interface LearnerSheet {
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads, joinedAt, leftAt } = place;
   const hidings = closingHidings(await listHidings(asViewer(actor)));
-  const [{ attempts: everywhere, work: own }, whole, around, results, entry, titles, absences] = await Promise.all([
+  const [{ attempts: everywhere, work: own }, whole, around, entry, titles, absences] = await Promise.all([
     selectLearnerWork(place, hidings),
     readCourse(database(), place.cohort.id),
     readAround(id),
-    readResults(id),
     selectRosterEntry(place.cohort.id, id),
     selectIncidentTitles(actor, place.cohort.id),
     listAbsences(place),
@@ -140,7 +140,10 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     return { ...about, attempts: [], kept, writings: items.filter((item) => item.kind !== 'submission') };
   }
   const submitted = seen.filter((item) => item.kind === 'submission');
-  const today = await readTodaysStages(katas, submitted);
+  const [today, results] = await Promise.all([
+    readTodaysStages(katas, submitted),
+    readItemTries(asViewer(actor), submitted),
+  ]);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
   const writings = seen.flatMap((item) => (item.kind === 'submission' || !reads ? [] : item));
   const sheet = attempts

@@ -5,7 +5,7 @@ import { brokenRulesOf } from '#content/trouble/broken-rules.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
-import { readTries } from '../standing/tries.ts';
+import { readTries } from '#domain/work/standing/tries.ts';
 
 export interface RuleInTheWild {
   /** The id of a rule that the learner broke. */

@@ -7,10 +7,10 @@ import { isAtWork } from '#domain/attempt/state.ts';
 import { dateOf } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { readGrades, type GradedLearner } from '#domain/work/standing/grades.ts';
+import { readTries } from '#domain/work/standing/tries.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
 import { asCohort } from '#server/readers.ts';
 import { readActivity, type ActivityRow, type UnendedRow } from './activity-rows.ts';
-import { readTries } from './tries.ts';
 
 /**
  * By account id, for those of `ids` who have grades in the cohort. A former member has neither tries nor attempts here,

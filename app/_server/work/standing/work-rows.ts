@@ -6,10 +6,13 @@ import { attemptColumns } from '#domain/work/access/visibility.ts';
 import type { ReviewSummary } from '#domain/work/writing/state.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { leadColumn, stepsColumn, type Gist } from '../submission/summary.ts';
+import { leadColumn, stepsColumn, type Gist } from '#domain/work/submission/gist.ts';
 import type { WinRow } from './scores.ts';
 
-export type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished' | 'steps'> &
+export type SubmissionRow = Omit<
+  SubmissionItem,
+  'kind' | 'attempt' | 'usedMs' | 'unfinished' | 'steps' | 'gainedStep'
+> &
   Omit<Gist, 'outcome'> & { attemptId: string };
 
 export type WritingRow = Omit<Writing, 'by' | 'text'> & {
@@ -70,7 +73,7 @@ const submissionsOf = (accountId: string, kata: string | null): Prisma.Sql => Pr
   select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
     coalesce(v.kind, s.state::text) as outcome, v.part,
     coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, ${leadColumn},
-    ${stepsColumn(Prisma.sql`s."attemptId"`)},
+    ${stepsColumn(Prisma.sql`s."attemptId"`)}, s."gainedStep",
     coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
   from "Submission" s
   left join lateral jsonb_to_record(s.verdict) as v(

@@ -20,7 +20,7 @@ import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { attemptFields } from '../attempt/detail.ts';
-import { summaryOf, rulesForUntitled } from '../submission/summary.ts';
+import { summaryOf, rulesForUntitled } from '#domain/work/submission/gist.ts';
 import { readWorkRows, type SubmissionRow, type WorkRows, type WritingRow } from './work-rows.ts';
 
 export interface LearnerWork {
@@ -78,7 +78,7 @@ const attemptItem = (row: Attempt): AttemptItem => ({
 });
 
 function submissionItem(
-  { attemptId: _attemptId, unfinished, stages, steps: checks, lead, ...row }: SubmissionRow,
+  { attemptId: _attemptId, unfinished, stages, steps: checks, lead, gainedStep, ...row }: SubmissionRow,
   attempt: AttemptItem,
   hidings: readonly Hiding[],
   rules: readonly RuleWords[] | undefined,
@@ -95,6 +95,7 @@ function submissionItem(
     ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
     ...(headway && { headway }),
     ...(steps && { steps }),
+    ...(gainedStep && { gainedStep }),
     ...(held > 0 && { held }),
     headline: hidden ? null : (summary ?? row.headline),
     attempt,

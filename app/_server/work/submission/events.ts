@@ -101,7 +101,7 @@ type Row = { accountId: string; createdAt: Date } & HidingRow &
 const tables = {
   submission: Prisma.sql`
     select 'submission' as kind, id, "accountId", kata, "createdAt", state::text,
-      "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict,
+      "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict, comparison,
       ${hasJoined(Prisma.sql`"Submission"."accountId"`)} as "hasJoined"
     from "Submission"`,
   run: Prisma.sql`select 'run' as kind, id, "accountId", kata, "createdAt", state::text, report from "Run"`,
@@ -125,7 +125,7 @@ async function selectJobState(session: Session, { kind, id }: Job, placeSince: n
   const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
   if (maySeeOldWork(hidings, work).kind === 'denied') return null;
   if (row.kind === 'run') return shownRunState(row, hidings, placeSince);
-  const state = await shownState(row, hidings, placeSince);
+  const state = await shownState(viewer, row, hidings, placeSince);
   if (learner?.left) return withoutChanges(state);
   return row.hasJoined && isOwn ? withInstructorNotes(state, row) : state;
 }

@@ -11,6 +11,7 @@ import { isUuid } from '#domain/uuid.ts';
 import { listHidings, readUnhidden } from '#domain/work/access/read-hidings.ts';
 import type { WorkOwner } from '#domain/work/access/sharing.ts';
 import { visibilityOfSubmission, isSharedWith } from '#domain/work/access/visibility.ts';
+import { leadColumn, stepsColumn, summaryOf, rulesForUntitled, type Gist } from '#domain/work/submission/gist.ts';
 import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
@@ -19,7 +20,6 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { shownState, withoutChanges } from './state.ts';
-import { leadColumn, stepsColumn, summaryOf, rulesForUntitled, withNextSteps, type Gist } from './summary.ts';
 
 export type SubmissionDetail = {
   id: string;
@@ -52,7 +52,7 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
   const { attempt } = visibility.work;
   const row = await database().submission.findUniqueOrThrow({ where: { id } });
   const hidings = await listHidings(viewer);
-  const shown = await shownState(row, hidings);
+  const shown = await shownState(asViewer(actor), row, hidings);
   const state = learner?.left ? withoutChanges(shown) : shown;
   const isTaught = row.accountId === actor.id && (await listOwnCohorts(actor.id)).length > 0;
   return {
@@ -112,9 +112,11 @@ export async function listSubmissions(
       coalesce(v.schedules, "schedulesExplored") as schedules,
       "attemptId" as attempt, by::text as by, "pastedPercent",
       exists (select from "Regrade" where "submissionId" = listed.id and "addedAt" is not null) as regraded,
-      v.part, v.unfinished, v.stages, ${stepsColumn(Prisma.sql`listed."attemptId"`)}, ${leadColumn}, ${column}
+      v.part, v.unfinished, v.stages, ${stepsColumn(Prisma.sql`listed."attemptId"`)}, ${leadColumn},
+      "gainedStep", comparison @> '{"lesson": {"isRestart": true}}' as "isRestart", ${column}
     from (
-      select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent"
+      select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent",
+        comparison, "gainedStep"
       from "Submission"
       where "accountId" = ${owner}::uuid and ${seen}
         ${kata === undefined ? Prisma.empty : Prisma.sql`and kata = ${kata}`}
@@ -129,9 +131,9 @@ export async function listSubmissions(
     order by "createdAt" desc, id desc`;
   const rows = await readUnhidden(viewer, read);
   const today = await rulesForUntitled(rows);
-  const listed = rows.map(({ part, unfinished, stages, steps, lead, ...row }) => ({
+  return rows.map(({ part, unfinished, stages, steps, lead, gainedStep, isRestart, ...row }) => ({
     ...row,
-    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, steps, lead }, today[row.kata]),
+    ...(isRestart && { isRestart }),
+    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, steps, lead, gainedStep }, today[row.kata]),
   }));
-  return withNextSteps(listed, rows.length < limit);
 }

@@ -10,7 +10,6 @@ import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { listSubmissions } from './queries.ts';
-import { withRestarts } from './restarts.ts';
 import { submitJobFrom } from './submit.ts';
 
 function statusOf(answer: SubmitAnswer): number {
@@ -45,6 +44,6 @@ export async function answerSubmissionList(session: Session | null, kata: string
   if (!isActor(actor)) return turnAway(actor);
   if (actor.seat && actor.seat.kata !== kata) return turnAway(closedByExam);
   if ((await selectKata(actor, kata)) === undefined) return plain(404, missing.kata);
-  const listed = await listSubmissions(actor, { kata, limit: listedMax, forWorkbench: true });
-  return json(200, { submissions: await withRestarts(listed) });
+  const submissions = await listSubmissions(actor, { kata, limit: listedMax, forWorkbench: true });
+  return json(200, { submissions });
 }

@@ -17,24 +17,25 @@ import { asLesson } from '#contract/verdict/steps.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import { readSolutionCosts } from '#domain/kata/read-solution-costs.ts';
 import { maySeeKataTexts, maySeeRules, type Hiding } from '#domain/work/access/hiding.ts';
-import { unrestricted } from '#domain/work/access/reader.ts';
+import { unrestricted, type Viewer } from '#domain/work/access/reader.ts';
 import { readPlaceInLine } from '#domain/work/queue/line.ts';
+import { type Compared, readComparison } from '#domain/work/submission/comparison.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { selectHeadway } from './headway.ts';
 import { readVerdictMaterial } from './rule-titles.ts';
 
-export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'attemptId' | 'createdAt' | 'language'>;
+export type ShownRow = StateRow & Compared & Pick<Submission, 'accountId' | 'createdAt'>;
 
 /** The state without the rules that the reader's `hidings` cover. */
 export async function shownState(
+  viewer: Viewer,
   row: ShownRow,
   hidings: readonly Hiding[],
   placeSince?: number,
 ): Promise<SubmissionState> {
   const state = await submissionState(row, placeSince);
   if (state.kind !== 'done') return state;
-  const { isLesson, changes, lesson } = await selectHeadway(row, state.verdict);
+  const { isLesson, changes, lesson } = await readComparison(viewer, row, state.verdict);
   const seesRules = maySeeRules(hidings, row).kind === 'allowed';
   const verdict = isLesson && seesRules ? state.verdict : withoutSteps(state.verdict);
   const rules = rulesOf(verdict);

@@ -3,14 +3,15 @@ import ExplanationPage from '#app/(learn)/explanations/[kata]/page.tsx';
 import WritingPage from '#app/(learn)/writings/[id]/page.tsx';
 import { failedAt, failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { listMistakes } from '#domain/work/submission/mistakes.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
 import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/work/review/testing/classroom.ts';
-import { listMistakes } from '#server/work/solution/select-mistakes.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
 import PassedPage from './page.tsx';
@@ -79,10 +80,10 @@ it('a pass recalls the latest mistakes with their pictures, unless they are hidd
   expect(page.targetsOf('Headline of vote')).toEqual([`/submissions/${tried}/executions/current_step`]);
 
   await startClock(learner, clocks, 'from_memory');
-  expect(await listMistakes(learner, attempt.id, (await selectLearnerWork(learner)).work)).toEqual([]);
+  expect(await listMistakes(asViewer(learner), attempt.id, (await selectLearnerWork(learner)).work)).toEqual([]);
 });
 
-it('a pass neither recalls an unwritten step after a new comment, nor calls that run clean', async () => {
+it('a new comment after a gained step is no mistake, and leaves the run clean', async () => {
   const learner = await someActor();
   const attempt = await pastAttempt(learner, untimed);
   for (const [minute, source] of ['let a;', 'let  a; // Next: b.'].entries())
@@ -90,7 +91,8 @@ it('a pass neither recalls an unwritten step after a new comment, nor calls that
   await judged(attempt, 2, pass);
   const { text } = await readPassed(learner);
   expect(text).toContain('You solved it.');
-  expect(text).not.toMatch(/You beat|clean run/);
+  expect(text).not.toContain('You beat');
+  expect(text).toContain('clean run');
 });
 
 it('a first pass leads to the next kata, and leaves the repeat for another day', async () => {

@@ -4,12 +4,12 @@ import { stepsReachedBy } from '#content/standing/family-steps.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { listMistakes } from '#domain/work/submission/mistakes.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { accessToSolutions } from '#server/work/solution/policy.ts';
-import { listMistakes } from '#server/work/solution/select-mistakes.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { argumentSentence, reachedSentence } from './result.ts';
 
@@ -41,7 +41,7 @@ export async function selectOnward(actor: Actor, kata: Kata, newest: AttemptRow 
   const reached = stepsReachedBy(newest.id, read.work, kata, katas);
   return {
     achieved: reachedSentence(reached, standing.requirements, newest.id),
-    beaten: newest.state.kind === 'open' ? (await listMistakes(actor, newest.id, read.work)).length : 0,
+    beaten: newest.state.kind === 'open' ? (await listMistakes(asViewer(actor), newest.id, read.work)).length : 0,
     shortfall: argumentSentence(standing.requirements, newest.id),
     step: step.kind === 'begin' && step.kata === newest.kata ? null : step,
     solutions,

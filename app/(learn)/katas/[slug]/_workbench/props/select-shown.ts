@@ -5,7 +5,6 @@ import type { Actor } from '#server/requests/session/session.ts';
 import type { AttemptDetail } from '#server/work/attempt/queries.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/work/submission/queries.ts';
 import { lastToShow } from '#server/work/submission/last-to-show.ts';
-import { withRestarts } from '#server/work/submission/restarts.ts';
 import type { Followed } from '#ui/job/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;
@@ -27,7 +26,7 @@ export async function selectShown(
   if (attempt && attempt.mode !== 'practice' && attempt.state.kind !== 'ended')
     return selectShownIn(actor, attempt, named);
   if (Array.isArray(named)) return { kind: 'unknown' };
-  const submissions = await withRestarts(await listSubmissions(actor, { kata, limit: listedMax }));
+  const submissions = await listSubmissions(actor, { kata, limit: listedMax });
   return showAmong(actor, kata, submissions, named);
 }
 

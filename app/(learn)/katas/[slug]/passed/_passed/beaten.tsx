@@ -2,7 +2,7 @@
 import { ofKata } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
 import { budgetIn } from '#contract/verdict/execution.ts';
-import type { PicturedMistake } from '#server/work/solution/select-mistakes.ts';
+import type { PicturedMistake } from '#domain/work/submission/mistakes.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
 import { executionPath, shownOf } from '#ui/execution/story/execution.ts';

@@ -3,12 +3,13 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { isCleanRun, listMistakes, withPictures, type PicturedMistake } from '#domain/work/submission/mistakes.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectPracticeWork } from '#server/work/attempt/queries.ts';
 import { selectLastLanguage } from '#server/work/attempt/work.ts';
-import { isCleanRun } from '#server/work/solution/mistakes.ts';
 import { needsNoPass, passesOf } from '#server/work/solution/policy.ts';
 import {
   selectSolutions,
@@ -17,7 +18,6 @@ import {
   type RuleInTheWild,
   type SeenSolutions,
 } from '#server/work/solution/queries.ts';
-import { listMistakes, withPictures, type PicturedMistake } from '#server/work/solution/select-mistakes.ts';
 import { selectProgress, type Progress } from '#server/work/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { selectOptionalSentence, type OwnSentence } from '#server/work/writing/own-sentence.ts';
@@ -76,12 +76,12 @@ export async function loadPassed(
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
     selectOptionalSentence(actor, kata.slug),
     seen.kind === 'shown' ? compare(actor, kata, seen, progress) : seen.kind,
-    listMistakes(actor, pass.attempt.id, progress.read.work),
+    listMistakes(asViewer(actor), pass.attempt.id, progress.read.work),
   ]);
   if (latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
     const wild = seen.kind === 'shown' ? seen.wild : [];
     const isClean = mistakes.length === 0 && isCleanRun(pass.attempt.id, progress.read.work);
-    const beaten = { count: mistakes.length, pictured: await withPictures(mistakes), isClean };
+    const beaten = { count: mistakes.length, pictured: await withPictures(asViewer(actor), mistakes), isClean };
     return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, beaten, sentence, wild, progress };
   }
   // An attempt from memory that has just begun in another tab hides the pass.

@@ -1,16 +1,14 @@
 /** Sums up a verdict for a list, in the words that the verdict itself opens with. */
-import type { RuleWords } from '#content/kata-files/material.ts';
+import { findKata } from '#content/catalogue.ts';
+import { readShippedMaterial, type RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import { withoutTypesetting } from '#content/words/visible-text.ts';
-import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
-import { writesAhead } from '#contract/verdict/lesson.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
 import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { readVerdictMaterial } from './rule-titles.ts';
 
 /** The few fields of a verdict that a list reads. */
 export interface Gist {
@@ -20,6 +18,8 @@ export interface Gist {
   stages: StageResult[] | null;
   /** Only in practice, and without counterexamples. */
   steps?: StepChecks | null;
+  /** If so, the summary names the next step, and not what that unwritten step lacks. */
+  gainedStep?: boolean;
   /** The violation that it opens with, and the title that it stores for that rule. */
   lead: { rule: string; headline: string | null; title: string | null } | null;
 }
@@ -48,7 +48,8 @@ export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Summary
   const steps = stepsPassed(result);
   if (steps === null) return whole;
   const shortfall = shortfallOf(result);
-  const summary = shortfall?.kind === 'violation' ? shortfall.violation.headline : undefined;
+  const lack = shortfall?.kind === 'violation' ? shortfall.violation.headline : undefined;
+  const summary = gist.gainedStep ? `Step ${steps.passed + 1} is next` : lack;
   return {
     ...whole,
     steps,
@@ -74,33 +75,15 @@ function summaryOfWhole(gist: Gist, rules: readonly RuleWords[]): Summary {
   };
 }
 
-/**
- * A submission that gained a step names the next one, and not what that unwritten step lacks. `rows` are newest first,
- * and `areAll` unless older ones were left out.
- */
-export function withNextSteps(rows: readonly SubmissionRow[], areAll: boolean): SubmissionRow[] {
-  return rows.map((row, index) => {
-    if (!row.steps) return row;
-    const { passed, of } = row.steps;
-    const earlier = rows
-      .slice(index + 1)
-      .filter(({ attempt, language }) => attempt === row.attempt && language === row.language)
-      .flatMap(({ outcome, steps }) => (outcome === 'passed' ? of : (steps?.passed ?? [])));
-    const before = earlier[0] ?? (areAll ? 0 : passed);
-    const hasGained = passed > before && !writesAhead(passed, Math.max(before, ...earlier));
-    return hasGained ? { ...row, summary: `Step ${passed + 1} is next` } : row;
-  });
-}
-
 /** Older verdicts on our katas store no headlines. Reads today's rules, by kata, only for the `gists` that need them. */
 export async function rulesForUntitled(
   gists: readonly (Omit<Gist, 'outcome'> & { kata: string })[],
 ): Promise<Record<string, readonly RuleWords[] | undefined>> {
   const untitled = gists.filter(
-    ({ kata, lead, unfinished }) => lead && !lead.headline && !unfinished && !isOwnKata(kata),
+    ({ kata, lead, unfinished }) => lead && !lead.headline && !unfinished && findKata(kata),
   );
   const katas = [...new Set(untitled.map(({ kata }) => kata))];
   return Object.fromEntries(
-    await Promise.all(katas.map(async (kata) => [kata, (await readVerdictMaterial(kata))?.rules] as const)),
+    await Promise.all(katas.map(async (kata) => [kata, (await readShippedMaterial(kata)).rules] as const)),
   );
 }

@@ -1,12 +1,13 @@
-/** Reads every judged submission of many learners, from one index. Checks no policy. */
+/** Reads judged submissions as tries, without unpacking a verdict. Those of many learners come from one index. */
 import type { Tried } from '#content/course/measure.ts';
-import { excusingGains } from '#content/trouble/gained-steps.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
 import { judgedTryIn, type JudgedColumns } from '#content/trouble/stored-try.ts';
+import type { Try } from '#content/trouble/stuck.ts';
 import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
-import { rowsByLearner, type Versions } from '#domain/work/standing/versions.ts';
+import { rowsByLearner, type Versions } from './versions.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { database } from '#server/database.ts';
+import type { Viewer } from '../access/reader.ts';
 
 interface Row {
   kata: string;
@@ -24,7 +25,8 @@ interface Row {
 let known = new Map<string, TryInLanguage>();
 const knownMax = 50_000;
 
-const tryHash = Prisma.sql`"resultHash" || "outlineHash" || coalesce("stepsHash", '')`;
+const tryHash = Prisma.sql`"resultHash" || "outlineHash" || coalesce("stepsHash" || "gainedStep"::int, '')`;
+const tryColumns = Prisma.sql`language, outcome, "brokenRules", progress, outline, "judgedPart", steps, "gainedStep"`;
 
 const readRows = rowsByLearner<Row>(
   (ids) => Prisma.sql`
@@ -53,38 +55,46 @@ export async function readTries(versions: Versions): Promise<Map<string, readonl
     for (const { hashes } of own) for (const hash of hashes.split(',')) if (!results.has(hash)) unknown.add(hash);
   if (unknown.size > 0) {
     const learners = fresh.map(([id]) => id);
-    for (const [hash, result] of await readResults(learners, [...unknown])) results.set(hash, result);
+    for (const [hash, result] of await readResults(versions, learners, [...unknown])) results.set(hash, result);
   }
   for (const [, own] of fresh)
     resolved.set(
       own,
-      own.map((row) => triedOf(row, results)).sort((one, other) => (one.kata < other.kata ? -1 : 1)),
+      own.map((row) => kataTries(row, results)).sort((one, other) => (one.kata < other.kata ? -1 : 1)),
     );
   return new Map([...rows].map(([id, own]) => [id, resolved.get(own)!]));
 }
 
 /** A result is unknown only if a regrade has just replaced it, and then the next read brings new rows. */
-function triedOf({ kata, triedMs, passedMs, hashes, minutes }: Row, results: typeof known): Tried {
+function kataTries({ kata, triedMs, passedMs, hashes, minutes }: Row, results: typeof known): Tried {
   const found = hashes.split(',').map((hash) => results.get(hash));
   return {
     kata,
     triedAt: new Date(triedMs),
     passedAt: dateOf(passedMs),
-    tries: excusingGains(found.filter((result) => result !== undefined)),
+    tries: found.filter((result) => result !== undefined),
     minutes: minutes.filter((_, index) => found[index] !== undefined),
   };
 }
 
-interface ResultRow extends JudgedColumns {
-  hash: string;
-}
-
-async function readResults(ids: readonly string[], hashes: string[]): Promise<[string, TryInLanguage][]> {
-  const rows = await database().$queryRaw<ResultRow[]>`
-    select ${tryHash} as hash, language, outcome, "brokenRules", progress, outline, "judgedPart", steps from "Submission"
+async function readResults(
+  { database }: Versions,
+  ids: readonly string[],
+  hashes: string[],
+): Promise<[string, TryInLanguage][]> {
+  const rows = await database.$queryRaw<(JudgedColumns & { hash: string })[]>`
+    select ${tryHash} as hash, ${tryColumns} from "Submission"
     where id in (
       select (array_agg(id))[1] from "Submission"
       where "accountId" = any(${uuids(ids)}) and ${tryHash} in (select unnest(${hashes}::text[]))
       group by ${tryHash})`;
   return rows.map(({ hash, ...row }) => [hash, judgedTryIn(row)]);
+}
+
+/** The rules that each of these submissions broke and how far it got, by id. The viewer has read the `items` before. */
+export async function readItemTries(viewer: Viewer, items: readonly SubmissionItem[]): Promise<Map<string, Try>> {
+  const rows = await viewer.select<(JudgedColumns & { id: string })[]>`
+    select id, ${tryColumns} from "Submission"
+    where id = any(${uuids(items.map(({ id }) => id))}) and outcome <> 'internal-error'`;
+  return new Map(rows.map(({ id, ...row }) => [id, judgedTryIn(row)]));
 }

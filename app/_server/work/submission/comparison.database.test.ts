@@ -1,0 +1,227 @@
+/** Every reader tells the same story of a lesson, because the worker decides it once. */
+import { randomUUID } from 'node:crypto';
+import { expect, test, vi } from 'vitest';
+import { readShippedMaterial } from '#content/kata-files/material.ts';
+import { failedAt, failedAtStep, passedWith } from '#contract/testing/verdicts.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
+import { applyVerdicts } from '#domain/work/regrade/apply.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { readItemTries, readTries } from '#domain/work/standing/tries.ts';
+import { compareLessons } from '#domain/work/submission/comparison.ts';
+import { isCleanRun, listMistakes } from '#domain/work/submission/mistakes.ts';
+import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { selectLearnerWork } from '../standing/work.ts';
+import { listSubmissions, selectOptionalSubmission } from './queries.ts';
+import { selectOptionalReplayOrder } from './replay-order.ts';
+
+withServerDatabase();
+
+const kata = 'logical-clocks';
+const { steps, texts } = await readShippedMaterial(kata);
+const at = (passed: number) => failedAtStep(passed, [steps.length - 2, 1, 1]);
+
+const written = (added: string) => `${texts.starters.typescript}${added.replaceAll(' ', '\n')}`;
+
+let clock = Date.now();
+async function sent({ id: attemptId, accountId }: Attempt, source: string, language = 'typescript'): Promise<string> {
+  const row = { attemptId, accountId, kata, language, createdAt: new Date(++clock), source: Buffer.from(source) };
+  return (await database().submission.create({ data: row })).id;
+}
+
+const record = (id: string, verdict: Verdict) =>
+  createJobStore(unrestricted(database(), 'worker'), randomUUID()).finish({ kind: 'submission', id, verdict });
+
+async function judged(attempt: Attempt, source: string, verdict: Verdict, language?: string): Promise<string> {
+  const id = await sent(attempt, source, language);
+  await record(id, verdict);
+  return id;
+}
+
+/** Whether each failure gained a step, oldest first. The list, the board, the sheet and the standing must agree. */
+async function gains(actor: Actor): Promise<boolean[]> {
+  const viewer = asViewer(actor);
+  const items = (await selectLearnerWork(actor)).work.filter((item) => item.kind === 'submission');
+  const failed = items.filter(({ outcome }) => outcome === 'failed');
+  const gained = failed.map(({ gainedStep }) => gainedStep === true);
+  const listed = (await listSubmissions(actor, { kata, limit: 99 })).filter(({ outcome }) => outcome === 'failed');
+  expect(listed.map(({ summary }) => summary!.endsWith('is next')).toReversed()).toEqual(gained);
+  const [tried] = (await readTries(await readVersions(viewer))).get(actor.id)!;
+  const tries = tried!.tries.filter(({ outcome }) => outcome === 'failed');
+  expect(tries.map(({ rules }) => rules.length === 0)).toEqual(gained);
+  const onSheet = await readItemTries(viewer, failed);
+  expect(failed.map(({ id }) => onSheet.get(id))).toEqual(tries);
+  for (const { id } of failed.filter(({ gainedStep }) => gainedStep))
+    expect((await selectOptionalSubmission(actor, id))!.state).toMatchObject({ lesson: { turn: 'gained' } });
+  return gained;
+}
+
+/** The lines that a submission adds to the starter, the steps that it passes, whether that is a gain, and its language. */
+type Edit = [lines: string, passed: number, isGain: boolean, language?: string];
+
+// prettier-ignore
+test.each<[string, Edit[]]>([
+  ['gains step after step', [['a', 1, true], ['a b', 2, true], ['a b c', 4, true]]],
+  ['tries a step', [['a', 1, true], ['a b', 1, false]]],
+  ['submits again, and rewords', [['a', 1, true], ['a', 1, true], ['a //note', 1, true]]],
+  ['rewords a mistake', [['a', 1, true], ['a b', 1, false], ['a b //note', 1, false]]],
+  ['starts over', [['a b c d', 2, true], ['z', 1, true], ['z y', 2, true]]],
+  ['breaks a step', [['a b c d', 2, true], ['a b c', 1, false]]],
+  ['writes ahead', [['a', 3, false], ['a //note', 3, false], ['a b', 4, true]]],
+  ['mends an early step', [['a', 2, true], ['a b', 0, false], ['a b c', 0, false], ['a b c d', 3, true]]],
+  ['turns to another language', [['a', 2, true], ['a', 1, true, 'python'], ['a b', 2, false]]],
+])('all readers agree on a learner who %s, and so does an upgrade', async (_, edits) => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  const ids = [];
+  for (const [lines, passed, , language] of edits) ids.push(await judged(practice, written(lines), at(passed), language));
+  const expected = edits.map(([, , isGain]) => isGain);
+  expect(await gains(actor)).toEqual(expected);
+
+  await judged(practice, written('done'), passedWith([]));
+  const { work } = await selectLearnerWork(actor);
+  const mistakes = await listMistakes(asViewer(actor), practice.id, work);
+  expect(mistakes.map(({ submission }) => submission)).toEqual(ids.filter((_, at) => !expected[at]).slice(0, 1));
+  expect(isCleanRun(practice.id, work)).toBe(!expected.includes(false));
+
+  const where = { id: { in: ids } };
+  const read = () => database().submission.findMany({ where, orderBy: { createdAt: 'asc' } });
+  const recorded = await read();
+  await database().submission.updateMany({ where, data: { comparison: Prisma.DbNull, gainedStep: false } });
+  await compareLessons(unrestricted(database(), 'backfill'));
+  expect(await read()).toEqual(recorded);
+});
+
+test('a learner who goes on in a new attempt has not written ahead, unless a pass ended their lesson', async () => {
+  const actor = await someActor();
+  const ended = () => someAttempt(database(), actor.id, { kata, endedAt: new Date(), end: 'handed_in' });
+  const [first, second, third] = [await ended(), await ended(), await ended()];
+  await judged(first, 'a', at(2));
+  await judged(second, 'b', at(4));
+  await judged(second, 'c', { ...passedWith([]), stages: failedAt(3, []).stages });
+  await judged(third, 'd', at(4));
+  expect(await gains(actor)).toEqual([true, true, false]);
+});
+
+test('a verdict that comes late takes no gained step from a later one', async () => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  await judged(practice, 'a', at(1));
+  const late = await sent(practice, 'b');
+  const retried = await judged(practice, 'c', internalErrorVerdict({ id: '', kata }));
+  await judged(practice, 'd', at(2));
+  expect(await gains(actor)).toEqual([true, true]);
+  await record(late, at(2));
+  await record(retried, at(2));
+  expect(await gains(actor)).toEqual([true, true, false, true]);
+});
+
+test('two workers record one attempt’s verdicts at once', async () => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  const ids = [await sent(practice, 'a'), await sent(practice, 'b')];
+  await Promise.all(ids.map((id, index) => record(id, at(index + 1))));
+  expect(await gains(actor)).toEqual([true, true]);
+});
+
+test('a regrade that settles an internal error compares its verdict', async () => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  await judged(practice, 'a', at(1));
+  const submissionId = await judged(practice, 'b', internalErrorVerdict({ id: '', kata }));
+  expect(await gains(actor)).toEqual([true]);
+  await database().regrade.create({
+    data: { submissionId, suite: 'today', at: new Date(), outcome: 'failed', pass: at(2) },
+  });
+  await applyVerdicts(unrestricted(database(), 'regrade'), [submissionId]);
+  expect(await gains(actor)).toEqual([true, true]);
+});
+
+test('a verdict is recorded even if comparing it fails', async () => {
+  using logged = vi.spyOn(console, 'error').mockImplementation(() => {});
+  const practice = await someAttempt(database(), (await someActor()).id, { kata });
+  const id = await judged(practice, 'a', at(1), 'no-such-language');
+  expect(await database().submission.delete({ where: { id } })).toMatchObject({ outcome: 'failed', comparison: null });
+  expect(logged).toHaveBeenCalledOnce();
+});
+
+test('the starter is no mistake', async () => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  await judged(practice, written('//note'), failedAt(0, ['vote']));
+  await judged(practice, written('done'), passedWith([]));
+  expect(await listMistakes(asViewer(actor), practice.id, (await selectLearnerWork(actor)).work)).toEqual([]);
+});
+
+test('practice tells a gained, a tried and a lost step apart, and ignores edits to comments', async () => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  const threwOnLoading: Verdict = { ...at(0), kind: 'crashed', error: 'No.', stages: undefined, steps: undefined };
+  const submitted: [string, Verdict, string | undefined][] = [
+    [`${texts.starters.typescript} // A note.`, at(0), 'untried'],
+    ['a', at(0), 'tried'],
+    ['b', at(2), 'gained'],
+    ['b', at(2), 'gained'],
+    ['b // Now with a comment.', at(2), 'gained'],
+    [' b ', at(2), 'gained'],
+    ['c', threwOnLoading, undefined],
+    ['d', at(2), 'tried'],
+    ['d', at(2), 'tried'],
+    ['e', at(1), 'lost'],
+  ];
+  const turns = [];
+  for (const [source, verdict] of submitted) {
+    const { state } = (await selectOptionalSubmission(actor, await judged(practice, source, verdict)))!;
+    turns.push(state.kind === 'done' && state.lesson?.turn);
+  }
+  expect(turns).toEqual(submitted.map(([, , turn]) => turn));
+
+  const [last] = await listSubmissions(actor, { kata, limit: 1 });
+  expect(last).toMatchObject({
+    steps: { passed: 1, of: steps.length },
+    headway: `1 of ${steps.length} steps passed`,
+    summary: 'Headline of step',
+  });
+  const order = await selectOptionalReplayOrder(actor, kata, { submission: last!.id, rule: 'step', ofStep: true });
+  expect(order?.replay.invariant).toBe('step');
+});
+
+test.each([
+  ['starts over gains their first step again', 'a', { turn: 'gained', before: 0 }, true],
+  ['deletes one line loses a step', 'a c d e', { turn: 'lost', before: 4 }, undefined],
+  ['rewrites every line loses a step', 'v w x y z', { turn: 'lost', before: 4 }, undefined],
+])('a learner who %s', async (_, lines, lesson, isRestart) => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  await judged(practice, written('a b c d e'), at(4));
+  const id = await judged(practice, written(lines), at(1));
+  expect((await selectOptionalSubmission(actor, id))!.state).toMatchObject({ lesson });
+  const rows = await listSubmissions(actor, { kata, limit: 2 });
+  expect(rows.map((row) => row.isRestart)).toEqual([isRestart, undefined]);
+});
+
+test('a list names a mistake only for a step that was tried', async () => {
+  const actor = await someActor();
+  const practice = await someAttempt(database(), actor.id, { kata });
+  for (const [index, passed] of [1, 1, 2, 5].entries()) await judged(practice, `edit${index}`, at(passed));
+  const summaries = (await listSubmissions(actor, { kata, limit: 9 })).map(({ summary }) => summary).toReversed();
+  expect(summaries).toEqual(['Step 2 is next', 'Headline of step', 'Step 3 is next', 'Headline of step']);
+});
+
+test('a timed attempt learns nothing of steps', async () => {
+  const actor = await someActor();
+  const deadlineAt = new Date(Date.now() + 1_200_000);
+  const timed = await someAttempt(database(), actor.id, { kata, mode: 'timed', limitSeconds: 1200, deadlineAt });
+  const submission = await judged(timed, 'a', at(1));
+  const seen = [await selectOptionalSubmission(actor, submission), await listSubmissions(actor, { kata, limit: 1 })];
+  expect(JSON.stringify(seen)).toContain('Headline of later');
+  expect(JSON.stringify(seen)).not.toMatch(/step|lesson/);
+  expect(await selectOptionalReplayOrder(actor, kata, { submission, rule: 'step', ofStep: true })).toBeNull();
+});

@@ -1,0 +1,84 @@
+/** What a verdict means after the one before it. Only this file decides whether a submission gained a step. Pure. */
+import type { Language } from '#contract/language/languages.ts';
+import { baselineSchema, type Change, changesSince } from '#contract/verdict/change.ts';
+import { type Lesson, lessonTurn } from '#contract/verdict/lesson.ts';
+import { stepsPassed } from '#contract/verdict/steps.ts';
+import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
+import { addsNoCode, bareCode, startsOver } from './beyond-starter.ts';
+
+/** Stored with the submission. It has distances and no step's number, because an own kata's steps may move. */
+export interface Comparison {
+  changes: Change[];
+  /** Only in practice, and unless every step passes. */
+  lesson?: {
+    turn: Lesson['turn'] | undefined;
+    /** How many more steps pass than before. Negative after a loss. */
+    gain: number;
+    /** How many more passed when the learner was furthest. */
+    behind: number;
+    /** The learner started over, so the steps that no longer pass are unwritten. */
+    isRestart: boolean;
+    /** The learner got so far at once that they have probably written the next step too. */
+    writesAhead: boolean;
+  };
+}
+
+/** Code in a lesson. */
+export interface Written {
+  language: Language;
+  starter: string;
+  source: string;
+  /** Null if the previous verdict belongs to another attempt, or if there is none. */
+  previousSource: string | null;
+}
+
+/** The last verdict that ran the rules, in the same language. Only a lesson looks beyond its attempt. */
+export interface Previous {
+  kind: Verdict['kind'];
+  stages: StageResult[] | null;
+  /** Only in practice. */
+  steps: StepChecks | null;
+  comparison: Comparison | null;
+}
+
+/** How many steps past their furthest a learner must get at once to write ahead. */
+const aheadSteps = 3;
+
+/** `written` is undefined outside a lesson. `previous` also has the fields of a `Baseline`. */
+export function compareVerdicts(verdict: Verdict, previous: Previous | null, written?: Written): Comparison {
+  const changes = changesSince(baselineSchema.safeParse(previous).data, verdict);
+  // The failure that a new step ends may never have been shown as a mistake.
+  const gains = changes.filter(({ kind }) => kind === 'gained');
+  const steps = stepsPassed(verdict);
+  if (!written || !steps) return { changes: previous?.steps && verdict.kind === 'passed' ? gains : changes };
+
+  const { language, starter, source, previousSource } = written;
+  const { passed, of } = steps;
+  const isEdit = previousSource !== null;
+  const last = isEdit && previous?.kind === 'passed' ? of : ((previous && stepsPassed(previous)?.passed) ?? 0);
+  const told = previous?.comparison;
+  // Submitting again, or with other comments, must not make an unwritten step look tried.
+  if (isEdit && told?.lesson && passed === last && bareCode(source, language) === bareCode(previousSource, language))
+    return { ...told, lesson: { ...told.lesson, isRestart: false } };
+
+  const isRestart = isEdit && passed < last && startsOver(source, previousSource, starter, language);
+  const before = isEdit && !isRestart ? last : 0;
+  const furthest = last + (told?.lesson?.behind ?? 0);
+  const turn = lessonTurn(verdict, { before, isUntouched: addsNoCode(source, starter, language) });
+  const behind = Math.max(0, furthest - passed);
+  const lesson = { turn, gain: passed - before, behind, isRestart, writesAhead: passed - furthest >= aheadSteps };
+  return { lesson, changes: !isEdit || isRestart ? [] : turn === 'gained' ? gains : changes };
+}
+
+/** Whether the verdict fails only because the step after a new one is unwritten, which is no mistake. */
+export const gainedStep = ({ lesson }: Comparison): boolean => lesson?.turn === 'gained' && !lesson.writesAhead;
+
+/** Undefined if the verdict counts other steps than `titles`, or if its news is a mistake in a later step. */
+export function shownLesson(verdict: Verdict, { lesson }: Comparison, titles: string[]): Lesson | undefined {
+  const steps = stepsPassed(verdict);
+  if (!lesson?.turn || steps?.of !== titles.length) return undefined;
+  const { passed } = steps;
+  // A new version may have removed the very steps that were gained.
+  const turn = lesson.turn === 'gained' && passed === 0 ? 'untried' : lesson.turn;
+  return { turn, before: Math.max(0, passed - lesson.gain), passed, titles };
+}

@@ -1,0 +1,141 @@
+/**
+ * Compares a verdict with the one before it, once, and stores the result beside it. A submission that has no verdict
+ * by then is passed over for good, because its learner has not seen one either. So workers need no lock, and no later
+ * verdict takes a gained step back.
+ */
+import {
+  type Comparison,
+  compareVerdicts,
+  gainedStep,
+  type Previous,
+  shownLesson,
+} from '#content/attempt/comparison.ts';
+import { findKata } from '#content/catalogue.ts';
+import { type Material, readShippedMaterial } from '#content/kata-files/material.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import type { Lesson } from '#contract/verdict/lesson.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { stepsPassed } from '#contract/verdict/steps.ts';
+import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
+import { versionFor } from '#domain/kata/own-rows.ts';
+import { readOwnMaterial } from '#domain/kata/read-material.ts';
+import { Prisma, type Submission } from '#prisma/generated/client.ts';
+import type { Unrestricted, Viewer } from '../access/reader.ts';
+
+const { sql } = Prisma;
+
+/** Of an own kata: the version that serves the attempt `a`. Its verdicts count that one's steps, whichever judged them. */
+const servingVersion = sql`(select ${versionFor(sql`a.contract`)} from "OwnKata" k where slug = a.kata) as version`;
+
+interface Row {
+  kata: string;
+  language: string;
+  version: number | null;
+  /** Only a lesson has sources. */
+  source: Uint8Array | null;
+  previousSource: Uint8Array | null;
+  previous: Previous | null;
+}
+
+async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdict): Promise<Comparison> {
+  if (stagesOf(verdict).length === 0) return { changes: [] };
+  const [row] = await reader.select<Row[]>`
+    select own.kata, own.language, ${servingVersion}, case when "isLesson" then own.source end as source,
+      case when "isLesson" and p."attemptId" = a.id then p.source end as "previousSource",
+      (select to_jsonb(found) from (
+        select v.kind, v.suite, v.schedules, v.stages, p.steps, p.comparison,
+          case when not "isLesson" or p.steps -> 'shortfall' is null
+            then jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' end as lead
+        from jsonb_to_record(p.verdict) as v(kind text, suite text, schedules int, stages jsonb, violations jsonb)
+        where p.verdict is not null) as found) as previous
+    from "Submission" own join "Attempt" a on a.id = own."attemptId"
+    cross join lateral (select ${stepsPassed(verdict) !== null}::boolean and a.mode = 'practice' as "isLesson") as mode
+    left join lateral (
+      select "attemptId", source, verdict, steps, comparison from "Submission"
+      where "accountId" = own."accountId" and kata = own.kata and language = own.language
+        and ("createdAt", id) < (own."createdAt", own.id) and outcome in ('passed', 'failed', 'crashed')
+        and case when "isLesson" then outcome = 'passed' or progress is not null else "attemptId" = a.id end
+      order by "createdAt" desc, id desc limit 1) as p on true
+    where own.id = ${id}::uuid`;
+  if (!row?.source) return compareVerdicts(verdict, row?.previous ?? null);
+  const { kata, version, previousSource } = row;
+  const language = languageSchema.parse(row.language);
+  // A worker may lack the build that our katas' material needs.
+  const texts = await (version === null
+    ? readKataTexts(kata)
+    : readOwnMaterial(reader.database, kata, version).then(({ texts }) => texts));
+  return compareVerdicts(verdict, row.previous, {
+    language,
+    starter: texts.starters[language] ?? '',
+    source: decodeText(row.source),
+    previousSource: previousSource && decodeText(previousSource),
+  });
+}
+
+/**
+ * The assignments for a statement that gives the submission this verdict. If comparing fails, they leave it to the next
+ * start, because the verdict must not wait.
+ */
+export async function comparisonColumns(reader: Unrestricted, id: string, verdict: Verdict): Promise<Prisma.Sql> {
+  const comparison = await compare(reader, id, verdict).catch((error: unknown) => {
+    console.error(`judging: submission ${id} could not be compared with the one before it: ${String(error)}`);
+    return null;
+  });
+  return sql`comparison = ${comparison && JSON.stringify(comparison)}::jsonb,
+    "gainedStep" = ${comparison !== null && gainedStep(comparison)}::boolean`;
+}
+
+const noTrace = sql`${JSON.stringify({ nodes: 1, events: [] })}::jsonb`;
+
+/** Selects a submission's verdict with empty traces. `offset 0` keeps the planner from unpacking it at each mention. */
+export const verdictWithoutTraces = sql`(
+  select jsonb_set(jsonb_set(jsonb_set(whole,
+      '{counterexample,trace}', ${noTrace}),
+      '{steps,within,shortfall,counterexample,trace}', ${noTrace}),
+      '{steps,within,shortfall,violation,counterexample,trace}', ${noTrace})
+    || jsonb_build_object('violations', (
+      select jsonb_agg(jsonb_set(one, '{counterexample,trace}', ${noTrace}))
+      from jsonb_array_elements(whole->'violations') as one))
+  from (select verdict || '{}' as whole offset 0) as unpacked) as verdict`;
+
+/** For a verdict that no worker recorded. Does nothing if it is unreadable. */
+export async function compareStored(reader: Unrestricted, id: string): Promise<void> {
+  const [row] = await reader.select<{ verdict: unknown }[]>`
+    select ${verdictWithoutTraces} from "Submission" where id = ${id}::uuid`;
+  const verdict = verdictSchema.safeParse(row?.verdict).data;
+  if (verdict)
+    await reader.select`update "Submission" set ${await comparisonColumns(reader, id, verdict)} where id = ${id}::uuid`;
+}
+
+/** Compares the verdicts in lessons that lack a comparison, oldest first. Any number of machines may do this at once. */
+export async function compareLessons(reader: Unrestricted): Promise<void> {
+  const rows = await reader.select<{ id: string }[]>`
+    select id from "Submission" where "stepsHash" is not null and comparison is null order by "createdAt", id`;
+  for (const { id } of rows) await compareStored(reader, id);
+}
+
+export type Compared = Pick<Submission, 'id' | 'kata' | 'language' | 'attemptId' | 'comparison'>;
+
+/** For a verdict that the viewer may see. `isLesson`: it has steps, and its attempt is practice. */
+export async function readComparison(
+  viewer: Viewer,
+  row: Compared,
+  verdict: Verdict,
+): Promise<Pick<Comparison, 'changes'> & { isLesson: boolean; lesson?: Lesson | undefined }> {
+  // An upgrade compares only lessons, because no list needs the others.
+  const comparison = (row.comparison as Comparison | null) ?? (await compare(viewer, row.id, verdict));
+  const { changes } = comparison;
+  if (!comparison.lesson) return { changes, isLesson: false };
+  const steps = (await readServingMaterial(viewer, row))?.textsIn(languageSchema.parse(row.language)).steps;
+  return { changes, isLesson: true, lesson: shownLesson(verdict, comparison, steps?.map(({ title }) => title) ?? []) };
+}
+
+async function readServingMaterial(viewer: Viewer, { kata, attemptId }: Compared): Promise<Material | undefined> {
+  if (!isOwnKata(kata)) return findKata(kata) && readShippedMaterial(kata);
+  const [served] = await viewer.select<Pick<Row, 'version'>[]>`
+    select ${servingVersion} from "Attempt" a where id = ${attemptId}::uuid`;
+  return served?.version ? readOwnMaterial(viewer.database, kata, served.version) : undefined;
+}
