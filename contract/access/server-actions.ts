@@ -76,7 +76,7 @@ export const serverActions = {
   'mail/setNoticesByForm': formOf(signedIn),
   'mail/sendTestByForm': formOf(['operator']),
 
-  // Only for the owner, shared or not: mayWorkAt (attempt/policy.ts), or a lookup among the caller's own rows.
+  // Only for the owner, shared or not: a lookup among the caller's own rows.
   'attempt/endAttempt': partOfExam(doneBy(['owner'])),
   'attempt/openHint': partOfExam(doneBy(['owner'])),
   'attempt/compareCopy': partOfExam(doneBy(['owner'])),

@@ -1,8 +1,9 @@
 /** One revision of a draft as the database holds it, in an attempt or outside one. */
-import type { Draft } from '#contract/attempt/draft.ts';
+import type { z } from 'zod';
+import type { Draft, draftSaveSchema } from '#contract/attempt/draft.ts';
 import { languageSchema } from '#contract/language/languages.ts';
-import { decodeText } from '#contract/text/codec.ts';
-import { decodeProse } from './stored-prose.ts';
+import { decodeText, encodeText } from '#contract/text/codec.ts';
+import { decodeProse, encodeProse, sameBytes } from './stored-prose.ts';
 
 export interface StoredDraft {
   revision: number;
@@ -29,3 +30,23 @@ export const decodeDraft = ({ revision, tab, language, source, prose, savedAt }:
   prose: decodeProse(prose),
   savedAt: savedAt.getTime(),
 });
+
+/** A save as the database would hold it. */
+export function encodeDraft(save: z.output<typeof draftSaveSchema>, savedAt: Date): NewDraft {
+  const { tab, language, source, prose, unsavedMs } = save;
+  // PostgreSQL returns a uuid in lower case.
+  return {
+    tab: tab.toLowerCase(),
+    language,
+    source: encodeText(source),
+    prose: prose ? encodeProse(prose) : null,
+    savedAt,
+    unsavedMs,
+  };
+}
+
+/** The limit applies to source and prose separately. */
+export const largestPart = ({ source, prose }: NewDraft): number => Math.max(source.byteLength, prose?.byteLength ?? 0);
+
+export const holdsSame = (last: StoredDraft, next: NewDraft): boolean =>
+  last.language === next.language && sameBytes(last.source, next.source) && sameBytes(last.prose, next.prose);

@@ -9,7 +9,7 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { saved } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '#server/work/attempt/end.ts';
+import { end } from '#server/work/attempt/requests.ts';
 import { recordReview } from '#server/work/review/record-review.ts';
 import { writtenBy } from '#server/work/review/testing/classroom.ts';
 import { selectStanding } from '#server/work/standing/work.ts';

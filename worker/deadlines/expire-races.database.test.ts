@@ -2,13 +2,14 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database, databaseUrl } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { grant } from '#server/work/attempt/grant.ts';
-import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import {
   startedAt,
   deadlineAt,
@@ -60,7 +61,7 @@ describe('failing workers', () => {
     await save(actor, id, after(startedAt, 1000), 'x');
     await expireAt(after(deadlineAt, 3 * 24 * 3_600_000), id);
     expect(await submissionsOf(id)).toMatchObject([{ createdAt: deadlineAt }]);
-    expect((await selectOptionalAttempt(actor, id))?.state).toMatchObject({ endedAt: deadlineAt });
+    expect((await selectOptionalAttempt(asViewer(actor), id))?.state).toMatchObject({ endedAt: deadlineAt });
   });
 
   it('an attempt ends once, however many workers try to end it', async () => {

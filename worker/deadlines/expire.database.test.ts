@@ -3,11 +3,12 @@ import { describe, expect, it, vi } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import {
   queue,
@@ -54,7 +55,7 @@ describe('an attempt’s deadline', () => {
       inTime: true,
       usedMs: 1_200_000,
     });
-    const detail = await selectOptionalAttempt(actor, id);
+    const detail = await selectOptionalAttempt(asViewer(actor), id);
     expect(detail?.state).toEqual({ kind: 'ended', end: 'expired', endedAt: deadlineAt });
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: true }]);
   });
@@ -78,7 +79,7 @@ describe('an attempt’s deadline', () => {
       ['deadline', 'in time'],
       ['learner', 'too late, too'],
     ]);
-    expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe('too late');
+    expect((await selectOptionalAttempt(asViewer(actor), id))?.draft?.source).toBe('too late');
   });
 
   it('the deadline skips a draft that was submitted, overtaken or never begun', async () => {

@@ -1,10 +1,11 @@
 /** How an attempt ends if its last draft is too large to submit. */
 import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { end } from '#server/work/attempt/end.ts';
-import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
+import { end } from '#server/work/attempt/requests.ts';
 import { after, closed, expireAt, save, startedAt, submissionsOf, text, timed } from '../testing/timed-attempts.ts';
 
 withServerDatabase();
@@ -19,7 +20,7 @@ it('the deadline submits the last draft within the size limit', async () => {
     await save(actor, id, at(index + 1), source);
   await expireAt(closed, id);
   expect((await submissionsOf(id)).map(text)).toEqual([largest]);
-  expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe(oversized);
+  expect((await selectOptionalAttempt(asViewer(actor), id))?.draft?.source).toBe(oversized);
 });
 
 it('the deadline submits no code if every draft is over the size limit', async () => {

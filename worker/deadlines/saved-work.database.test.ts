@@ -4,16 +4,17 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { spareSavesMax } from '#domain/work/attempt/spare-drafts.ts';
 import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
 import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { findGains } from '#ops/commands/regrade/regrade.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { holding } from '#server/summaries/gradebook/testing/exam-term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata } from '#server/testing/exam.ts';
 import { failure, pass } from '#server/testing/stored-work.ts';
-import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { dueExam } from '#server/work/exam/testing/candidate.ts';
 import { bury, type JobRunner } from '../jobs/judge-job.ts';
 import { sit } from '../testing/examinee.ts';
@@ -65,7 +66,7 @@ describe.each(['deadline', 'finish'] as const)('at the %s', (end) => {
     expect(await ada.grade()).toMatchObject({ pending: 'verdict' });
     expect(await ada.judgeAll()).toEqual(['half a line', 'right']);
     expect(await ada.grade()).toMatchObject({ points: 40, pending: undefined });
-    expect((await selectOptionalAttempt(exam.actor, ada.id))!.work.sources.python).toBe('half a line');
+    expect((await selectOptionalAttempt(asViewer(exam.actor), ada.id))!.work.sources.python).toBe('half a line');
   });
 });
 

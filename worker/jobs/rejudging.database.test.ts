@@ -13,7 +13,7 @@ import { readVersions } from '#domain/work/standing/versions.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { end } from '#server/work/attempt/end.ts';
+import { end } from '#server/work/attempt/requests.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import {
   after,

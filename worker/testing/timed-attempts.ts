@@ -4,13 +4,14 @@ import { PgBoss } from 'pg-boss';
 import { afterAll, expect } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
+import type { Expiry } from '#domain/work/attempt/end.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
 import { submitJob } from '#server/work/submission/submit.ts';
-import { expire, type Expiring, type Expiry } from '../deadlines/expire.ts';
+import { expire, type Expiring } from '../deadlines/expire.ts';
 
 let opened: Promise<PgBoss> | undefined;
 /** The worker's own end of the queue. */

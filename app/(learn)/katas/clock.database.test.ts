@@ -10,7 +10,7 @@ import { reopen } from '#server/summaries/room/reopen.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { noteHint } from '#server/work/attempt/open-hint.ts';
+import { noteHint } from '#server/work/attempt/requests.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
 import { startExam } from '#server/work/exam/start-exam.ts';

@@ -2,11 +2,13 @@
 import { expect, it, vi } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute } from '#server/testing/exam.ts';
-import { selectKataTexts, selectOpenAttempt } from '#server/work/attempt/queries.ts';
+import { selectKataTexts } from '#server/work/attempt/queries.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { refusal } from '#server/work/exam/testing/candidate.ts';
 import { homework, ownClass } from '#server/work/exam/testing/own-class.ts';
@@ -64,7 +66,7 @@ it('an open attempt keeps its starter when a new version brings another', async 
   expect(await addOwnVersion(database(), slug, withStarters())).toMatchObject({ changesContract: false });
   const other = withStarters({ 'starter.ts': '// Another bug.', 'starter.py': python });
   expect(await addOwnVersion(database(), slug, other)).toMatchObject({ changesContract: true });
-  expect((await soon(() => selectOpenAttempt(learner, slug)))!.work.sources).toEqual({ typescript });
+  expect((await soon(() => selectOpenAttempt(asViewer(learner), slug)))!.work.sources).toEqual({ typescript });
 });
 
 it('a new version may drop no language once a learner has begun, nor an assignment’s only one', async () => {

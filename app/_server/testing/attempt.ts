@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
+import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import { jobsIn } from '#prisma/queue/testing/jobs.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import type { AttemptDetail } from '#server/work/attempt/detail.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
 import { submitJob } from '#server/work/submission/submit.ts';

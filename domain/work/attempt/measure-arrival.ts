@@ -31,7 +31,7 @@ export async function recordArrival(transaction: Transaction, id: string): Promi
 async function measureArrival(transaction: Transaction, submission: Measured): Promise<number> {
   const { prompt, contracts, hints, starters, signatures } = await readAttemptTexts(transaction, submission);
   const given = [prompt, ...hints, ...[contracts, starters, signatures].flatMap((texts) => Object.values(texts))];
-  const last = textOf(submission);
+  const last = parseArrivedText(submission);
   const earlier = submission.isPractice ? await readEarlierWork(transaction, submission) : [];
   return pastedPercentOf(last.text, given, [...earlier, ...(await readTexts(transaction, submission)), last]);
 }
@@ -41,7 +41,7 @@ interface Row {
   unsavedMs: number | null;
 }
 
-const textOf = ({ source, unsavedMs }: Row): ArrivedText => ({ text: decodeText(source), unsavedMs });
+const parseArrivedText = ({ source, unsavedMs }: Row): ArrivedText => ({ text: decodeText(source), unsavedMs });
 
 /**
  * Drafts first, then submissions. A page saves a draft of everything it submits, so a submission with new text either
@@ -60,7 +60,7 @@ async function readTexts(transaction: Transaction, { id, by, createdAt, attemptI
       from "Submission" where "attemptId" = ${attemptId}::uuid and "createdAt" <= ${upTo} and id <> ${id}::uuid
       order by at desc limit ${textsMax}
     ) as texts order by rank, at, revision`;
-  return rows.map(textOf);
+  return rows.map(parseArrivedText);
 }
 
 /** Practice continues from the newest work in each language, either outside exams or in one. */
@@ -79,5 +79,5 @@ async function readEarlierWork(
       (select distinct on (language, exam) source from "Submission"
         join earlier on earlier.id = "attemptId" order by language, exam, "createdAt" desc)
     ) as work`;
-  return rows.map(textOf);
+  return rows.map(parseArrivedText);
 }

@@ -28,14 +28,20 @@ export const keepingReplaced = (replaced: Prisma.Sql): Prisma.Sql =>
       select "attemptId", language, revision % ${spareSavesMax}::int, revision, source, "savedAt" from "Draft"
       where "attemptId" = attempt and revision = number limit 1) as draft`);
 
+type RunCode = { language: string; source: string; createdAt: Date };
+
 /** A statement that keeps the code of a run. The query `attempt` selects the `id` of its attempt. */
-export const keepingRun = (
-  attempt: Prisma.Sql,
-  { language, source, createdAt }: { language: string; source: string; createdAt: Date },
-): Prisma.Sql =>
+export const keepingRun = (attempt: Prisma.Sql, { language, source, createdAt }: RunCode): Prisma.Sql =>
   keeping(Prisma.sql`
     select id, ${language}::text, ${lastRunSlot}::int, null::int, ${encodeText(source)}::bytea, ${createdAt}::timestamptz
     from (${attempt}) as own`);
+
+/** A run on the server locks the attempt before it writes the same row, so the other order would deadlock. */
+export const keepingBrowserRun = (id: string, run: RunCode): Prisma.Sql =>
+  keepingRun(
+    Prisma.sql`select id from "Attempt" where id = ${id}::uuid and ("end" is null or "end" = 'expired') for update`,
+    run,
+  );
 
 /** A day after its end, no attempt can be reopened. Only a verdict that is still to come can need its spare drafts. */
 export async function sweepSpareDrafts(database: Prisma.TransactionClient): Promise<void> {

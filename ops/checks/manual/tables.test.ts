@@ -21,6 +21,7 @@ import { grouped } from '#contract/text/counted.ts';
 import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { rejectionReasons, resources, verdictSchema } from '#contract/verdict/verdict.ts';
 import { dailyBytes } from '#domain/work/attempt/quota.ts';
+import { keptPerMinute } from '#domain/work/draft/revisions.ts';
 import { usualCeiling } from '#grader/kit/event-limits.ts';
 import { eventsPerReport } from '#grader/kit/world/meter.ts';
 import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
@@ -36,7 +37,6 @@ import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
 import { exitCodes } from '#ops/commands/grade/exit-code.ts';
 import { environment, readSettings } from '#ops/server/settings.ts';
-import { keptPerMinute } from '#server/work/draft/revisions.ts';
 import { captures, codeIn, sectionOf, tableOf, textOf } from './testing/pages.ts';
 
 const seconds = (ms: number) => `${ms / 1000} s`;

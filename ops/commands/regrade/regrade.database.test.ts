@@ -22,7 +22,7 @@ import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '#server/work/attempt/end.ts';
+import { end } from '#server/work/attempt/requests.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { findGains } from './regrade.ts';

@@ -6,9 +6,9 @@ import type { Prose } from '#contract/attempt/draft.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/session.ts';
-import { selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 
 export interface Side {
@@ -40,14 +40,14 @@ export async function selectOptionalSide(
       if (visibility.kind !== 'shown' || visibility.work.kata !== kata || visibility.work.accountId !== owner)
         return null;
     }
-    const draft = await selectOptionalDraft(actor, of, Number(revision));
+    const draft = await selectOptionalDraft(asViewer(actor), of, Number(revision));
     if (draft === null) return null;
     const { language, source, prose, savedAt } = draft;
     return {
       id,
       own: of === attempt,
       href: `/attempts/${of}/drafts/${draft.revision}`,
-      at: savedAt,
+      at: new Date(savedAt),
       language,
       source,
       prose,

@@ -6,13 +6,13 @@ import { guidedRules } from '#content/kata-text/prompt-outline.ts';
 import { now } from '#domain/clock.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
 import { selectDueExam } from '#domain/work/access/read-hidings.ts';
+import { startClock } from '#domain/work/attempt/clock.ts';
+import { selectLastLanguage, selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/work/attempt/actions.ts';
-import { selectOpenAttempt, selectPracticeWork } from '#server/work/attempt/queries.ts';
-import { startClock } from '#server/work/attempt/start-clock.ts';
-import { selectLastLanguage } from '#server/work/attempt/work.ts';
+import { selectPracticeWork } from '#server/work/attempt/queries.ts';
 import { selectDueMark } from '#server/work/exam/due.ts';
 import { selectWayToExam } from '#server/work/exam/way-to-exam.ts';
 import { requestRun, submitSolution } from '#server/work/submission/actions.ts';
@@ -58,7 +58,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   if (actor.seat && actor.seat.kata !== kata.slug) redirect(`/katas/${actor.seat.kata}`);
   const query = await searchParams;
   const [attempt, wayToExam, dueMark, cookieStore] = await Promise.all([
-    selectOpenAttempt(actor, kata.slug),
+    selectOpenAttempt(asViewer(actor), kata.slug),
     selectWayToExam(actor, kata.slug, query),
     actor.seat ? null : selectDueMark(actor.id),
     cookies(),
@@ -78,7 +78,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
   const language = attempt?.draft
     ? null
-    : (asked.language ?? usualLanguage((await selectLastLanguage(actor, kata)) ?? work.language, terms.best));
+    : (asked.language ?? usualLanguage((await selectLastLanguage(asViewer(actor), kata)) ?? work.language, terms.best));
   const shown = texts.kind === 'shown' ? texts : null;
   const first = workOf(kata, { ...work, language: language ?? work.language });
   const languages = [first.language, cookieStore.get(textsCookie)?.value];
@@ -86,7 +86,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const needs = { languages, fromMemory: mode === 'from-memory', inPractice: mode === 'practice' };
   const carried = renderTexts(kata, texts, needs);
   const starters = first.language && carried[first.language]?.starters;
-  const pageAttempt = attempt && pageAttemptOf(kata, await startClock(attempt));
+  const pageAttempt = attempt && pageAttemptOf(kata, await startClock(asViewer(actor), attempt));
   const about = asksAbout(query, pageAttempt);
   // An expired attempt also opens on the start page, until the learner asks for overtime.
   const mayStart = pageAttempt === null || about || (pageAttempt.state.kind === 'ended' && !asked.overtime);

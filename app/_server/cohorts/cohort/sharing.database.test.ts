@@ -2,6 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { visibilityOfAttempt, visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
@@ -12,9 +14,7 @@ import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectAttemptNews } from '#server/work/attempt/events.ts';
-import { noteHint } from '#server/work/attempt/open-hint.ts';
-import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
-import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
+import { noteHint } from '#server/work/attempt/requests.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 
@@ -67,11 +67,11 @@ async function seenBy(actor: Actor): Promise<{ shown: number; of: number }> {
   const answers = [
     (await visibilityOfAttempt(asViewer(actor), attempt)).kind === 'shown',
     (await visibilityOfSubmission(asViewer(actor), submission)).kind === 'shown',
-    (await selectOptionalAttempt(actor, attempt)) !== null,
+    (await selectOptionalAttempt(asViewer(actor), attempt)) !== null,
     (await selectAttemptNews(actor, attempt)) !== null,
     (await selectOptionalTimeline(actor, attempt, { measure })) !== null,
-    (await listDrafts(actor, attempt)).length === 1,
-    (await selectOptionalDraft(actor, attempt, 1)) !== null,
+    (await listDrafts(asViewer(actor), attempt)).length === 1,
+    (await selectOptionalDraft(asViewer(actor), attempt, 1)) !== null,
     (await listComparable(actor, attempt)).length === 1,
     (await selectOptionalSubmission(actor, submission)) !== null,
     (await listSubmissions(actor, { owner: learner.id, limit: 9 })).length === 2,

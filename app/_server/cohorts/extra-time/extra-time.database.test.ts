@@ -3,13 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { storeExam } from '#server/testing/exam.ts';
 import { grant } from '#server/work/attempt/grant.ts';
-import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { listTimeLimits } from './queries.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
@@ -32,7 +33,9 @@ async function someCohort(learner: Actor) {
 }
 
 const clockOf = async (learner: Actor) => {
-  const { deadlineAt, minutesGranted } = (await withClock(startedAt, () => selectOpenAttempt(learner, kata)))!;
+  const { deadlineAt, minutesGranted } = (await withClock(startedAt, () =>
+    selectOpenAttempt(asViewer(learner), kata),
+  ))!;
   return { deadlineAt, granted: minutesGranted.map(({ minutes }) => minutes) };
 };
 

@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 import { ownIdOf, ownSlug, personalIdOf, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { now } from '#domain/clock.ts';
 import { visibilityOfAttempt, visibilityOfWriting } from '#domain/work/access/visibility.ts';
+import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { listWaiting, tallyWaiting } from '#domain/work/writing/queue.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { database } from '#server/database.ts';
@@ -26,7 +27,6 @@ import { selectSharedRecord } from '#server/summaries/record/queries.ts';
 import { started } from '#server/testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { start } from '#server/work/attempt/start.ts';
-import { selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { answerDraftText } from '#server/work/draft/requests.ts';
 import { isStored, quotedIn, verbatimOf } from '#server/work/publication/queries.ts';
 import { earlierVersions } from '#server/work/review/testing/classroom.ts';
@@ -111,7 +111,7 @@ async function everythingFor(actor: Actor, cohort: string, scene: Scene): Promis
     earlier: await earlierVersions(actor, { id: writing }),
     subject: await selectAttemptSubject(actor, attempt),
     timeline: await selectOptionalTimeline(actor, attempt, { measure: () => ({ added: 0, removed: 0 }) }),
-    draft: await selectOptionalDraft(actor, attempt, 1),
+    draft: await selectOptionalDraft(asViewer(actor), attempt, 1),
     newestDraft: await route(attempt),
     firstDraft: await route(attempt, '?revision=1'),
     laterPractice: await route(scene.practice),

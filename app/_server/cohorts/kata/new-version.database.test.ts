@@ -8,7 +8,7 @@ import { compareLessons } from '#domain/work/submission/comparison.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { noteHint } from '#server/work/attempt/open-hint.ts';
+import { noteHint } from '#server/work/attempt/requests.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { someEditor } from '../assignment/testing/editor.ts';
 

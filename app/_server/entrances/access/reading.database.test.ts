@@ -33,7 +33,7 @@ import { selectOptionalExport } from '#server/summaries/export/select-export.ts'
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { selectNewsRow } from '#server/work/attempt/news-row.ts';
-import { askAboutCopy } from '#server/work/attempt/unsaved-copy.ts';
+import { askAboutCopy } from '#server/work/attempt/requests.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';

@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { selectLastLanguage, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { lockNewest, openAttempt } from '#domain/work/attempt/open.ts';
 import { dailyBytes } from '#domain/work/attempt/quota.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { deadlineAt, queuedJobs, kata, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '#server/work/attempt/end.ts';
-import { selectLastLanguage, selectWork } from '#server/work/attempt/work.ts';
+import { end } from '#server/work/attempt/requests.ts';
 import { clientOf } from './testing/client.ts';
 
 withServerDatabase();
@@ -37,9 +37,9 @@ it('an API submission does not change the editor’s draft or language', async (
   const { id } = await started(actor, 'practice');
   await saved(actor, id, startedAt);
   for (const language of ['typescript', 'python']) expect((await submit({ language })).body.attempt).toBe(id);
-  const work = await selectWork(actor.id, clocks, await readKataTexts(kata), { id, number: 1, mode: 'practice' });
+  const { work } = (await selectOptionalAttempt(asViewer(actor), id))!;
   expect(work).toMatchObject({ language: 'typescript', sources: { typescript: 'a draft' } });
-  expect(await selectLastLanguage(actor, clocks)).toBe('typescript');
+  expect(await selectLastLanguage(asViewer(actor), clocks)).toBe('typescript');
   expect(await end(actor, { attempt: id, as: 'handed-in' })).toMatchObject({ submission: expect.any(String) });
 });
 

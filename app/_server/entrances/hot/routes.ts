@@ -3,8 +3,6 @@
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
 import type { HotRequest } from '#contract/site/hot-route.ts';
-import { answerAuth, answerSession } from '../sign-in/requests.ts';
-import { answerExamStart } from '#server/work/exam/start-request.ts';
 import type { Front } from '#contract/site/site-process.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
@@ -19,13 +17,14 @@ import { answerInstructorNotes } from '#server/work/announcement/instructor-note
 import { attemptEvents, attemptNow } from '#server/work/attempt/events.ts';
 import { answerPicture } from '#server/work/attempt/pictures.ts';
 import { discussionEvents } from '#server/work/conversation/discussion.ts';
-import { answerLastRun } from '#server/work/draft/last-run.ts';
-import { answerDraftText, answerStandaloneDraft, answerDraftSave } from '#server/work/draft/requests.ts';
+import { answerDraftSave, answerDraftText, answerLastRun, answerStandaloneDraft } from '#server/work/draft/requests.ts';
 import { answerDue } from '#server/work/exam/due.ts';
+import { answerExamStart } from '#server/work/exam/start-request.ts';
 import { answerInspection } from '#server/work/inspection/request.ts';
 import { answerPresence } from '#server/work/seat/presence.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 import { answerSubmit, answerSubmissionList } from '#server/work/submission/requests.ts';
+import { answerAuth, answerSession } from '../sign-in/requests.ts';
 
 /** A route gets only the parameters that its address names. */
 export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug' | 'hash' | 'nextauth', string>;

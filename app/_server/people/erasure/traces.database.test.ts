@@ -8,6 +8,7 @@ import { erasedName } from '#domain/erasure/erased-name.ts';
 import { selectPerson } from '#domain/erasure/person.ts';
 import { policiesFor, tableOf } from '#domain/erasure/policies.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { listChanges } from '#server/cohorts/change/queries.ts';
 import { database } from '#server/database.ts';
@@ -21,7 +22,6 @@ import { readAround } from '#server/summaries/learner/around.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
 import { started, startedAt } from '#server/testing/attempt.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { attemptDetail } from '#server/work/attempt/detail.ts';
 import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { listUnread } from '#server/work/conversation/unread.ts';
@@ -53,7 +53,7 @@ async function classmatesViews({ classmate, colleague, cohortId, kept, operator 
   const named = [
     await selectStanding(classmate),
     await selectOptionalWriting(classmate, kept.review.writingId),
-    await attemptDetail(await database().attempt.findUniqueOrThrow({ where: { id: kept.attemptId } })),
+    await selectOptionalAttempt(asViewer(classmate), kept.attemptId),
     await selectNewsRow(kept.attemptId),
     (await readAround(classmate.id))(kept.attemptId),
     await selectDiscussion(classmate, kept.submissionId),

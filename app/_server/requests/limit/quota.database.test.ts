@@ -3,14 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { hourMs, minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import { dailyBytes, selectQuota } from '#domain/work/attempt/quota.ts';
+import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '#server/work/attempt/end.ts';
-import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
-import { saveDraft } from '#server/work/draft/save.ts';
-import type { SaveOutcome } from '#server/work/draft/table.ts';
+import { end } from '#server/work/attempt/requests.ts';
+import { saveDraft, type SaveOutcome } from '#server/work/draft/save.ts';
 import { submitJob } from '#server/work/submission/submit.ts';
 import { receiveExplanation } from '#server/work/writing/submit.ts';
 import type { Actor } from '../session/actor.ts';
@@ -45,7 +44,7 @@ describe('a used-up daily quota', () => {
       message:
         'You’ve exceeded your account’s limit of 256 MiB of saved work per day. For the next 24 hours, your changes will be saved once a minute.',
     });
-    expect(await listDrafts(actor, id)).toHaveLength(1);
+    expect(await listDrafts(asViewer(actor), id)).toHaveLength(1);
   });
 
   it('a learner over quota can still save in the last second before the deadline', async () => {
@@ -56,8 +55,8 @@ describe('a used-up daily quota', () => {
     expect(await save(actor, id, at(-20_000), 'more', 1)).toMatchObject({ because: 'over-quota' });
     expect(await save(actor, id, at(-700), 'nearly done', 1)).toMatchObject({ kind: 'saved', revision: 2 });
     expect(await save(actor, id, at(0), 'done', 2)).toMatchObject({ kind: 'saved', revision: 3 });
-    expect((await listDrafts(actor, id)).map(({ revision }) => revision)).toEqual([3]);
-    expect((await selectOptionalDraft(actor, id, 3))?.source).toBe('done');
+    expect((await listDrafts(asViewer(actor), id)).map(({ revision }) => revision)).toEqual([3]);
+    expect((await selectOptionalDraft(asViewer(actor), id, 3))?.source).toBe('done');
   });
 
   it('a learner over quota cannot submit or run, but ending an attempt submits its draft', async () => {

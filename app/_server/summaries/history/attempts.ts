@@ -11,13 +11,13 @@ import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { maySeeOldWork } from '#domain/work/access/hiding.ts';
 import { listHidings, seenAttempts } from '#domain/work/access/read-hidings.ts';
+import { attemptSummary, type AttemptSummary } from '#domain/work/attempt/detail.ts';
 import { listOwnAttempts } from '#domain/work/attempt/own-attempts.ts';
+import { isProse } from '#domain/work/draft/read-drafts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
-import { isProse } from '#server/work/draft/queries.ts';
 
 export type AttemptRow = AttemptSummary & {
   examKind?: ExamKind;

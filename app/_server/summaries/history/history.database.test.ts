@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { failedWith, passedWith } from '#contract/testing/verdicts.ts';
 import { visibilityOfAttempt, visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { listAttempts } from './attempts.ts';
 import { listHistory } from './history-page.ts';
@@ -217,7 +217,7 @@ it('the history gives an analysis no language, although its drafts were saved wi
   const { id } = await someAttempt(database(), actor.id, { kata: 'outage-postmortem', incident: 'github-2018-10-21' });
   await draft(id, 1, 1, '');
   expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ language: null }]);
-  expect(await selectOptionalDraft(actor, id, 1)).toMatchObject({ language: null });
+  expect(await selectOptionalDraft(asViewer(actor), id, 1)).toMatchObject({ language: null });
 });
 
 it('a regraded submission describes its earlier verdict by rule titles, or as unfinished', async () => {

@@ -4,13 +4,10 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { decodeText } from '#contract/text/codec.ts';
-import { modeOf } from '#domain/attempt/mode.ts';
-import { untouched } from '#domain/attempt/untouched.ts';
-import { readKata } from '#domain/kata/own-rows.ts';
-import { readMaterial } from '#domain/kata/read-material.ts';
+import type { Seen, Viewer } from '#domain/work/access/reader.ts';
+import { selectOpeningSources } from '#domain/work/attempt/detail.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { selectWork } from '#server/work/attempt/work.ts';
 
 /** In lines. */
 export type Change = { added: number; removed: number };
@@ -18,20 +15,19 @@ export type Measure = (before: string, after: string) => Change;
 
 const batch = 25;
 
-type Of = Pick<Attempt, 'id' | 'accountId' | 'kata' | 'contract' | 'number' | 'mode'>;
-
 /**
  * Returns changes by revision. `revisions` must be this attempt's, ascending. Each is compared with the previous one in
  * its language, and the first with the editor's initial text.
  */
 export async function measureDrafts(
-  attempt: Of,
+  viewer: Viewer,
+  attempt: Seen<Attempt>,
   revisions: readonly number[],
   measure: Measure,
 ): Promise<Map<number, Change>> {
   const changes = new Map<number, Change>();
   const last = new Map<string | null, string>();
-  const openings = revisions.length > 0 ? await openingsOf(attempt) : {};
+  const openings = revisions.length > 0 ? await selectOpeningSources(viewer, attempt) : {};
   for (let start = 0; start < revisions.length; start += batch) {
     const rows = await database().draft.findMany({
       where: { attemptId: attempt.id, revision: { in: revisions.slice(start, start + batch) } },
@@ -58,15 +54,4 @@ async function sourceBefore(attemptId: string, revision: number, language: strin
     select: { source: true },
   });
   return row && decodeText(row.source);
-}
-
-/** The initial text per language. Practice continues from earlier work; the other modes start afresh. */
-async function openingsOf(attempt: Of): Promise<Record<string, string | undefined>> {
-  const { id, accountId, number, mode } = attempt;
-  const kata = await readKata(database(), attempt);
-  if (kata === undefined) return {};
-  const { texts } = await readMaterial(database(), kata);
-  if (mode !== 'practice') return untouched(modeOf(mode), texts);
-  const earlier = await selectWork(accountId, kata, texts, { id, number: number - 1, mode: 'practice' });
-  return { ...texts.starters, ...earlier.sources };
 }

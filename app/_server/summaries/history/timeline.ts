@@ -12,12 +12,12 @@ import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { attemptSummary, type AttemptSummary } from '#domain/work/attempt/detail.ts';
 import { listWritings, type WritingRow } from '#domain/work/writing/versions.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
 import { listSubmissions, type SubmissionRow } from '#server/work/submission/queries.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
@@ -102,7 +102,8 @@ export async function selectOptionalTimeline(
   ]);
   const drafts = found.slice(0, limit).reverse();
   const changes = await measureDrafts(
-    row,
+    asViewer(actor),
+    visibility.work,
     drafts.map((draft) => draft.revision),
     measure,
   );

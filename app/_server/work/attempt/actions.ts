@@ -1,12 +1,20 @@
 'use server';
 /** The server actions for attempts. Refusals are values, so that a redirect never loses a learner's work. */
 import { redirect } from 'next/navigation';
+import type { CopyKnown } from '#domain/work/draft/read-drafts.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { end, type EndRequest, type Ended } from './end.ts';
 import { grant, type Granted, type GrantMinutes } from './grant.ts';
-import { noteHint, type HintOpened, type OpenHint } from './open-hint.ts';
+import {
+  askAboutCopy,
+  end,
+  noteHint,
+  type EndAnswer,
+  type EndRequest,
+  type HintOpened,
+  type OpenHint,
+  type UnsavedCopy,
+} from './requests.ts';
 import { start, startByForm, type Start, type Started } from './start.ts';
-import { askAboutCopy, type CopyKnown, type UnsavedCopy } from './unsaved-copy.ts';
 
 /** Starts an attempt at a kata, or returns the open one. */
 export async function startAttempt(input: Start): Promise<Started> {
@@ -21,7 +29,7 @@ export async function postStart(_before: string | null, data: FormData): Promise
 }
 
 /** Ends an open attempt, either submitting the saved but unsubmitted work or giving up. Save the draft first. */
-export async function endAttempt(input: EndRequest): Promise<Ended> {
+export async function endAttempt(input: EndRequest): Promise<EndAnswer> {
   return end(await currentCaller('seated'), input);
 }
 

@@ -3,13 +3,15 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import { withClock } from '#domain/clock.ts';
+import { selectOpenAttempt, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { after, deadlineAt, kata, limitMs, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from './end.ts';
-import { selectOpenAttempt, selectOptionalAttempt, selectPracticeWork } from './queries.ts';
+import { selectPracticeWork } from './queries.ts';
+import { end } from './requests.ts';
 import { start } from './start.ts';
 
 withServerDatabase();
@@ -48,7 +50,7 @@ describe('an attempt’s start', () => {
     await saved(actor, practice.id, after(startedAt, 1000));
     const timed = await started(actor, 'timed', after(startedAt, 5000));
     expect(timed.number).toBe(2);
-    const given = await selectOptionalAttempt(actor, practice.id);
+    const given = await selectOptionalAttempt(asViewer(actor), practice.id);
     expect(given?.state).toEqual({ kind: 'ended', end: 'abandoned', endedAt: after(startedAt, 5000) });
     expect(given?.draft?.source).toBe('a draft');
     for (const mode of ['practice', 'timed', 'from-memory'])
@@ -110,9 +112,12 @@ describe('the editor’s first text', () => {
     await saved(actor, id, after(startedAt, 1000), { source: 'draft', prose: { argument: 'because' } });
     await saved(actor, id, after(startedAt, 2000), { language: 'python', source: 'py draft' });
     const { javascript } = (await readKataTexts(kata)).starters;
-    expect((await selectOpenAttempt(actor, kata))?.work).toMatchObject({ language: 'python', sources: { javascript } });
+    expect((await selectOpenAttempt(asViewer(actor), kata))?.work).toMatchObject({
+      language: 'python',
+      sources: { javascript },
+    });
     await submitted(actor, after(startedAt, 3000), { source: 'submitted' });
-    const detail = await selectOpenAttempt(actor, kata);
+    const detail = await selectOpenAttempt(asViewer(actor), kata);
     expect(detail?.draft).toMatchObject({ revision: 2, source: 'py draft' });
     expect(detail?.work).toEqual({
       language: 'typescript',
@@ -127,7 +132,7 @@ it('an open attempt reports a changed prompt, and otherwise stays the same', asy
   const attempt = await started(actor, 'timed');
   expect(attempt.contentChanged).toBe(false);
   await database().attempt.update({ where: { id: attempt.id }, data: { contentHash: '0123456789ab' } });
-  const { contentChanged, ...rest } = (await withClock(startedAt, () => selectOpenAttempt(actor, kata)))!;
+  const { contentChanged, ...rest } = (await withClock(startedAt, () => selectOpenAttempt(asViewer(actor), kata)))!;
   expect(contentChanged).toBe(true);
   expect(rest).toEqual({ ...attempt, contentChanged: undefined });
   expect((await submitted(actor, startedAt)).attempt).toBe(attempt.id);

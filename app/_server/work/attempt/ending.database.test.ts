@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
+import { selectOpenAttempt, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, queuedJobs, kata, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { submitJob } from '../submission/submit.ts';
-import { end } from './end.ts';
-import { selectOpenAttempt, selectOptionalAttempt } from './queries.ts';
+import { end } from './requests.ts';
 
 withServerDatabase();
 
@@ -65,7 +66,7 @@ describe('a submission', () => {
     const { id } = await started(actor, 'timed');
     await withClock(after(startedAt, 1000), () => end(actor, { attempt: id, as: 'abandoned' }));
     const { attempt } = await submitted(actor, after(startedAt, 2000), { attempt: id });
-    expect(await selectOptionalAttempt(actor, attempt)).toMatchObject({ mode: 'practice', number: 2 });
+    expect(await selectOptionalAttempt(asViewer(actor), attempt)).toMatchObject({ mode: 'practice', number: 2 });
   });
 });
 
@@ -91,7 +92,7 @@ describe('an attempt’s end', () => {
     });
     for (const outcome of outcomes)
       expect(outcome).toMatchObject({ attempt: { state: { kind: 'ended', end: 'handed-in', endedAt: soon } } });
-    expect(await selectOpenAttempt(actor, kata)).toBeNull();
+    expect(await selectOpenAttempt(asViewer(actor), kata)).toBeNull();
   });
 
   it('ending an attempt does not submit the same code twice', async () => {
@@ -110,7 +111,7 @@ describe('an attempt’s end', () => {
     expect(await ended(actor, id, 'abandoned')).toMatchObject({ kind: 'ended', submission: null });
     expect(await ended(actor, id, 'handed-in')).toMatchObject({ attempt: { state: { end: 'abandoned' } } });
     expect(await database().submission.count({ where: { attemptId: id } })).toBe(0);
-    expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe('a draft');
+    expect((await selectOptionalAttempt(asViewer(actor), id))?.draft?.source).toBe('a draft');
   });
 
   it('a learner cannot end an attempt past its deadline, or another learner’s', async () => {
@@ -135,7 +136,7 @@ describe('an attempt’s end', () => {
       message: expect.stringContaining('50'),
     });
     expect(await database().submission.count({ where: { attemptId: id } })).toBe(0);
-    expect((await selectOpenAttempt(actor, payments))?.id).toBe(id);
+    expect((await selectOpenAttempt(asViewer(actor), payments))?.id).toBe(id);
     await saved(actor, id, after(startedAt, 2000), argument(50));
     const outcome = await ended(actor, id, 'handed-in');
     expect(outcome).toMatchObject({ kind: 'ended', submission: expect.any(String), writing: expect.any(String) });

@@ -11,7 +11,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { after, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectStanding } from '../standing/work.ts';
-import { end } from './end.ts';
+import { end } from './requests.ts';
 
 withServerDatabase();
 

@@ -1,13 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { after, deadlineAt, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
-import { end } from './end.ts';
 import { grant } from './grant.ts';
-import { selectOpenAttempt } from './queries.ts';
+import { end } from './requests.ts';
 
 withServerDatabase();
 
@@ -17,7 +18,7 @@ describe('extra minutes', () => {
     const operator = await someActor(true);
     const { id: attempt } = await started(actor, 'timed');
     await Promise.all([5, 2].map((minutes) => withClock(startedAt, () => grant(operator, { attempt, minutes }))));
-    const detail = await withClock(startedAt, () => selectOpenAttempt(actor, kata));
+    const detail = await withClock(startedAt, () => selectOpenAttempt(asViewer(actor), kata));
     expect(detail).toMatchObject({ deadlineAt: after(deadlineAt, 7 * 60_000), limitSeconds: 1200 });
     expect(detail?.minutesGranted.map(({ minutes, by }) => `${minutes} by ${by}`).sort()).toEqual([
       '2 by Somebody',

@@ -1,15 +1,17 @@
 /** Grants extra minutes during an attempt. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
+import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { addMinutes } from '#domain/work/attempt/clock.ts';
+import { addMinutes, selectGrantee, type Grantee } from '#domain/work/attempt/clock.ts';
 import { lockAttempt } from '#domain/work/attempt/open.ts';
-import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { cohortBetween, instructsLearner } from '#server/cohorts/cohort/roles.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -35,7 +37,7 @@ export const grant = (caller: Caller, given: unknown): Promise<Granted> =>
       invalid: minutesAdvice,
       signedOut: refused('You’re signed out.'),
       find: {
-        subject: (_actor, { attempt: id }) => database().attempt.findUnique({ where: { id } }),
+        subject: (actor, { attempt }) => selectGrantee(asViewer(actor), attempt),
         orSay: missing.attempt,
       },
       may: (actor, _input, attempt) => mayGrantTo(actor, attempt),
@@ -46,7 +48,7 @@ export const grant = (caller: Caller, given: unknown): Promise<Granted> =>
     given,
   );
 
-async function mayGrantTo(actor: Actor, attempt: Attempt): Promise<Decision> {
+async function mayGrantTo(actor: Actor, attempt: Grantee): Promise<Decision> {
   if (attempt.sitting === null)
     return mayGrant(actor, attempt, { instructs: await instructsLearner(actor, attempt.accountId) });
   if (attempt.accountId === actor.id) return denied('You can’t grant minutes to your own exam.');
@@ -56,7 +58,7 @@ async function mayGrantTo(actor: Actor, attempt: Attempt): Promise<Decision> {
     : denied('Only an instructor in this exam’s cohort can grant extra time.');
 }
 
-const grantToOne = (actor: Actor, attempt: Attempt, minutes: number): Promise<Granted> =>
+const grantToOne = (actor: Actor, attempt: Grantee, minutes: number): Promise<Granted> =>
   whenFree(() =>
     database().$transaction((transaction) =>
       givingWay(transaction, () => extend(transaction, actor, attempt, minutes)),
@@ -66,7 +68,7 @@ const grantToOne = (actor: Actor, attempt: Attempt, minutes: number): Promise<Gr
 async function extend(
   transaction: Prisma.TransactionClient,
   actor: Actor,
-  { id, accountId }: Attempt,
+  { id, accountId }: Grantee,
   minutes: number,
 ): Promise<Granted> {
   const attempt = await lockAttempt(transaction, accountId, id);
@@ -76,6 +78,5 @@ async function extend(
   const cohort = attempt.examCohortId ?? (await cohortBetween(transaction, actor.id, accountId));
   const addition = { minutes, by: actor.id, at: now(), cohort, key: randomUUID() };
   await addMinutes(transaction, Prisma.sql`select ${id}::uuid as id`, addition);
-  const { deadlineAt } = await transaction.attempt.findUniqueOrThrow({ where: { id } });
-  return { kind: 'granted', deadlineAt: deadlineAt! };
+  return { kind: 'granted', deadlineAt: new Date(attempt.deadlineAt!.getTime() + minutes * minuteMs) };
 }

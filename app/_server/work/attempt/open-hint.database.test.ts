@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { after, kata, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from './end.ts';
-import { noteHint } from './open-hint.ts';
-import { selectOpenAttempt } from './queries.ts';
+import { end, noteHint } from './requests.ts';
 
 withServerDatabase();
 
@@ -23,7 +23,7 @@ describe('hints', () => {
     expect(await database().hintUse.findMany({ where: { attemptId: attempt, hint: 2 } })).toMatchObject([
       { openedAt: after(startedAt, 1000) },
     ]);
-    expect((await selectOpenAttempt(actor, kata))?.hintsOpened).toEqual([1, 2]);
+    expect((await selectOpenAttempt(asViewer(actor), kata))?.hintsOpened).toEqual([1, 2]);
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ hintsOpened: 2 }]);
   });
 

@@ -1,16 +1,18 @@
 /** Each statement costs the site CPU time, and a class opens these pages many times a second. */
 import { expect, it } from 'vitest';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { after, kata, saved, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
 import { selectLearnerWork } from '../standing/work.ts';
-import { selectOpenAttempt, selectPracticeWork } from './queries.ts';
+import { selectPracticeWork } from './queries.ts';
 
 withServerDatabase();
 
@@ -34,13 +36,13 @@ async function learnerAtWork(): Promise<Actor> {
 
 it('a page reads an open attempt with its draft, hints, extra time and work in three statements', async () => {
   const actor = await learnerAtWork();
-  expect(await selectOpenAttempt(actor, kata)).toMatchObject({
+  expect(await selectOpenAttempt(asViewer(actor), kata)).toMatchObject({
     draft: { revision: 1, source: 'a draft' },
     hintsOpened: [1],
     minutesGranted: [{ minutes: 5, by: actor.name, at: after(startedAt, 1000) }],
     work: { language: 'typescript', sources: { typescript: 'a draft' } },
   });
-  expect(await count(() => selectOpenAttempt(actor, kata))).toBe(3 + hidings);
+  expect(await count(() => selectOpenAttempt(asViewer(actor), kata))).toBe(3 + hidings);
 });
 
 it('a page reads the work in all languages in one statement, and a list of attempts in three', async () => {

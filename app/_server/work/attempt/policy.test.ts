@@ -1,14 +1,9 @@
 import { expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
-import { mayGrant, mayOpenHint, mayStart, mayWorkAt } from './policy.ts';
+import { mayGrant, mayOpenHint, mayStart } from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
 const operator = { ...actor, id: 'o', operator: true };
-
-it('only its learner can work on an attempt', () => {
-  expect(mayWorkAt(actor, { accountId: 'a' }).kind).toBe('allowed');
-  expect(mayWorkAt(operator, { accountId: 'b' }).kind).toBe('denied');
-});
 
 it('a from-memory attempt has no hints', () => {
   expect(mayOpenHint('from-memory').kind).toBe('denied');

@@ -1,18 +1,17 @@
-/** Access rules for attempts, as pure functions. Every action and query checks them. */
+/** Who may start an attempt and work in it. A sitting belongs to one session, and an exam that is due closes katas. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { TextFile } from '#contract/folder/pictures.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
-import { missing } from '#server/refusal.ts';
+import { mayPractise } from '#domain/work/access/kata-locks.ts';
+import { listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { asViewer } from '#server/readers.ts';
+import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-
-/** Only the attempt's learner may save, submit and open hints. */
-export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
-  attempt.accountId === actor.id ? allowed : denied(missing.attempt);
+import { closedByExam, examIsElsewhere } from '#server/requests/session/caller.ts';
 
 /** Denies a kata that is closed, and a written kata from memory. */
 export function mayStart(kata: Kata, mode: Mode): Decision {
@@ -47,42 +46,6 @@ export function mayOpenHint(mode: Mode): Decision {
   return mode === 'from-memory' ? denied('Hints aren’t available in a from-memory attempt.') : allowed;
 }
 
-/**
- * What ending an attempt the wrong way could throw away: a pass that counts, or a submission that may turn out to be
- * one. Null if there is neither.
- */
-export type PassAtRisk = 'pass' | 'awaited-verdict' | null;
-
-/** A pass is final. Nothing counts in a given-up attempt, so it must never come to hold one. */
-export function mayGiveUp(atRisk: PassAtRisk): Decision {
-  switch (atRisk) {
-    case 'pass':
-      return denied('This attempt has passed, so you can’t give it up. Reload the page, then choose Finish.');
-    case 'awaited-verdict':
-      return denied('A submission is still being judged, and may pass. Wait for its verdict, then try again.');
-    case null:
-      return allowed;
-  }
-}
-
-/**
- * If a kata asks for an argument, its pass counts only with one from the same attempt. `leavesCode` says that ending
- * would submit code, which may pass.
- */
-export function mayEndWithoutArgument(atRisk: PassAtRisk, leavesCode: boolean): Decision {
-  const advice = `Write an argument of at least ${argumentLeastWords} words first.`;
-  switch (atRisk) {
-    case 'pass':
-      return denied(`The standard needs an argument with your pass. ${advice}`);
-    case 'awaited-verdict':
-      return denied(`A submission is still being judged, and the standard needs an argument with a pass. ${advice}`);
-    case null:
-      return leavesCode
-        ? denied(`Your code may pass, and the standard needs an argument with a pass. ${advice}`)
-        : allowed;
-  }
-}
-
 /** `instructs`: the actor instructs the learner in an open cohort. */
 export function mayGrant(
   actor: Actor,
@@ -93,4 +56,36 @@ export function mayGrant(
   return instructs && actor.id !== attempt.accountId
     ? allowed
     : denied('Only an instructor in this learner’s cohort can grant extra time.');
+}
+
+/**
+ * Null if the actor's session may write to this attempt of theirs. The gate is not enough: it opens when the sitting
+ * ends, and an admission may have come since. So read the attempt under its lock.
+ */
+export function seatRefusal({ seat, sessionId }: Actor, attempt: Attempt): Refused | null {
+  if (seat && seat.attempt !== attempt.id) return closedByExam;
+  if (attempt.sitting === null || attempt.sessionId === sessionId) return null;
+  return attempt.endedAt === null ? examIsElsewhere : refused('Your exam has ended in another browser.');
+}
+
+/** Null unless an exam that is due at `at` closes the attempt's kata. */
+export async function dueRefusal(
+  reading: Prisma.TransactionClient,
+  attempt: Pick<Attempt, 'accountId' | 'kata'>,
+  at: Date,
+): Promise<Refused | null> {
+  const courses = ownCourses(await listMemberships(asViewer({ id: attempt.accountId }, reading)));
+  const decision = mayPractise(courses, attempt.kata, at.getTime());
+  return decision.kind === 'denied' ? refused(decision.message) : null;
+}
+
+/** Both of the above. An exam that is due never stops a sitting that is running. */
+export async function examRefusal(
+  reading: Prisma.TransactionClient,
+  actor: Actor,
+  attempt: Attempt,
+  at: Date,
+): Promise<Refused | null> {
+  const isRunning = attempt.sitting !== null && attempt.endedAt === null;
+  return seatRefusal(actor, attempt) ?? (isRunning ? null : dueRefusal(reading, attempt, at));
 }

@@ -1,46 +1,20 @@
-/**
- * Queries about attempts, for pages. They treat forbidden work, and work hidden by a from-memory attempt or an exam,
- * as if it did not exist.
- */
+/** What an actor may read of a kata now: its texts, its rules, and their own last work on it. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { KataTexts, Worded } from '#content/kata-files/material.ts';
 import { guidedRules, type RuleGuide } from '#content/kata-text/prompt-outline.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { takesWork } from '#domain/attempt/state.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
-import { findHiding, maySeeKataTexts, maySeeOldWork, recalls } from '#domain/work/access/hiding.ts';
+import { maySeeKataTexts, recalls } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
-import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { selectLatestWork } from '#domain/work/attempt/detail.ts';
 import { listOwnAttempts } from '#domain/work/attempt/own-attempts.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { selectWork, untouchedWork } from './work.ts';
-
-export type { AttemptDetail } from './detail.ts';
-
-/**
- * The attempt that receives this actor's work on a kata: the open one, or the newest if it is in overtime. If null, the
- * next work opens a practice attempt, unless an exam has closed the kata.
- */
-export async function selectOpenAttempt(actor: Actor, kata: string): Promise<AttemptDetail | null> {
-  const [row] = await listOwnAttempts(asViewer(actor), kata);
-  if (row === undefined || !takesWork(row)) return null;
-  return maySeeOldWork(await listHidings(asViewer(actor)), { kata, attempt: row.id }).kind === 'denied'
-    ? null
-    : attemptDetail(row);
-}
-
-/** Null if the attempt does not exist or this actor may not see it now. */
-export async function selectOptionalAttempt(actor: Actor, id: string): Promise<AttemptDetail | null> {
-  const visibility = await visibilityOfAttempt(asViewer(actor), id);
-  return visibility.kind === 'shown' ? attemptDetail(visibility.work) : null;
-}
 
 export type SeenTexts =
   | ({ kind: 'shown'; inWordsOf(language: Language): Worded } & KataTexts)
@@ -71,20 +45,9 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
   return { kind: 'shown', ...texts, ...off, inWordsOf: (language) => ({ ...material.textsIn(language), ...off }) };
 }
 
-/**
- * The editor's initial content if no attempt is open: the last work on this kata, or else its starter. Throws if the
- * actor knows of no such kata. Empty while that work is hidden.
- */
-export async function selectPracticeWork(actor: Actor, slug: string): Promise<Work> {
-  const kata = await selectKnownKata(actor, slug);
-  if (mayUseKata(kata).kind === 'denied' || findHiding(await listHidings(asViewer(actor)), slug))
-    return { language: kata.languages[0] ?? null, sources: {}, prose: null };
-  const [{ texts }, attempts] = await Promise.all([
-    readMaterial(database(), kata),
-    listOwnAttempts(asViewer(actor), slug),
-  ]);
-  return attempts.length === 0 ? untouchedWork(kata, texts, 'practice') : selectWork(actor.id, kata, texts, null);
-}
+/** The editor's initial content if no attempt is open. Throws if the actor knows of no such kata. */
+export const selectPracticeWork = async (actor: Actor, slug: string): Promise<Work> =>
+  selectLatestWork(asViewer(actor), await selectKnownKata(actor, slug));
 
 /**
  * Tells a verdict where the prompt states each rule, and which hint helps with it. Null while an attempt from memory

@@ -5,22 +5,22 @@ import { modes } from '#contract/attempt/attempt.ts';
 import { languageSchema, languageTraits, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { publicKatas } from '#domain/kata/known-katas.ts';
 import { holdContract } from '#domain/kata/own-rows.ts';
+import { selectLockedAttempt, type AttemptDetail } from '#domain/work/attempt/detail.ts';
 import { lockNewest, openAttempt } from '#domain/work/attempt/open.ts';
+import { isProse } from '#domain/work/draft/read-drafts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayAnalyse, selectOptionalShown } from '#server/cohorts/incident/for-learner.ts';
 import { pairIncident } from '#server/cohorts/incident/pair.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { examRefusal } from './exam-refusals.ts';
-import { mayStart } from './policy.ts';
+import { examRefusal, mayStart } from './policy.ts';
 
 const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
@@ -86,7 +86,8 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
     return opened.kind === 'refused' ? opened : { kind: 'started' as const, attempt: opened.attempt };
   };
   const outcome = await database().$transaction(open);
-  return outcome.kind === 'refused' ? outcome : { kind: outcome.kind, attempt: await attemptDetail(outcome.attempt) };
+  if (outcome.kind === 'refused') return outcome;
+  return { kind: outcome.kind, attempt: await selectLockedAttempt(asViewer(actor), outcome.attempt) };
 }
 
 export type StartPosted =
@@ -112,7 +113,6 @@ export function begunPath(
   { kata, incident }: Pick<AttemptDetail, 'kata' | 'incident'>,
   language: Language | undefined,
 ): string {
-  const isProse = publicKatas.find(kata)?.languages.length === 0;
   const page = incident === null ? `/katas/${kata}` : `/katas/${kata}/${incident}`;
-  return `${page}${language && !isProse ? `?language=${language}` : ''}#begun`;
+  return `${page}${language && !isProse(kata) ? `?language=${language}` : ''}#begun`;
 }

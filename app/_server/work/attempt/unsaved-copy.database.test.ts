@@ -5,7 +5,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { saveDraft } from '../draft/save.ts';
-import { askAboutCopy } from './unsaved-copy.ts';
+import { askAboutCopy } from './requests.ts';
 
 withServerDatabase();
 

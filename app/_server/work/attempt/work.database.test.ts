@@ -1,17 +1,18 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
+import { selectLastLanguage } from '#domain/work/attempt/detail.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { after, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectLastLanguage } from './work.ts';
 
 withServerDatabase();
 
 it('the start page offers the language last used for this kata, or else for any kata', async () => {
   const actor = await someActor();
-  const lastFor = (slug: string, who = actor) => selectLastLanguage(who, findKata(slug)!);
+  const lastFor = (slug: string, who = actor) => selectLastLanguage(asViewer(who), findKata(slug)!);
   const source = Buffer.from('// work');
   expect(await lastFor('raft-election')).toBeNull();
 
@@ -35,8 +36,8 @@ it('the start page offers the language last used for this kata, or else for any 
   expect(await lastFor('idempotent-payments')).toBe('python');
   expect(await lastFor('logical-clocks')).toBe('javascript');
   expect(await lastFor('election-on-etcd')).toBe('python');
-  expect(await selectLastLanguage(actor, { ...findKata('election-on-etcd')!, languages: ['javascript'] })).toBe(
-    'javascript',
-  );
+  expect(
+    await selectLastLanguage(asViewer(actor), { ...findKata('election-on-etcd')!, languages: ['javascript'] }),
+  ).toBe('javascript');
   expect(await lastFor('logical-clocks', await someActor())).toBeNull();
 });

@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
+import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOpenAttempt } from '../attempt/queries.ts';
 import { submitJob } from '../submission/submit.ts';
-import { listDrafts, selectOptionalDraft } from './queries.ts';
 import { answerDraftSave } from './requests.ts';
-import { saveDraft } from './save.ts';
-import type { SaveOutcome } from './table.ts';
+import { saveDraft, type SaveOutcome } from './save.ts';
 
 withServerDatabase();
 
@@ -66,7 +66,7 @@ describe('a save', () => {
     });
     const merged = content('mine and theirs', { base: 1 });
     expect(await saveDraft(actor, { attempt: attempt.id }, merged)).toMatchObject({ kind: 'saved', revision: 2 });
-    expect((await selectOptionalDraft(actor, attempt.id, 1))?.source).toBe('theirs');
+    expect((await selectOptionalDraft(asViewer(actor), attempt.id, 1))?.source).toBe('theirs');
   });
 
   it('continued typing replaces the last revision, and the timeline keeps one per half minute', async () => {
@@ -78,7 +78,7 @@ describe('a save', () => {
     };
     for (let seconds = 2; seconds <= 120; seconds += 2) await save(seconds, 'x'.repeat(seconds));
     await save(122, 'y');
-    const kept = await listDrafts(actor, attempt.id);
+    const kept = await listDrafts(asViewer(actor), attempt.id);
     expect(kept.map(({ savedAt }) => (savedAt.getTime() - startedAt.getTime()) / 1000)).toEqual([30, 60, 90, 120, 122]);
     expect(kept.map(({ revision }) => revision)).toEqual([15, 30, 45, 60, 61]);
   });
@@ -90,10 +90,10 @@ describe('a save', () => {
       const save = () => saveDraft(actor, { attempt: attempt.id }, content(`${index}`, { base, tab: randomUUID() }));
       base = revisionOf(await withClock(at(index * 2), save));
     }
-    const kept = await listDrafts(actor, attempt.id);
+    const kept = await listDrafts(asViewer(actor), attempt.id);
     expect(kept.length).toBeLessThanOrEqual(20);
     expect(kept.at(-1)!.revision).toBe(60);
-    expect((await selectOptionalDraft(actor, attempt.id, 60))?.source).toBe('59');
+    expect((await selectOptionalDraft(asViewer(actor), attempt.id, 60))?.source).toBe('59');
   });
 
   it('a save after a submission leaves the draft from before it', async () => {
@@ -105,7 +105,7 @@ describe('a save', () => {
       submitJob('submission', actor, { kata: 'logical-clocks', language: 'typescript', source: 'at 10' }),
     );
     await save(12, 1);
-    expect((await listDrafts(actor, attempt.id)).map(({ revision }) => revision)).toEqual([1, 2]);
+    expect((await listDrafts(asViewer(actor), attempt.id)).map(({ revision }) => revision)).toEqual([1, 2]);
   });
 
   it('a save keeps 256 KiB of source; a larger save leaves the previous draft', async () => {
@@ -119,7 +119,7 @@ describe('a save', () => {
       message: expect.stringContaining('256 KiB'),
     });
     expect(await save(10, 1, { prose: { argument: 'é'.repeat(150_000) } })).toMatchObject({ because: 'too-large' });
-    expect((await listDrafts(actor, attempt.id)).map(({ bytes }) => bytes)).toEqual([262_144]);
+    expect((await listDrafts(asViewer(actor), attempt.id)).map(({ bytes }) => bytes)).toEqual([262_144]);
   });
 
   it('a save keeps U+0000, a byte order mark and carriage returns, and half a character as U+FFFD', async () => {
@@ -127,7 +127,7 @@ describe('a save', () => {
     const source = '\ufeffa\u0000b\r\n\ud800c𝒜';
     await saveDraft(actor, { attempt: attempt.id }, content(source, { prose: { argument: source } }));
     const kept = source.replace('\ud800', '\ufffd');
-    const draft = await selectOptionalDraft(actor, attempt.id, 1);
+    const draft = await selectOptionalDraft(asViewer(actor), attempt.id, 1);
     expect(draft).toMatchObject({ source: kept });
     expect(draft!.prose!['argument']).toBe(source);
   });
@@ -159,10 +159,10 @@ describe('an attempt that has ended', () => {
     const { actor, attempt } = await learnerWith(clock);
     const save = (source: string, base: number) => saveDraft(actor, { attempt: attempt.id }, content(source, { base }));
     expect(await save('overtime', 0)).toMatchObject({ kind: 'saved' });
-    expect((await selectOpenAttempt(actor, 'logical-clocks'))?.id).toBe(attempt.id);
+    expect((await selectOpenAttempt(asViewer(actor), 'logical-clocks'))?.id).toBe(attempt.id);
     const newest = await someAttempt(database(), actor.id, { endedAt: new Date(), end: 'abandoned' });
     expect(await save('later still', 1)).toMatchObject({ kind: 'ended', end: 'expired', current: null });
-    expect((await listDrafts(actor, attempt.id)).map(({ revision }) => revision)).toEqual([1]);
+    expect((await listDrafts(asViewer(actor), attempt.id)).map(({ revision }) => revision)).toEqual([1]);
     expect(newest.number).toBe(2);
   });
 });
@@ -186,13 +186,16 @@ describe('the first draft outside an attempt', () => {
     const { actor, attempt } = await learnerWith(clock);
     const outcome = await saveDraft(actor, { kata }, content('with all the help there is'));
     expect(outcome).toEqual({ kind: 'ended', end: null, endedAt: null, current: attempt.id });
-    expect(await listDrafts(actor, attempt.id)).toEqual([]);
+    expect(await listDrafts(asViewer(actor), attempt.id)).toEqual([]);
   });
 
   it('a practice draft opens a new attempt once the timed one is finished', async () => {
     const { actor } = await learnerWith({ mode: 'timed', deadlineAt: at(60), endedAt: at(9), end: 'handed_in' });
     await saveDraft(actor, { kata }, content('again'));
-    expect(await selectOpenAttempt(actor, kata)).toMatchObject({ mode: 'practice', draft: { source: 'again' } });
+    expect(await selectOpenAttempt(asViewer(actor), kata)).toMatchObject({
+      mode: 'practice',
+      draft: { source: 'again' },
+    });
   });
 
   it('the site refuses a practice draft for an unknown kata', async () => {
@@ -227,7 +230,7 @@ describe('the draft route', () => {
     const source = '\u0001'.repeat(262_144);
     const body = JSON.stringify({ tab: crypto.randomUUID(), base: 0, language: 'typescript', source });
     expect(await put(actor, attempt.id, body)).toMatchObject({ status: 200, kind: 'saved', revision: 1 });
-    expect((await selectOptionalDraft(actor, attempt.id, 1))?.source).toBe(source);
+    expect((await selectOptionalDraft(asViewer(actor), attempt.id, 1))?.source).toBe(source);
   });
 
   const noDrafts = [
@@ -248,7 +251,7 @@ describe('the draft route', () => {
     const body = JSON.stringify(content('x')).replace(/}$/, ',"prose":{"__proto__":"polluted","argument":"a"}}');
     expect([200, 400]).toContain((await put(actor, attempt.id, body)).status);
     expect(({} as { polluted?: string }).polluted).toBeUndefined();
-    expect((await selectOptionalDraft(actor, attempt.id, 1))?.prose?.['argument'] ?? 'a').toBe('a');
+    expect((await selectOptionalDraft(asViewer(actor), attempt.id, 1))?.prose?.['argument'] ?? 'a').toBe('a');
   });
 
   it('a save to another learner’s attempt, or a missing one, gives a 404', async () => {

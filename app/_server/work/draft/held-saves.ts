@@ -4,12 +4,13 @@
  */
 import { draftSaveSchema } from '#contract/attempt/draft.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import { sizeOf } from '#domain/attempt/stored-draft.ts';
+import { encodeDraft, sizeOf } from '#domain/attempt/stored-draft.ts';
+import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { saveDraft } from './save.ts';
-import { newDraftOf } from './table.ts';
 
 export interface ArrivedSave {
   session: Session;
@@ -35,7 +36,7 @@ const bytesOf = (saves: Held[]): number => saves.reduce((sum, { bytes }) => sum 
 export function holdSave(save: ArrivedSave): void {
   const given = draftSaveSchema.safeParse(save.given).data;
   if (given === undefined) return;
-  const bytes = Math.max(saveBytesMin, sizeOf(newDraftOf(given, save.savedAt)));
+  const bytes = Math.max(saveBytesMin, sizeOf(encodeDraft(given, save.savedAt)));
   const own = held.filter(({ session }) => session.accountId === save.session.accountId);
   if (bytesOf(own) + bytes > heldBytesMax.account || bytesOf(held) + bytes > heldBytesMax.all) return;
   held.push({ ...save, given, bytes });
@@ -62,7 +63,7 @@ async function writeAll(): Promise<void> {
 
 async function write(save: Held): Promise<void> {
   const { session, attempt, given, savedAt } = save;
-  const row = await database().attempt.findUnique({ where: { id: attempt }, select: { deadlineAt: true } });
+  const row = await selectOwnAttempt(asViewer({ id: session.accountId }), attempt);
   const actor = row?.deadlineAt && inTime(row, savedAt) ? await actorOf(session, 'seated') : null;
   if (actor && (await saveDraft(actor, { attempt }, given, savedAt)).kind === 'saved') releaseSaves(attempt, savedAt);
   held = held.filter((other) => other !== save);

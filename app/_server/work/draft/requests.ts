@@ -1,27 +1,36 @@
 /** The routes under /api/drafts. PUT saves a draft, and GET reads one for an editor that opens or follows another. */
 import { z } from 'zod';
-import { standaloneTextSchema, type DraftAnswer, type StandaloneText, type Draft } from '#contract/attempt/draft.ts';
+import { standaloneTextSchema, type DraftAnswer, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { languageSchema } from '#contract/language/languages.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
+import { byteLength } from '#contract/text/codec.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { isUuid } from '#domain/uuid.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { attemptLock } from '#domain/work/attempt/open.ts';
+import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
+import { keepingBrowserRun } from '#domain/work/attempt/spare-drafts.ts';
+import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { database } from '#server/database.ts';
+import { waitingFor } from '#server/lock-waiters.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing } from '#server/refusal.ts';
+import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import type { DraftDetail } from '../attempt/detail.ts';
 import { selectAttemptNews, selectSessionNews } from '../attempt/events.ts';
-import { selectOptionalAttempt } from '../attempt/queries.ts';
+import { seatRefusal } from '../attempt/policy.ts';
 import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { holdSave, releaseSaves } from './held-saves.ts';
 import { countWriters, paceMs } from './pace.ts';
-import { selectOptionalDraft } from './queries.ts';
 import { quickSave } from './quick-save.ts';
-import { saveDraft, type DraftTarget } from './save.ts';
-import { refused, type SaveOutcome, type RefusedSave } from './table.ts';
+import { refused, saveDraft, type DraftTarget, type RefusedSave, type SaveOutcome } from './save.ts';
 
 /** `explanation` and a kata's slug, or another kind and the id of a writing or review. */
 export interface StandaloneAddress {
@@ -65,7 +74,7 @@ export async function answerDraftSave(
     const outcome = session && (await save(session, address, parseJson(await request.text())));
     if (session === null || outcome === null)
       return refuse(401, 'You’re signed out. Sign in from another tab, then continue here.');
-    return answerOf(outcome, session);
+    return answerWithOutcome(outcome, session);
   } catch (error) {
     // Any error here is our fault, and a repeated save counts once. The page keeps the draft and retries.
     console.error(`drafts: ${error instanceof Error ? error.message : String(error)}`);
@@ -79,7 +88,7 @@ export async function answerDraftSave(
 async function save(session: Session, address: DraftAddress, given: unknown): Promise<SaveOutcome | null> {
   // Read the clock before the first statement: a deadline judges a save by its arrival.
   const savedAt = now();
-  const target = targetOf(address, given);
+  const target = parseTarget(address, given);
   try {
     const outcome = await write(session, target, given, savedAt);
     if ('attempt' in target && outcome?.kind === 'saved' && inTime(outcome, savedAt))
@@ -113,7 +122,7 @@ function parseJson(body: string): unknown {
   }
 }
 
-function answerOf(outcome: SaveOutcome, { accountId }: Session): Response {
+function answerWithOutcome(outcome: SaveOutcome, { accountId }: Session): Response {
   switch (outcome.kind) {
     case 'saved': {
       const { deadlineAt, ...saved } = outcome;
@@ -134,13 +143,13 @@ function answerOf(outcome: SaveOutcome, { accountId }: Session): Response {
 const kataSchema = z.object({ kata: z.string().max(100) });
 
 /** Null if the address is malformed. Each kind keeps only the one field that it needs. */
-const standaloneTextOf = ({ kind, of }: StandaloneAddress): StandaloneText | null =>
+const parseStandaloneText = ({ kind, of }: StandaloneAddress): StandaloneText | null =>
   standaloneTextSchema.safeParse({ kind, kata: of, writing: of.toLowerCase(), review: of.toLowerCase() }).data ?? null;
 
 /** The draft that a save is meant for. Checks only the address's form: the table finds out whether the draft exists. */
-function targetOf(address: DraftAddress, body: unknown): DraftTarget | RefusedSave {
+function parseTarget(address: DraftAddress, body: unknown): DraftTarget | RefusedSave {
   if (!('attempt' in address)) {
-    const standalone = standaloneTextOf(address);
+    const standalone = parseStandaloneText(address);
     return standalone === null ? refused('unknown', 'Text not found.') : { standalone };
   }
   const { attempt } = address;
@@ -148,8 +157,6 @@ function targetOf(address: DraftAddress, body: unknown): DraftTarget | RefusedSa
   if (attempt === 'practice') return kataSchema.safeParse(body).data ?? unknown;
   return isUuid(attempt) ? { attempt: attempt.toLowerCase() } : unknown;
 }
-
-const revisionSchema = z.coerce.number().int().positive();
 
 /**
  * Answers with an attempt's newest draft, or with `?revision=N`. 401 if signed out; 404 if the actor may not see it
@@ -168,17 +175,11 @@ export async function answerDraftText(
   if (actor.seat && actor.seat.attempt !== attempt.toLowerCase()) return turnAway(closedByExam);
   const revision = query.get('revision');
   const answer =
-    revision === null ? await selectNewest(actor, attempt) : await selectRevision(actor, attempt, revision);
+    revision === null
+      ? await selectNewest(actor, attempt)
+      : await selectOptionalDraft(asViewer(actor), attempt, Number(revision));
   if (answer === null) return plain(404, 'Not found.');
   return json(200, answer);
-}
-
-const withTimeInMs = (draft: DraftDetail): Draft => ({ ...draft, savedAt: draft.savedAt.getTime() });
-
-async function selectRevision(actor: Actor, attempt: string, given: string): Promise<Draft | null> {
-  const revision = revisionSchema.safeParse(given);
-  const draft = revision.success ? await selectOptionalDraft(actor, attempt, revision.data) : null;
-  return draft && withTimeInMs(draft);
 }
 
 /** One statement, because a whole class opens its first editor at once. Null if there is a draft, or nothing to see. */
@@ -189,10 +190,10 @@ async function selectUntouched(session: Session, id: string): Promise<NewestDraf
 }
 
 async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | null> {
-  const detail = await selectOptionalAttempt(actor, id);
+  const detail = await selectOptionalAttempt(asViewer(actor), id);
   const attempt = detail && (await selectAttemptNews(actor, detail.id));
   if (detail === null || attempt === null) return null;
-  return { draft: detail.draft && withTimeInMs(detail.draft), work: detail.work, attempt };
+  return { draft: detail.draft, work: detail.work, attempt };
 }
 
 /**
@@ -202,7 +203,7 @@ async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | nul
 export async function answerStandaloneDraft(session: Session | null, address: StandaloneAddress): Promise<Response> {
   const actor = await callerOf(session);
   if (!isActor(actor)) return turnAway(actor);
-  const text = standaloneTextOf(address);
+  const text = parseStandaloneText(address);
   const found = text === null ? ({ kind: 'nothing' } as const) : await selectStandaloneDraft(actor, text);
   switch (found.kind) {
     case 'saved':
@@ -212,4 +213,31 @@ export async function answerStandaloneDraft(session: Session | null, address: St
     case 'nothing':
       return plain(404, 'Not found.');
   }
+}
+
+const runSchema = z.object({
+  language: languageSchema,
+  source: z.string().refine((source) => byteLength(source) <= sourceLimitBytes),
+});
+
+/**
+ * Answers PUT /api/drafts/:attempt/run with the code of a run that played in the learner's browser, because the attempt's
+ * end may fall back on it. An attempt without a running clock keeps nothing.
+ */
+export async function answerLastRun(session: Session | null, id: string, request: HotRequest): Promise<Response> {
+  const createdAt = now();
+  if (!isSameOrigin(request)) return plain(403, 'Code can only be sent from this site.');
+  const actor = await callerOf(session, 'seated');
+  if (!isActor(actor)) return turnAway(actor);
+  if (actor.seat && actor.seat.attempt !== id.toLowerCase()) return turnAway(closedByExam);
+  if ((await limits.browserRuns.take(actor.id)).kind === 'exceeded')
+    return plain(429, 'Too many runs. Try again in a minute.');
+  const attempt = await selectOwnAttempt(asViewer(actor), id);
+  if (attempt === null) return plain(404, missing.attempt);
+  const refusal = seatRefusal(actor, attempt);
+  if (refusal !== null) return plain(403, refusal.message);
+  const run = runSchema.safeParse(await request.json().catch(() => undefined)).data;
+  if (run === undefined) return plain(400, `Send a language, and a source of at most ${sourceLimitBytes / 1024} KiB.`);
+  await waitingFor(attemptLock(actor.id, id), () => database().$send(keepingBrowserRun(id, { ...run, createdAt })));
+  return json(200, {});
 }

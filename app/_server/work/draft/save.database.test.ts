@@ -3,14 +3,15 @@ import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it, vi } from 'vitest';
 import { draftAnswerSchema, type Draft } from '#contract/attempt/draft.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { dailyBytes } from '#domain/work/attempt/quota.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalAttempt } from '../attempt/queries.ts';
 import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { receiveExplanation } from '../writing/submit.ts';
 import { answerDraftSave, type DraftAddress } from './requests.ts';
@@ -33,7 +34,7 @@ async function inAttempt(actor: Actor): Promise<Place> {
     address: { attempt: id },
     attempt: id,
     locked: { table: 'Attempt', id },
-    newest: async () => (await selectOptionalAttempt(actor, id))!.draft,
+    newest: async () => (await selectOptionalAttempt(asViewer(actor), id))!.draft,
     end: () => database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'abandoned' } }),
   };
 }

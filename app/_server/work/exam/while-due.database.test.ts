@@ -1,12 +1,13 @@
 /** From the window's opening until the learner has sat the exam, its family takes no work but drafts. */
 import { expect, it } from 'vitest';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
+import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata } from '#server/testing/exam.ts';
-import { noteHint } from '../attempt/open-hint.ts';
-import { selectOpenAttempt, selectPracticeWork } from '../attempt/queries.ts';
+import { selectPracticeWork } from '../attempt/queries.ts';
+import { askAboutCopy, noteHint } from '../attempt/requests.ts';
 import { start } from '../attempt/start.ts';
-import { askAboutCopy } from '../attempt/unsaved-copy.ts';
 import { answerDraftText } from '../draft/requests.ts';
 import { jobEvents } from '../submission/events.ts';
 import { listSubmissions } from '../submission/queries.ts';
@@ -47,11 +48,13 @@ it('the site stores a draft while an exam is due, but no answer shows earlier wo
     expect((await answerDraftText(ada.session, attempt, request)).status).toBe(404);
     expect((await jobEvents(ada.session, 'submission', id, request)).status).toBe(404);
     expect(await askAboutCopy(who, { attempt, source: '', prose: null })).toEqual({ kind: 'hidden' });
-    expect(await selectOpenAttempt(who, examKata)).toBeNull();
+    expect(await selectOpenAttempt(asViewer(who), examKata)).toBeNull();
     expect((await selectPracticeWork(who, examKata)).sources).toEqual({});
     expect(await listSubmissions(who, { limit: 9 })).toEqual([]);
   });
-  expect((await ada.at(60, (who) => selectOpenAttempt(who, examKata)))?.draft?.source).toBe('earlier, and more');
+  expect((await ada.at(60, (who) => selectOpenAttempt(asViewer(who), examKata)))?.draft?.source).toBe(
+    'earlier, and more',
+  );
 });
 
 it('an exam that is yet to open adds no statement to a submission', async () => {

@@ -4,6 +4,7 @@ import { inspectionWaits } from '#contract/language/inspecting.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { sessionHolds } from '#domain/work/access/session.ts';
+import { worksFromMemory } from '#domain/work/attempt/own-attempts.ts';
 import { lackedByAll } from '#domain/work/queue/turns.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -32,14 +33,10 @@ interface Queued {
 export async function queueInspection({ id, session, kata, language, source }: Asked, lineMs: number): Promise<Queued> {
   const { accountId } = session;
   const [queued] = await database().$queryRaw<Queued[]>`
-    with latest as (
-      select mode, "endedAt", "end" from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata}
-      order by number desc limit 1
-    ), facts as (
+    with facts as (
       select ${sessionHolds(session, Prisma.sql`exam.kata = ${kata}`)} as allowed,
         ${language}::text <> all(${Prisma.raw(lackedByAll)}) as served,
-        -- As for a run, overtime is still from memory.
-        exists (select from latest where mode = 'from-memory' and ("endedAt" is null or "end" = 'expired')) as "fromMemory"
+        ${worksFromMemory(accountId, kata)} as "fromMemory"
     ), written as (
       insert into "Inspection" as own ("accountId", id, kata, language, "fromMemory", source, "busyUntil")
       select ${accountId}::uuid, ${id}::uuid, ${kata}::text, ${language}::text, "fromMemory",

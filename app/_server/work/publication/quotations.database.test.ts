@@ -6,7 +6,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, saved, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '../attempt/end.ts';
+import { end } from '../attempt/requests.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { receiveRevision } from '../writing/submit.ts';

@@ -10,7 +10,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { saved, started, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '../attempt/end.ts';
+import { end } from '../attempt/requests.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { receiveRevision } from '../writing/submit.ts';
 import { recordSelfAssessment } from './record-review.ts';

@@ -9,6 +9,8 @@ import { usedMs } from '#contract/attempt/used-time.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
 import { isOfCohort } from '#domain/work/access/reviewers.ts';
+import { attemptFields } from '#domain/work/attempt/detail.ts';
+import { summaryOf, rulesForUntitled } from '#domain/work/submission/gist.ts';
 import {
   selfAcceptance,
   withMiss,
@@ -19,8 +21,6 @@ import {
 import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { attemptFields } from '../attempt/detail.ts';
-import { summaryOf, rulesForUntitled } from '#domain/work/submission/gist.ts';
 import { readWorkRows, type SubmissionRow, type WorkRows, type WritingRow } from './work-rows.ts';
 
 export interface LearnerWork {

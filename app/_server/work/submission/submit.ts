@@ -39,8 +39,7 @@ import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { callerOf, closedByExam, type Caller } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { dueRefusal, seatRefusal } from '../attempt/exam-refusals.ts';
-import { mayUseLanguage } from '../attempt/policy.ts';
+import { dueRefusal, mayUseLanguage, seatRefusal } from '../attempt/policy.ts';
 import { maySubmit } from './policy.ts';
 import { selectOptionalReplayOrder } from './replay-order.ts';
 

@@ -4,6 +4,7 @@ import { judgedKatas } from '#content/catalogue.ts';
 import { withClock } from '#domain/clock.ts';
 import { canAsk } from '#domain/work/access/conversations.ts';
 import { listHidings, selectDueExam } from '#domain/work/access/read-hidings.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
@@ -14,7 +15,7 @@ import { exportOwnData } from '#server/summaries/own-data/download.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { pastAttempt, untimed } from '#server/testing/stored-work.ts';
-import { selectKataTexts, selectOpenAttempt } from '../attempt/queries.ts';
+import { selectKataTexts } from '../attempt/queries.ts';
 import { selectDiscussion } from '../conversation/discussion.ts';
 import { listUnread } from '../conversation/unread.ts';
 import { answerLevel } from '../level/requests.ts';
@@ -81,7 +82,7 @@ it('a due exam hides attempts that are still open, even one from memory', () =>
       const work = await workIn(await pastAttempt(learner, { ...how, endedAt: null, end: null }));
       // The news holds no work, and an open page needs it to save its last draft.
       expect(await waysTo(learner, work)).toEqual(['news']);
-      expect(await selectOpenAttempt(learner, how.kata)).toBeNull();
+      expect(await selectOpenAttempt(asViewer(learner), how.kata)).toBeNull();
     }
   }));
 

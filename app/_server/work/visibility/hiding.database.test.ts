@@ -3,18 +3,20 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
+import { selectOpenAttempt, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { statesOf } from '#server/testing/streams.ts';
-import { end } from '../attempt/end.ts';
 import { attemptEvents, attemptNow, selectAttemptNews } from '../attempt/events.ts';
 import { grant } from '../attempt/grant.ts';
-import { selectKataTexts, selectOpenAttempt, selectOptionalAttempt, selectRuleGuide } from '../attempt/queries.ts';
-import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
+import { selectKataTexts, selectRuleGuide } from '../attempt/queries.ts';
+import { end } from '../attempt/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { jobEvents } from '../submission/events.ts';
 import { listSubmissions, selectOptionalSubmission } from '../submission/queries.ts';
@@ -101,10 +103,10 @@ describe('an open from-memory attempt', () => {
     expect(await selectOptionalSubmission(actor, submission)).toBeNull();
     expect(await listSubmissions(actor, { limit: 9 })).toEqual([]);
     expect(await listSubmissions(actor, { attempt: old.id, limit: 9 })).toEqual([]);
-    expect(await selectOptionalAttempt(actor, old.id)).toBeNull();
+    expect(await selectOptionalAttempt(asViewer(actor), old.id)).toBeNull();
     expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).not.toContain(old.id);
-    expect(await listDrafts(actor, old.id)).toEqual([]);
-    expect(await selectOptionalDraft(actor, old.id, 1)).toBeNull();
+    expect(await listDrafts(asViewer(actor), old.id)).toEqual([]);
+    expect(await selectOptionalDraft(asViewer(actor), old.id, 1)).toBeNull();
     expect(await selectAttemptNews(actor, old.id)).toBeNull();
     expect((await attemptNow(sessionFor(signedIn), old.id)).status).toBe(404);
     expect(await streamStatus((request) => attemptEvents(sessionFor(signedIn), old.id, request))).toBe(404);
@@ -124,7 +126,7 @@ describe('an open from-memory attempt', () => {
     for (const { id } of [own, other]) expect(await selectOptionalSubmission(actor, id)).toMatchObject({ id });
     expect((await listSubmissions(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([own.id, other.id].sort());
     expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([memory.id, raft.id].sort());
-    expect((await selectOpenAttempt(actor, kata))?.id).toBe(memory.id);
+    expect((await selectOpenAttempt(asViewer(actor), kata))?.id).toBe(memory.id);
     expect((await attemptNow(sessionFor(signedIn), memory.id)).status).toBe(200);
     expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run.id, request))).toBe(200);
   });
@@ -138,7 +140,7 @@ describe('an open from-memory attempt', () => {
 
   it('an editor that opens during a from-memory attempt finds no earlier work', async () => {
     const { actor } = await beginningAgain();
-    expect(JSON.stringify(await selectOpenAttempt(actor, kata))).not.toContain('remembered');
+    expect(JSON.stringify(await selectOpenAttempt(asViewer(actor), kata))).not.toContain('remembered');
   });
 });
 
@@ -150,7 +152,7 @@ it('everything is visible again once the from-memory attempt has ended', async (
   expect(await selectOptionalSubmission(actor, submission)).toMatchObject({ source: source.toString() });
   expect(await listSubmissions(actor, { attempt: old.id, limit: 9 })).toHaveLength(1);
   expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).toEqual([memory.id, old.id]);
-  expect((await selectOptionalDraft(actor, old.id, 1))?.source).toBe(source.toString());
+  expect((await selectOptionalDraft(asViewer(actor), old.id, 1))?.source).toBe(source.toString());
   expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run, request))).toBe(200);
 });
 

@@ -18,7 +18,7 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '../attempt/end.ts';
+import { end } from '../attempt/requests.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 import { selectStanding } from '../standing/work.ts';
 import { giveFeedback, selectFeedback } from './feedback.ts';

@@ -8,7 +8,7 @@ import { newTabName } from '#ui/draft/living-tabs.ts';
 import { unsavedTexts } from '#ui/draft/local-copy.ts';
 import { dropLeft, handOver, listLeft, type LeftCopy, type OverAttempt } from './left-behind.ts';
 
-/** Mirrors the type in app/_server/work/attempt/unsaved-copy.ts. */
+/** Mirrors the type in app/_server/work/attempt/requests.ts. */
 type CopyKnown =
   | { kind: 'held' }
   | { kind: 'missing'; last: { source: string; prose: Prose | null } | null }

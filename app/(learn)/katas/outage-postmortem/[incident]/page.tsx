@@ -18,8 +18,7 @@ import {
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
-import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
-import { startClock } from '#server/work/attempt/start-clock.ts';
+import { startClock } from '#domain/work/attempt/clock.ts';
 import { isStored } from '#server/work/publication/queries.ts';
 import { selectNextStep } from '#server/work/standing/progress.ts';
 import { selectFeedback } from '#server/work/writing/feedback.ts';
@@ -37,6 +36,7 @@ import { Opening } from '../_worked/opening.tsx';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
 import { IncidentFacts, IncidentSources, OwnIncidentReport } from './_write/incident-facts.tsx';
 import { listWritings } from '#domain/work/writing/versions.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { asViewer } from '#server/readers.ts';
 
 const slug = 'outage-postmortem';
@@ -63,7 +63,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const [material, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, grades] =
     await Promise.all([
       readMaterial(database(), kata),
-      selectOpenAttempt(actor, slug),
+      selectOpenAttempt(asViewer(actor), slug),
       listAttempts(actor, { kata: slug, limit: attemptsMax }),
       listWritings(asViewer(actor), { kind: 'analysis' }),
       selectExtraMinutes(actor, kata),
@@ -84,7 +84,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
     selectFeedback(actor, { kata: slug, incident }, open),
     listSeenKeys(asViewer(actor)),
   ]);
-  const pageAttempt = here && pageAttemptOf(kata, await startClock(here));
+  const pageAttempt = here && pageAttemptOf(kata, await startClock(asViewer(actor), here));
   const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
   const starting = mayAnalyse(shown);
   // A repeater's analyses from before the opening earn nothing, so the same incident is worth doing again.

@@ -1,6 +1,6 @@
 /** The choice of an incident: one suggestion, those that concern this learner, and two folds for the rest. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { AttemptDetail } from '#server/work/attempt/queries.ts';
+import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';

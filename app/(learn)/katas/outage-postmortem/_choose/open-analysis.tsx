@@ -1,6 +1,6 @@
 /** Says that an analysis is open, and leads back to it. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { AttemptDetail } from '#server/work/attempt/queries.ts';
+import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';

@@ -4,6 +4,7 @@ import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { assignmentsOn, ownCourses, type OwnCourse } from '#domain/work/access/own-courses.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { listSeenKeys } from '#domain/work/writing/seen-keys.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
@@ -12,7 +13,6 @@ import { listPersonal } from '#server/cohorts/incident/select-personal.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { selectReportLengths } from '#server/work/publication/queries.ts';
 import { dayOf, incidentName } from '#ui/prose/incident-name.ts';
 import { howFar, type HowFar } from './how-far.ts';
@@ -24,7 +24,7 @@ const kata = 'outage-postmortem';
 
 export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { isSolved: boolean }> {
   const [attempt, writings, lengths, offers, added, titles, cohorts, seen] = await Promise.all([
-    selectOpenAttempt(actor, kata),
+    selectOpenAttempt(asViewer(actor), kata),
     listWritings(asViewer(actor), { kind: 'analysis' }),
     selectReportLengths(),
     listOffers(actor),

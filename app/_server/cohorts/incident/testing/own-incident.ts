@@ -8,7 +8,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
-import { end } from '#server/work/attempt/end.ts';
+import { end } from '#server/work/attempt/requests.ts';
 import { recordReview } from '#server/work/review/record-review.ts';
 import { saveOwn } from '../save-own.ts';
 import { savePersonal } from '../save-personal.ts';

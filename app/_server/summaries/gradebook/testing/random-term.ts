@@ -17,7 +17,7 @@ import { removeWindow, setWindow, type WindowChanged } from '#server/summaries/o
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
-import { end } from '#server/work/attempt/end.ts';
+import { end } from '#server/work/attempt/requests.ts';
 import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
 import { receiveExplanation, receiveRevision } from '#server/work/writing/submit.ts';
 

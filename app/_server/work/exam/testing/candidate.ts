@@ -1,5 +1,5 @@
 /** A person's browser around an exam, through the site's own ways in. Times are minutes from the window's opening. */
-import { attemptDetail } from '../../attempt/detail.ts';
+import { selectLockedAttempt } from '#domain/work/attempt/detail.ts';
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
@@ -11,8 +11,8 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser, storeExam } from '#server/testing/exam.ts';
-import { end } from '../../attempt/end.ts';
-import { answerLastRun } from '../../draft/last-run.ts';
+import { end } from '#server/work/attempt/requests.ts';
+import { answerLastRun } from '#server/work/draft/requests.ts';
 import { answerDraftSave } from '../../draft/requests.ts';
 import { answerSubmit } from '../../submission/requests.ts';
 import { startExam } from '../start-exam.ts';
@@ -60,7 +60,9 @@ export function browserOf(actor: Actor, cohort: string, kata = examKata, title =
     async sit(minute: number, over = {}) {
       const answer = await start(minute, over);
       if (answer.kind !== 'started') throw new Error(JSON.stringify(answer));
-      return at(minute, async () => attemptDetail((await selectOwnAttempt(asViewer(actor), answer.attempt.id))!));
+      return at(minute, async () =>
+        selectLockedAttempt(asViewer(actor), (await selectOwnAttempt(asViewer(actor), answer.attempt.id))!),
+      );
     },
     save: (minute: number, attempt: string, base: number, source: string, over = {}) =>
       send(minute, { ...usual, base, source, ...over }, (request) => answerDraftSave(session, { attempt }, request)),

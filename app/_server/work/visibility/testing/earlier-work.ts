@@ -1,15 +1,16 @@
 /** Work of every kind on one kata, and every way to read it. */
 import { randomUUID } from 'node:crypto';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
 import { sessionFor } from '#server/testing/database.ts';
 import { judged, pass } from '#server/testing/stored-work.ts';
 import { selectAttemptNews } from '#server/work/attempt/events.ts';
-import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
-import { selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 
@@ -37,10 +38,10 @@ export const everyWay = ['attempt', 'news', 'timeline', 'draft', 'submission', '
 export async function waysTo(reader: Actor, { id, accountId: owner, submission }: Worked): Promise<string[]> {
   const stream = await jobEvents(sessionFor(reader), 'submission', submission, new Request('http://dojo.test/'));
   const found = {
-    attempt: await selectOptionalAttempt(reader, id),
+    attempt: await selectOptionalAttempt(asViewer(reader), id),
     news: await selectAttemptNews(reader, id),
     timeline: await selectOptionalTimeline(reader, id, { measure: () => ({ added: 0, removed: 0 }) }),
-    draft: await selectOptionalDraft(reader, id, 1),
+    draft: await selectOptionalDraft(asViewer(reader), id, 1),
     submission: await selectOptionalSubmission(reader, submission),
     list: (await listSubmissions(reader, { owner, limit: 99 })).some((row) => row.id === submission),
     stream: (await stream.text()).includes('verdict'),

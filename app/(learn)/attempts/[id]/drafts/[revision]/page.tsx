@@ -6,11 +6,10 @@ import { HistoryPageFrame } from '#app/(learn)/attempts/_history/page-frame.tsx'
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
-import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { SourceView } from '#ui/editor/source-view.tsx';
@@ -37,13 +36,12 @@ export default async function DraftPage({ params }: DraftPageProps) {
   const visibility = await visibilityOfAttempt(asViewer(actor), id);
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
   if (visibility.kind !== 'shown') notFound();
-  const { learner } = visibility;
-  const [attempt, draft, drafts] = await Promise.all([
-    selectOptionalAttempt(actor, id),
-    selectOptionalDraft(actor, id, revisionOf(revision)),
-    listDrafts(actor, id),
+  const { learner, work: attempt } = visibility;
+  const [draft, drafts] = await Promise.all([
+    selectOptionalDraft(asViewer(actor), id, revisionOf(revision)),
+    listDrafts(asViewer(actor), id),
   ]);
-  if (attempt === null || draft === null) notFound();
+  if (draft === null) notFound();
   const previous = drafts.findLast((one) => one.revision < draft.revision)?.revision;
   const next = drafts.find((one) => one.revision > draft.revision)?.revision;
   const title = `${await selectKataTitle(actor, attempt.kata)}, attempt ${attempt.number}`;
@@ -71,9 +69,9 @@ export default async function DraftPage({ params }: DraftPageProps) {
       </div>
       <dl className="facts mt-4 mb-6">
         <Fact name="Saved">
-          <Moment ms={draft.savedAt.getTime()} />
+          <Moment ms={draft.savedAt} />
         </Fact>
-        <Fact name="Time elapsed">{spanText(draft.savedAt.getTime() - attempt.startedAt.getTime())}</Fact>
+        <Fact name="Time elapsed">{spanText(draft.savedAt - attempt.startedAt.getTime())}</Fact>
         {draft.language && <Fact name="Language">{languageTraits[draft.language].name}</Fact>}
       </dl>
       {draft.language && (

@@ -2,7 +2,7 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { AttemptDetail } from '#server/work/attempt/queries.ts';
+import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { draftFor, languageFor } from '#ui/draft/prose-language.ts';
 
@@ -24,7 +24,7 @@ export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
     state: state.kind === 'ended' ? { ...state, endedAt: state.endedAt.getTime() } : state,
     serverNow: attempt.serverNow.getTime(),
     exam: exam && { isTrial: exam.isTrial },
-    draft: draft && draftFor(firstLanguage(kata), { ...draft, savedAt: draft.savedAt.getTime() }),
+    draft: draft && draftFor(firstLanguage(kata), draft),
   };
 }
 

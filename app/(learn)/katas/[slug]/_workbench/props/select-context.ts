@@ -1,13 +1,14 @@
 /** What a kata's page shows around its attempt: texts, earlier work and the learner's courses. Server only. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { canAsk } from '#domain/work/access/conversations.ts';
+import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listKataAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
-import { selectKataTexts, type AttemptDetail, type SeenTexts } from '#server/work/attempt/queries.ts';
+import { selectKataTexts, type SeenTexts } from '#server/work/attempt/queries.ts';
 import { selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
 import { listOwnGrades } from '#server/work/standing/own-grades.ts';

@@ -1,10 +1,10 @@
 /** Selects the submission that the workbench shows: the one in the URL, or else the newest. Server only. */
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { listedMax } from '#contract/job/submit.ts';
+import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import type { Actor } from '#server/requests/session/session.ts';
-import type { AttemptDetail } from '#server/work/attempt/queries.ts';
-import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/work/submission/queries.ts';
 import { lastToShow } from '#server/work/submission/last-to-show.ts';
+import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/work/submission/queries.ts';
 import type { Followed } from '#ui/job/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;

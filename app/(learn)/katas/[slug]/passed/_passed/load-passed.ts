@@ -3,13 +3,13 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { selectLastLanguage } from '#domain/work/attempt/detail.ts';
 import { isCleanRun, listMistakes, withPictures, type PicturedMistake } from '#domain/work/submission/mistakes.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectPracticeWork } from '#server/work/attempt/queries.ts';
-import { selectLastLanguage } from '#server/work/attempt/work.ts';
 import { needsNoPass, passesOf } from '#server/work/solution/policy.ts';
 import {
   selectSolutions,
@@ -101,7 +101,7 @@ async function compare(
     const submission = await selectOptionalSubmission(actor, pass.id);
     return { solutions, own: submission?.source ?? null, language: pass.language, unpassed: false };
   }
-  const language = (await selectLastLanguage(actor, kata)) ?? kata.languages[0]!;
+  const language = (await selectLastLanguage(asViewer(actor), kata)) ?? kata.languages[0]!;
   const hasBegun = read.attempts.some((attempt) => attempt.kata === kata.slug);
   const work = hasBegun ? await selectPracticeWork(actor, kata.slug) : null;
   return { solutions, own: work?.sources[language] ?? null, language, unpassed: true };

@@ -15,11 +15,11 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { budgetIn, crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
 import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
-import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { mayTakeOver } from '#server/work/submission/policy.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
@@ -120,7 +120,7 @@ function crumbsOf(detail: SubmissionDetail): Crumb[] {
 
 /** Finds the attempt whose clock the viewer's own page shows. Null unless the author is in a timed attempt at the kata. */
 async function selectRunning(actor: Actor, kata: Kata): Promise<PageAttempt | null> {
-  const attempt = await selectOpenAttempt(actor, kata.slug);
+  const attempt = await selectOpenAttempt(asViewer(actor), kata.slug);
   if (attempt?.state.kind !== 'open' || attempt.deadlineAt === null) return null;
   return { ...pageAttemptOf(kata, attempt), draft: null };
 }

@@ -8,14 +8,13 @@ import { decodeText } from '#contract/text/codec.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
-import { sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
+import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
-import { keepingReplaced } from '#domain/work/attempt/spare-drafts.ts';
 import { Prisma, type Attempt, type Draft } from '#prisma/generated/client.ts';
-import { siteNews } from '#server/requests/event-stream/news.ts';
+import { keepingReplaced } from '../attempt/spare-drafts.ts';
 
 type Transaction = Prisma.TransactionClient;
 type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;
@@ -48,11 +47,6 @@ export async function keepRevision(
   } else await transaction.draft.create({ data: row, select });
 }
 
-/** Notifies the attempt's pages of its highest revision, which must be committed. */
-export function tellOfDraft(id: string, { revision, tab, savedAt }: StoredDraft): void {
-  siteNews().sendSoon({ kind: 'attempt', id, draft: { revision, tab, savedAt: savedAt.getTime() } });
-}
-
 /** The fields of `next` that change if it replaces `last`; null if both are kept. */
 async function mergeInto(
   transaction: Transaction,
@@ -66,12 +60,12 @@ async function mergeInto(
     select (select max("createdAt") from "Submission" where "attemptId" = ${attempt.id}::uuid) as "lastSubmissionAt",
       (select "savedAt" from "Draft" where "attemptId" = ${attempt.id}::uuid
         order by revision desc offset ${keptPerMinute - 1} limit 1) as "fullSince"`;
-  const { replacesIf, unsavedMs } = await mergerOf(transaction, attempt, last, before, next);
+  const { replacesIf, unsavedMs } = await planMerge(transaction, attempt, last, before, next);
   return replacesIf({ ...times!, ...(newestAlone && { fullSince: next.savedAt }) }) ? { unsavedMs } : null;
 }
 
 /** Compares `next` with the two revisions before it. `unsavedMs` is what to store if it replaces `last`. */
-export async function mergerOf(
+export async function planMerge(
   reading: Reading,
   attempt: AttemptFacts,
   last: Revision,
