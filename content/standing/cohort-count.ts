@@ -46,7 +46,7 @@ type Decided = Pick<InstructorReview, 'outcome' | 'cohortIds' | 'at'>;
 
 /**
  * Picks the instructor's review that a cohort counts for a text's newest version. Its own decides. Until there is one,
- * another instructor's acceptance counts. app/_server/work/review/waiting.ts says the same in SQL.
+ * another instructor's acceptance counts. domain/work/writing/queue.ts says the same in SQL.
  */
 export function decidingReview<Review extends Decided>(
   { kind, reviews }: { kind: WritingItem['kind']; reviews: readonly Review[] },

@@ -138,7 +138,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   // Only the learner gets the notes on the rules that they broke: announcement/instructor-notes.ts.
   'GET /api/submissions/[id]/notes': api(['owner']),
 
-  // Instructors always see prose, and the operator sees it if work is shared: maySeeWriting (writing/policy.ts).
+  // Instructors always see prose, and the operator sees it if work is shared: visibilityOfWriting in domain/work.
   '/writings/[id]': page({ owner: 'opens', ...all(managers, 'elsewhere') }),
   '/writings/[id]/again': page({ owner: 'opens' }),
   '/reviews/[id]': managersPage,

@@ -7,7 +7,7 @@ import type { WritingKind } from '#domain/writing/texts.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { Viewer } from '../access/reader.ts';
 import { belongsToCohort, taughtMemberships } from '../access/reviewers.ts';
-import { isVersion } from './versions.ts';
+import { idList, isVersion } from './versions.ts';
 
 const { sql, empty } = Prisma;
 
@@ -187,7 +187,7 @@ export async function listHeld(viewer: Viewer, ids: readonly string[]): Promise<
   const rows = await viewer.database.$queryRaw<{ id: string }[]>`
     select "writingId" as id from "ReviewHold"
     where "writingId" = any(${uuids(ids)}) and "accountId" <> ${viewer.id}::uuid and "endsAt" > ${now()}`;
-  return rows.map(({ id }) => id);
+  return idList(rows);
 }
 
 type NextText = { kind: 'free' | 'all-held'; id: string } | { kind: 'none' };
@@ -197,7 +197,7 @@ const triedMax = 50;
 
 /** Holds the first free text `after` this one, wrapping around. If colleagues hold them all, it names the oldest. */
 export async function takeNextText(viewer: Viewer, filter: QueueFilter, after?: string): Promise<NextText> {
-  const list = async () => (await listWaiting(viewer, filter, { after, take: triedMax })).map(({ id }) => id);
+  const list = async () => idList(await listWaiting(viewer, filter, { after, take: triedMax }));
   const ids = await list();
   // A colleague may have reviewed a text, and let go of it, since it was listed.
   for (const id of ids) if ((await takeHold(viewer, id)) && (await list()).includes(id)) return { kind: 'free', id };

@@ -78,14 +78,14 @@ function parseVersion(viewer: Viewer, row: StoredVersion): Version {
   return {
     ...row,
     reviews,
-    state: withMiss(writersState(row.complete, reviews, ids(row.cohorts)), row.miss, hasReviewer),
+    state: withMiss(writersState(row.complete, reviews, idList(row.cohorts)), row.miss, hasReviewer),
     hasReviewer,
     instructs: row.cohorts.some(({ taught }) => taught),
     nextReview: last ? { kind: 'review-again', review: last.id } : { kind: 'review', writing: row.id },
   };
 }
 
-const ids = (rows: readonly { id: string }[]): string[] => rows.map(({ id }) => id);
+export const idList = (rows: readonly { id: string }[]): string[] => rows.map(({ id }) => id);
 
 const hasSubject = (accountId: string, { kind, kata, incident, attemptId }: Partial<Subject>): Prisma.Sql =>
   sql`w."accountId" = ${accountId}::uuid
@@ -152,7 +152,7 @@ export async function selectIncidentReviews(viewer: Viewer, kata: string, incide
     viewer.select<[{ cohorts: ReviewingCohort[] }]>`select ${reviewingCohorts(viewer)} as cohorts
       from (values (${viewer.id}::uuid, ${incident}::text, ${now()}::timestamptz)) as w ("accountId", incident, "createdAt")`,
   ]);
-  const cohortIds = [...new Set([...texts, next].flatMap(({ cohorts }) => ids(cohorts)))];
+  const cohortIds = [...new Set([...texts, next].flatMap(({ cohorts }) => idList(cohorts)))];
   const states = texts.map(({ complete, reviews }) => writersState(complete, reviews, cohortIds));
   return { cohortIds, isAccepted: states.some((state) => state.kind === 'accepted' && !state.review.selfAssessed) };
 }
@@ -185,7 +185,7 @@ async function readHistories(viewer: Viewer, wanted: readonly string[]): Promise
     if (version === undefined) return [];
     const versions = byText.get(textKey(version))!;
     const later = versions.filter(({ complete, createdAt }) => complete && createdAt > version.createdAt);
-    const replacedIn = later.flatMap(({ cohorts }) => ids(cohorts));
+    const replacedIn = later.flatMap(({ cohorts }) => idList(cohorts));
     const newestIn = version.cohorts.filter((cohort) => !replacedIn.includes(cohort.id));
     return { version, earlier: versions.slice(0, versions.indexOf(version)), later, newestIn };
   });
@@ -194,7 +194,7 @@ async function readHistories(viewer: Viewer, wanted: readonly string[]): Promise
 /** The decoded texts of these versions, by id. */
 export async function readTexts(viewer: Viewer, seen: readonly Seen<WritingHead>[]): Promise<Map<string, WritingText>> {
   const rows = await viewer.database.writing.findMany({
-    where: { id: { in: ids(seen) } },
+    where: { id: { in: idList(seen) } },
     select: { id: true, kind: true, text: true },
   });
   return new Map(rows.map(({ id, kind, text }) => [id, decodeWriting(kind, text)]));
@@ -248,7 +248,7 @@ export async function listJudged(viewer: Viewer, wanted: readonly string[]): Pro
     .filter(({ version }) => version.accountId === viewer.id || version.instructs)
     .map(({ version, earlier, later, newestIn }): Judged => ({
       ...version,
-      cohortIds: ids(newestIn.filter(({ taught }) => taught)),
+      cohortIds: idList(newestIn.filter(({ taught }) => taught)),
       earlierReviews: earlier.flatMap(({ reviews }) => reviews),
       newest: later.findLast(({ instructs }) => instructs)?.id ?? version.id,
     })) as Seen<Judged>[];

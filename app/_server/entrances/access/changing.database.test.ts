@@ -15,7 +15,7 @@ import { listOperatorNames } from '#server/summaries/own-data/download.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { writeNotice } from '#server/work/announcement/announce.ts';
 import { grant } from '#server/work/attempt/grant.ts';
-import { acceptExplanations } from '#server/work/review/accept-explanations.ts';
+import { acceptExplanations } from '#server/work/review/explanations.ts';
 import { keepRemark } from '#server/work/review/saved-remarks.ts';
 import { writtenBy } from '#server/work/review/testing/classroom.ts';
 import { longAgo, someCast, whoOf, type Cast, type Name, type Person, type Question } from './testing/cast.ts';

@@ -4,7 +4,7 @@ import { database } from '#server/database.ts';
 import { someActor } from '#server/testing/database.ts';
 import { someFailure } from '#server/work/conversation/testing/request.ts';
 import { writeComment } from '#server/work/conversation/write-comment.ts';
-import { acceptExplanations } from '#server/work/review/accept-explanations.ts';
+import { acceptExplanations } from '#server/work/review/explanations.ts';
 import { recordReview } from '#server/work/review/record-review.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
 import { confirmed, deliver, inMinutes, withOutbox } from './testing/outbox.ts';

@@ -1,7 +1,7 @@
 'use server';
 /** The server actions for reviews. Refusals are values, so that a redirect never loses a user's text. */
 import { currentCaller } from '#server/requests/session/session.ts';
-import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
+import { acceptExplanations, type PageAccepted } from './explanations.ts';
 import { findNextText, renewHold, type HoldRenewed, type NextFound } from './holds.ts';
 import { recordReview, recordSelfAssessment, type Reviewed } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';

@@ -56,9 +56,8 @@ const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
       const decision = mayReview(actor, writing);
       return decision.kind === 'denied' ? decision : stillAsSeen(writing, given.seen);
     },
-    async conclude(transaction, writing) {
-      return concludeReview(rubricOf(writing), await listMarking(transaction, writing, writing.cohortIds), given);
-    },
+    conclude: async (transaction, writing) =>
+      concludeReview(rubricOf(writing), await listMarking(transaction, writing, writing.cohortIds), given),
   });
 
 /** An instructor may not overrule a review that they have not seen, or review an outdated version. */
@@ -126,10 +125,10 @@ interface Procedure {
   conclude: (transaction: Transaction, writing: Seen<Judged>) => Promise<Conclusion>;
 }
 
-/** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than `revision`. */
+/** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than the given `revision`. */
 const recordJudgement = (
   actor: Actor,
-  { writing: id, marks, revision }: SelfAssessmentGiven,
+  { writing: id, ...given }: SelfAssessmentGiven,
   { selfAssessed, may, conclude }: Procedure,
 ): Promise<Reviewed> =>
   database().$transaction(async (transaction) => {
@@ -138,20 +137,13 @@ const recordJudgement = (
     const decision = may(writing);
     if (decision.kind === 'denied') return refused(decision.message);
     const draft = selfAssessed ? ({ kind: 'assessment', writing: id } as const) : writing.nextReview;
-    if ((await standaloneRevision(transaction, actor.id, draft)) > revision) return changedElsewhere;
+    if ((await standaloneRevision(transaction, actor.id, draft)) > given.revision) return changedElsewhere;
     const conclusion = await conclude(transaction, writing);
     if (conclusion.kind === 'refused') return conclusion;
 
     const { outcome, remarks, reasons } = conclusion;
-    const { cohortIds } = writing;
-    const judgement = {
-      selfAssessed,
-      cohortIds,
-      outcome,
-      marks: knownMarks(marks, rubricOf(writing)),
-      remarks,
-      reasons,
-    };
+    const marks = knownMarks(given.marks, rubricOf(writing));
+    const judgement = { selfAssessed, cohortIds: writing.cohortIds, outcome, marks, remarks, reasons };
     await transaction.review.create({ data: { writingId: id, reviewerId: actor.id, ...judgement, createdAt: now() } });
     await dropStandaloneDraft(transaction, actor.id, draft);
     if (!selfAssessed) await announceReviews(transaction, actor, outcome, [writing]);

@@ -10,7 +10,7 @@ import type { ReviewingCohort } from '#domain/work/access/reviewers.ts';
 import { visibilityOfWriting, type WritingHead, type WritingVisibility } from '#domain/work/access/visibility.ts';
 import { hasSeenKey, noteKeyShown, wouldKeyHelp } from '#domain/work/writing/seen-keys.ts';
 import { selfAcceptance, type ReviewDetail, type ReviewSummary } from '#domain/work/writing/state.ts';
-import { selectVersion, writingRow, type Version, type WritingRow } from '#domain/work/writing/versions.ts';
+import { idList, selectVersion, writingRow, type Version, type WritingRow } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { WritingText } from '#domain/writing/texts.ts';
 import { database } from '#server/database.ts';
@@ -66,12 +66,7 @@ export async function selectWriting(actor: Actor, seen: Seen<WritingHead>): Prom
   const { accountId, kind, attemptId, attempt, text, reviews, state } = version;
   const own = accountId === actor.id;
   const cohorts = version.newestIn.filter(({ taught }) => own || taught);
-  const closed =
-    !own ||
-    (await isKeyClosed(
-      seen,
-      version.cohorts.map(({ id }) => id),
-    ));
+  const closed = !own || (await isKeyClosed(seen, idList(version.cohorts)));
   const earned = state.kind === 'accepted' && !state.review.selfAssessed;
   const seesKey =
     !own || maySeeKey(state, { closed, attemptOpen: await wouldKeyHelp(viewer, seen) }).kind === 'allowed';
@@ -104,11 +99,7 @@ export async function selectWriting(actor: Actor, seen: Seen<WritingHead>): Prom
       !earned,
     writerSawKey: await hasSeenKey(viewer, seen),
     cohorts: cohorts.map((cohort) => cohortView(cohort, version)),
-    markedIn: await listMarking(
-      database(),
-      version,
-      cohorts.map(({ id }) => id),
-    ),
+    markedIn: await listMarking(database(), version, idList(cohorts)),
     nextReview: version.nextReview,
     followedBy: version.followedBy,
   };

@@ -1,4 +1,4 @@
-/** Reads the key that goes with a text, and counts the text's claims against it. `maySeeKey` (policy.ts) says who may see one. */
+/** A text's key, and how its claims fare against it. `maySeeKey` (policy.ts) says who may see one. */
 import { closesKey } from '#content/course/incident-choice.ts';
 import { countClaims, meetsBar, type ClaimCount } from '#content/katas/outage-postmortem/claims.ts';
 import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';

@@ -20,7 +20,7 @@ import { mayReview, maySelfAssess } from './policy.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-const keyOf = (accountId: string, text: StandaloneText) => ({ accountId, text: standaloneName(text) });
+const draftKey = (accountId: string, text: StandaloneText) => ({ accountId, text: standaloneName(text) });
 
 /** Undefined unless the kata asks for an explanation, which no own kata does. */
 export const findExplanationTask = (slug: string): ExplanationTask | undefined => publicKatas.find(slug)?.explanation;
@@ -99,13 +99,13 @@ export const maySeeStandalone = (
   { kata }: Extract<StandaloneState, { kind: 'open' }>,
 ): Decision => (kata === null ? allowed : maySeeOldWork(hidings, { kata, attempt: null }));
 
-/** The stored draft, without any policy check; null if there is none. It has neither language nor source. */
+/** The stored draft; null if there is none. It has neither language nor source. */
 export async function findStandaloneRow(
   transaction: Transaction,
   accountId: string,
   text: StandaloneText,
 ): Promise<StoredDraft | null> {
-  const row = await transaction.standaloneDraft.findUnique({ where: { accountId_text: keyOf(accountId, text) } });
+  const row = await transaction.standaloneDraft.findUnique({ where: { accountId_text: draftKey(accountId, text) } });
   return row && { ...row, language: null, source: new Uint8Array() };
 }
 
@@ -118,7 +118,7 @@ export async function putStandaloneRow(
 ): Promise<void> {
   const { revision, tab, prose, savedAt } = draft;
   if (prose === null) throw new TypeError('A standalone draft must hold prose.');
-  const key = keyOf(accountId, text);
+  const key = draftKey(accountId, text);
   const row = { ...key, revision, tab, prose, savedAt };
   await transaction.standaloneDraft.upsert({ where: { accountId_text: key }, create: row, update: row });
 }
@@ -156,7 +156,7 @@ export async function standaloneRevision(
   text: StandaloneText,
 ): Promise<number> {
   const row = await transaction.standaloneDraft.findUnique({
-    where: { accountId_text: keyOf(accountId, text) },
+    where: { accountId_text: draftKey(accountId, text) },
     select: { revision: true },
   });
   return row?.revision ?? 0;
@@ -168,5 +168,5 @@ export async function dropStandaloneDraft(
   accountId: string,
   text: StandaloneText,
 ): Promise<void> {
-  await transaction.standaloneDraft.deleteMany({ where: keyOf(accountId, text) });
+  await transaction.standaloneDraft.deleteMany({ where: draftKey(accountId, text) });
 }

@@ -4,6 +4,7 @@ import { notFound } from 'next/navigation';
 import { z } from 'zod';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { selectExplanationsPage } from '#server/work/review/explanations.ts';
 import {
   explanationsAddress,
   filterOf,
@@ -12,7 +13,6 @@ import {
   type Query,
 } from '#server/work/review/queue-filter.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { selectExplanationsPage } from '#server/work/review/waiting-explanations.ts';
 import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';

@@ -4,7 +4,7 @@ import { Check, Flag } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { PassedOver } from '#server/work/review/accept-explanations.ts';
+import type { PassedOver } from '#server/work/review/explanations.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { Accepted } from './use-acceptance.ts';
 

@@ -3,9 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { useLayoutEffect, useState, useTransition } from 'react';
 import type { Rubric } from '#content/prose/rubric.ts';
-import type { PageAccepted } from '#server/work/review/accept-explanations.ts';
 import { submitAcceptances } from '#server/work/review/actions.ts';
-import type { WaitingExplanation } from '#server/work/review/waiting-explanations.ts';
+import type { PageAccepted, WaitingExplanation } from '#server/work/review/explanations.ts';
 
 export type ExplanationRow = WaitingExplanation & { href: string };
 

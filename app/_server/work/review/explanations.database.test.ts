@@ -8,10 +8,9 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
-import { acceptExplanations } from './accept-explanations.ts';
+import { acceptExplanations, selectExplanationsPage } from './explanations.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { cohortOf, learnerIn, sentence, writtenBy } from './testing/classroom.ts';
-import { selectExplanationsPage } from './waiting-explanations.ts';
 
 withServerDatabase();
 
