@@ -2,7 +2,6 @@
  * Who reviews a text: the instructors of the open cohorts that it belongs to, whatever its writer has consented to. An
  * operator reviews only the cohorts that they instruct.
  */
-import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { ms } from '#domain/bulk-sql.ts';
 import { Prisma, type Membership, type Writing } from '#prisma/generated/client.ts';
 import type { Viewer } from './reader.ts';
@@ -20,15 +19,9 @@ export const isOfCohort = ({ joinedAt, leftAt }: Stay, { createdAt }: Pick<Writi
   leftAt === null || (joinedAt <= createdAt && createdAt < leftAt);
 
 /**
- * Whether a text belongs to the cohort of one of its writer's memberships. An analysis retells its incident, so one of
- * an own incident belongs only to the cohort that it was `setBy`.
+ * Whether a text `w` belongs to the cohort of a membership `m`: `isOfCohort`, for a learner. An analysis retells its
+ * incident, so one of an own incident belongs only to the cohort that set it.
  */
-export const belongsTo = (
-  text: Pick<Writing, 'incident' | 'createdAt'> & { setBy: string | null },
-  membership: Stay & { cohortId: string },
-): boolean => isOfCohort(membership, text) && (!isOwnIncident(text.incident) || text.setBy === membership.cohortId);
-
-/** `belongsTo` in SQL, for a text `w` and any membership `m`. */
 export const belongsToCohort = sql`(m."accountId" = w."accountId" and m.role = 'learner'
   and (m."leftAt" is null or (m."joinedAt" <= w."createdAt" and w."createdAt" < m."leftAt"))
   and (w.incident is null or w.incident not like 'own-%'

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { belongsTo } from '#domain/work/access/reviewers.ts';
+import { isOfCohort } from '#domain/work/access/reviewers.ts';
 import { visibilityOfWriting } from '#domain/work/access/visibility.ts';
 import { listWaitingIds } from '#domain/work/writing/queue.ts';
 import { randomOf } from '#grader/sim/random.ts';
@@ -41,7 +41,9 @@ it('an instructor opens and queues exactly the texts that belong to their cohort
     for (const { cohortId, belonging } of cohorts.filter(() => random.chance(0.8))) {
       const stay = { cohortId, joinedAt: new Date(10), leftAt: random.chance(0.6) ? new Date(20) : null };
       await database().membership.create({ data: { ...stay, accountId: learner.id, role: 'learner' } });
-      belonging.push(...texts.filter((text) => belongsTo(text, stay)).map(({ id }) => id));
+      belonging.push(
+        ...texts.filter((text) => isOfCohort(stay, text) && [null, cohortId].includes(text.setBy)).map(({ id }) => id),
+      );
     }
   }
 
