@@ -34,3 +34,13 @@ export async function readAttemptTexts(reading: Reading, attempt: AttemptedKata)
   const kata = await readKata(reading, attempt);
   return kata?.own ? (await readMaterial(reading, kata)).texts : readKataTexts(attempt.kata);
 }
+
+/** For a verdict that the reader may see. Its `version` may have rules that an own kata has since lost. */
+export async function readMaterialBySlug(
+  reading: Reading,
+  slug: string,
+  version?: number | null,
+): Promise<Material | undefined> {
+  const kata = await readKata(reading, { kata: slug });
+  return kata && readMaterial(reading, kata, version);
+}

@@ -4,12 +4,12 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import {
   queue,
   kata,
@@ -51,7 +51,7 @@ describe('an attempt’s deadline', () => {
       kind: 'submission',
       id: submission!.id,
     });
-    expect((await selectOptionalSubmission(actor, submission!.id))?.attempt).toMatchObject({
+    expect((await selectOptionalSubmission(asViewer(actor), submission!.id))?.attempt).toMatchObject({
       inTime: true,
       usedMs: 1_200_000,
     });

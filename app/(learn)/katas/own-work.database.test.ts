@@ -4,7 +4,10 @@ import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import { withClock } from '#domain/clock.ts';
 import { addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute } from '#server/testing/exam.ts';
@@ -17,7 +20,6 @@ import { refusal } from '#server/work/exam/testing/candidate.ts';
 import { homework, ownClass, zebraFailure } from '#server/work/exam/testing/own-class.ts';
 import { cohortOf } from '#server/work/review/testing/classroom.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import HomePage from '../(home)/page.tsx';
 import { generateMetadata as viewerTitle } from '../(viewer)/submissions/[id]/executions/[name]/page.tsx';
 import AttemptPage from '../attempts/[id]/page.tsx';
@@ -160,8 +162,8 @@ it('the staff of a learner’s other cohort learn only that the work exists', as
   const attempt = await pastAttempt(learner, { kata: slug, contract: 1 });
   const id = await judged(attempt, 5, zebraFailure);
   const seenBy = async (reader: Actor) => [
-    (await listSubmissions(reader, { owner: learner.id, limit: 9 })).length,
-    (await selectOptionalSubmission(reader, id))?.id,
+    (await listSubmissions(asViewer(reader), { owner: learner.id, limit: 9 })).length,
+    (await selectOptionalSubmission(asViewer(reader), id))?.id,
     (await selectDiscussion(reader, id))?.cohorts.map((one) => one.id),
   ];
   expect(await seenBy(stranger)).toEqual([0, undefined, undefined]);

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
-import type { SubmissionName } from '#server/summaries/history/names.ts';
-import { comparisonTitle, executionTitle, submissionTitle } from './titles.ts';
+import { comparisonTitle, executionTitle, submissionTitle, type TitledName } from './titles.ts';
 
-const third: SubmissionName = {
+const third: TitledName = {
   language: 'typescript',
   kata: 'raft-election',
   kataTitle: 'Raft leader election',

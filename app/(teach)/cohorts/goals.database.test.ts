@@ -6,14 +6,14 @@ import { addOwnKata } from '#domain/kata/testing/own-kata.ts';
 import { thriftyFolder } from '#domain/kata/testing/thrifty-kata.ts';
 import { regradeGain } from '#domain/work/regrade/gain.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
-import { asCohort } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { judged, pastAttempt } from '#server/testing/stored-work.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import LearnerPage from './[id]/learners/[account]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -65,7 +65,7 @@ it('a pass gets the solutions’ costs of its version, unless its rules are hidd
   const clock = { limitSeconds: 1200, deadlineAt: new Date(Date.now() + 1_200_000) };
   const attempt = await someAttempt(database(), ada.id, { kata, contract: 1, mode: 'timed', ...clock });
   const id = await judged(attempt, 0, { ...passedWith([]), version: 1, budgets: [overBudget(1)] });
-  const state = async () => (await selectOptionalSubmission(ada, id))!.state;
+  const state = async () => (await selectOptionalSubmission(asViewer(ada), id))!.state;
   expect(await state()).toMatchObject({ solutionCosts });
   await database().attempt.update({ where: { id: attempt.id }, data: { mode: 'from_memory' } });
   expect(JSON.stringify(await state())).not.toMatch(/solutionCosts|Few messages/);

@@ -7,7 +7,7 @@ import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
 import { courseColumns, courseOfRow, type CourseRow } from '#domain/course/read-course.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import type { CohortRole } from '#prisma/generated/client.ts';
+import { Prisma, type CohortRole } from '#prisma/generated/client.ts';
 import { enrolmentColumns, parseEnrolments, type EnrolmentRow } from './enrolments.ts';
 import type { Viewer } from './reader.ts';
 
@@ -176,3 +176,15 @@ export function nextTurn(exams: readonly OwnExam[], readMs: number, others: read
   moments.push(...others);
   return moments.length === 0 ? null : { atMs: Math.min(...moments), readMs };
 }
+
+/** A query for the open cohorts in which this account learns. It need not share its work to hear from them. */
+export const ownCohorts = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`
+  select c.* from "Membership" m join "Cohort" c on c.id = m."cohortId"
+  where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is null and c."closedAt" is null`;
+
+/**
+ * Whether `ownCohorts` could find any. A hot route adds this look into one index to the statement that it makes anyway,
+ * and asks no more about a learner who is in no cohort.
+ */
+export const hasJoined = (accountId: Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
+  select from "Membership" where "accountId" = ${accountId} and role = 'learner' and "leftAt" is null)`;

@@ -98,6 +98,11 @@ export const sitsElsewhere = (accountId: Prisma.Sql, cohortId: Prisma.Sql): Pris
   select from "Attempt"
   where "accountId" = ${accountId} and sitting is not null and "endedAt" is null and "examCohortId" <> ${cohortId})`;
 
+/** On a `"Submission"`. A running clock keeps the kata's earlier work off the workbench, although History may show it. */
+export const isBeforeClock = Prisma.sql`exists (
+  select from "Attempt" as running where running."accountId" = "Submission"."accountId" and running.kata = "Submission".kata
+    and running."endedAt" is null and running.mode <> 'practice' and running.id <> "attemptId")`;
+
 export type ExamDue = Extract<Hiding, { kind: 'exam-due' }>;
 
 /** One for each kata that is closed now. */

@@ -11,9 +11,11 @@ import type { Seen, Viewer } from './reader.ts';
 import { reviewingCohorts, type ReviewingCohort } from './reviewers.ts';
 import { isManagedBy, isShown, joinShown, selectWorkOwner, type WorkOwner } from './sharing.ts';
 
+/** `learner` is null for the viewer's own work. */
+export type Shown<Work> = { kind: 'shown'; work: Seen<Work>; learner: WorkOwner | null };
+
 export type Visibility<Work> =
-  /** `learner` is null for the viewer's own work. */
-  | { kind: 'shown'; work: Seen<Work>; learner: WorkOwner | null }
+  | Shown<Work>
   | { kind: 'hidden'; kata: string; by: Hiding }
   /** The viewer's pages list it, but its kata or its incident is private. */
   | { kind: 'withheld' }

@@ -9,6 +9,7 @@ import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
 import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { showsSteps } from '../access/verdicts.ts';
 
 /** The few fields of a verdict that a list reads. */
 export interface Gist {
@@ -36,7 +37,7 @@ export const leadColumn = Prisma.sql`(
 
 /** A gist's `steps`. The query unpacks them as `v`, and `attempt` is the id of the submission's attempt. */
 export const stepsColumn = (attempt: Prisma.Sql): Prisma.Sql => Prisma.sql`
-  case when v.steps is not null and (select mode from "Attempt" where id = ${attempt}) = 'practice'
+  case when v.steps is not null and ${showsSteps(attempt)}
     then v.steps #- '{within,shortfall,violation,counterexample}' #- '{within,shortfall,counterexample}' end as steps`;
 
 type Summary = Pick<SubmissionRow, 'shown' | 'headway' | 'steps' | 'summary'>;

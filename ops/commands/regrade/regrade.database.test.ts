@@ -7,10 +7,13 @@ import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
+import { selectSurroundings } from '#domain/work/history/surroundings.ts';
 import { someoneWaits } from '#domain/work/queue/line.ts';
 import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { readPasses } from '#domain/work/standing/graded-work.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import type { Judge } from '#grader/judge.ts';
 import { judge as sharedJudge } from '#grader/sandbox/testing/shared-judge.ts';
 import { root } from '#ops/build/root.ts';
@@ -19,12 +22,10 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
-import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/requests.ts';
 import { selectStanding } from '#server/work/standing/work.ts';
-import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { findGains } from './regrade.ts';
 import { changedBy, type Report } from './report.ts';
 
@@ -106,12 +107,14 @@ it('a correct program that an older suite failed gains a pass, dated at its subm
     earlierVerdict: oldVerdict,
     pass: null,
   });
-  const submission = await selectOptionalSubmission(actor, id);
-  expect((await selectSurroundings(actor, submission!)).regraded).toMatchObject({
+  const submission = await selectOptionalSubmission(asViewer(actor), id);
+  expect((await selectSurroundings(asViewer(actor), submission!)).regraded).toMatchObject({
     outcome: 'crashed',
     said: 'a rule that was wrong',
   });
-  expect(await listSubmissions(actor, { limit: 2 })).toMatchObject([{ id, outcome: 'passed', regraded: true }]);
+  expect(await listSubmissions(asViewer(actor), { limit: 2 })).toMatchObject([
+    { id, outcome: 'passed', regraded: true },
+  ]);
   expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
 });
 

@@ -14,11 +14,12 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import { asLesson } from '#contract/verdict/steps.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import type { CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOwnRecord } from '#server/summaries/record/queries.ts';
 import { selectProgress, type CohortStanding } from '#server/work/standing/progress.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
 import { nextStep, type NextStep } from './next/next-step.ts';
 
@@ -72,7 +73,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
 }
 
 async function firstViolation(actor: Actor, id: string): Promise<Violation | null> {
-  const submission = await selectOptionalSubmission(actor, id);
+  const submission = await selectOptionalSubmission(asViewer(actor), id);
   if (submission?.state.kind !== 'done') return null;
   const { verdict, lesson } = submission.state;
   if (showsUnwritten(verdict, lesson)) return null;

@@ -7,9 +7,9 @@ import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/session.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 
 export interface Side {
   id: string;
@@ -54,7 +54,7 @@ export async function selectOptionalSide(
       verdict: null,
     };
   }
-  const submission = await selectOptionalSubmission(actor, id);
+  const submission = await selectOptionalSubmission(asViewer(actor), id);
   if (submission === null || submission.kata !== kata || submission.owner !== owner) return null;
   const { language, source, createdAt, state } = submission;
   const verdict = state.kind === 'done' ? state.verdict : null;

@@ -2,7 +2,7 @@
 /** Opens a comparison with another submission for the same kata. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import type { SubmissionRow } from '#server/work/submission/queries.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Select } from '#ui/controls/select.tsx';
 import { outcomes } from '#ui/signs/status.tsx';

@@ -1,13 +1,13 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { selectSurroundings } from '#domain/work/history/surroundings.ts';
+import { readSubmission } from '#domain/work/submission/submission.ts';
+import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
-import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { selectRuleGuide } from '#server/work/attempt/queries.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
@@ -15,32 +15,34 @@ import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../attempts/_history/page-frame.tsx';
 import { InSeat } from '../in-seat.tsx';
-import { attemptCrumbs, submissionTitle } from '../titles.ts';
+import { attemptCrumbs, selectTitledName, submissionTitle } from '../titles.ts';
 import { CompareWith } from './compare-with.tsx';
 import { SubmissionFacts } from './submission-facts.tsx';
 import { SubmissionView } from './submission-view.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
   const [{ id }, actor] = await Promise.all([params, requireActor('seated')]);
-  return { title: submissionTitle(await selectOptionalSubmissionName(actor, id)) };
+  return { title: submissionTitle(await selectTitledName(actor, id)) };
 }
 
 export default async function SubmissionPage({ params }: { params: Promise<{ id: string }> }) {
   const [{ id }, actor] = await Promise.all([params, requireActor('seated')]);
-  const visibility = await visibilityOfSubmission(asViewer(actor), id);
+  const viewer = asViewer(actor);
+  const visibility = await visibilityOfSubmission(viewer, id);
   if (actor.seat && visibility.kind !== 'shown') redirect('/exam');
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
-  const submission = await selectOptionalSubmission(actor, id);
-  if (submission === null) notFound();
-  const [surroundings, guide, discussion] = await Promise.all([
-    selectSurroundings(actor, submission),
-    selectRuleGuide(actor, submission.kata),
+  if (visibility.kind !== 'shown') notFound();
+  const submission = await readSubmission(viewer, visibility);
+  const { kata: slug, language, createdAt, state, learner } = submission;
+  const [title, surroundings, guide, discussion] = await Promise.all([
+    selectKataTitle(actor, slug),
+    selectSurroundings(viewer, submission),
+    selectRuleGuide(actor, slug),
     selectDiscussion(actor, id),
   ]);
-  const { kata: slug, kataTitle: title, language, createdAt, state, learner } = submission;
   const { text, leftOut } = shownSource(submission.source);
   const seated = Boolean(actor.seat);
-  const above = seated ? [{ title, href: `/katas/${slug}` }] : attemptCrumbs(submission);
+  const above = seated ? [{ title, href: `/katas/${slug}` }] : attemptCrumbs(submission, title);
   return (
     <InSeat seat={actor.seat}>
       <HistoryPageFrame wide learner={learner} seated={seated} crumbs={[...above, { title: 'Submission' }]}>

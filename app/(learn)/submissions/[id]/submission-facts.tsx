@@ -2,8 +2,8 @@
 import { isPasted } from '#content/attempt/arrival.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import type { Regraded, Surroundings } from '#server/summaries/history/surroundings.ts';
-import type { SubmissionDetail } from '#server/work/submission/queries.ts';
+import type { Regraded, Surroundings } from '#domain/work/history/surroundings.ts';
+import type { SubmissionDetail } from '#domain/work/submission/submission.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { PastedShare } from '#ui/history/arrival.tsx';
 import { Fact } from '#ui/history/fact.tsx';
@@ -20,8 +20,8 @@ interface SubmissionFactsProps {
 }
 
 export function SubmissionFacts({ submission, surroundings, seated }: SubmissionFactsProps) {
-  const { attempt, language, createdAt, by, pastedPercent, learner } = submission;
-  const { limitMs, hintsBefore, regraded } = surroundings;
+  const { attempt, language, createdAt, by, pastedPercent, learner, limitMs } = submission;
+  const { hintsBefore, regraded } = surroundings;
   return (
     <dl className="facts mt-4">
       {learner !== null && (
@@ -35,7 +35,7 @@ export function SubmissionFacts({ submission, surroundings, seated }: Submission
       <Fact name="Attempt">
         {seated || learner?.left ? attempt.number : <Link href={`/attempts/${attempt.id}`}>{attempt.number}</Link>}
       </Fact>
-      <Fact name="Mode">{modeName(attempt.mode, surroundings.examKind)}</Fact>
+      <Fact name="Mode">{modeName(attempt.mode, attempt.examKind)}</Fact>
       <Fact name="Language">{languageTraits[language].name}</Fact>
       <Fact name="Time used">
         {spanText(attempt.usedMs)}

@@ -4,18 +4,19 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { visibilityOfAttempt, visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { selectSurroundings } from '#domain/work/history/surroundings.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listComparable } from '#server/summaries/history/comparable.ts';
-import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectAttemptNews } from '#server/work/attempt/events.ts';
 import { noteHint } from '#server/work/attempt/requests.ts';
-import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 
 withServerDatabase();
@@ -73,8 +74,8 @@ async function seenBy(actor: Actor): Promise<{ shown: number; of: number }> {
     (await listDrafts(asViewer(actor), attempt)).length === 1,
     (await selectOptionalDraft(asViewer(actor), attempt, 1)) !== null,
     (await listComparable(actor, attempt)).length === 1,
-    (await selectOptionalSubmission(actor, submission)) !== null,
-    (await listSubmissions(actor, { owner: learner.id, limit: 9 })).length === 2,
+    (await selectOptionalSubmission(asViewer(actor), submission)) !== null,
+    (await listSubmissions(asViewer(actor), { owner: learner.id, limit: 9 })).length === 2,
     (await listWritings(asViewer(actor), { owner: learner.id })).length === 1,
   ];
   return { shown: answers.filter(Boolean).length, of: answers.length };
@@ -132,8 +133,8 @@ it('a viewer of an attempt also sees the learner’s other attempts, and cannot 
       source,
     },
   });
-  const seen = (await selectOptionalSubmission(instructor, submission))!;
-  const { others } = await selectSurroundings(instructor, seen);
+  const seen = (await selectOptionalSubmission(asViewer(instructor), submission))!;
+  const { others } = await selectSurroundings(asViewer(instructor), seen);
   expect(others).toHaveLength(1);
   expect(others[0]!.attempt).not.toBe(attempt);
   expect((await noteHint(instructor, { attempt, hint: 1 })).kind).toBe('refused');
@@ -157,7 +158,7 @@ describe('an open attempt from memory', () => {
     const instructor = await instructorOf({});
     await someAttempt(database(), instructor.id, fromMemory);
     expect(await visibilityOfAttempt(asViewer(instructor), attempt)).toMatchObject({ kind: 'hidden' });
-    expect(await selectOptionalSubmission(instructor, submission)).toBeNull();
-    expect(await listSubmissions(instructor, { owner: learner.id, limit: 9 })).toEqual([]);
+    expect(await selectOptionalSubmission(asViewer(instructor), submission)).toBeNull();
+    expect(await listSubmissions(asViewer(instructor), { owner: learner.id, limit: 9 })).toEqual([]);
   });
 });

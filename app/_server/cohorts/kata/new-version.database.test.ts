@@ -5,11 +5,13 @@ import { hint, lessonFolder, step, submissionAtStep } from '#domain/kata/testing
 import { addOwnKata, addOwnVersion } from '#domain/kata/testing/own-kata.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { compareLessons } from '#domain/work/submission/comparison.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { noteHint } from '#server/work/attempt/requests.ts';
-import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { someEditor } from '../assignment/testing/editor.ts';
 
 withServerDatabase();
@@ -108,14 +110,14 @@ it('a learner stays at their step, and their earlier verdicts name the right one
   await database().submission.create({ data: submissionAtStep(attempt, 3, 3) });
   await compareLessons(unrestricted(database(), 'backfill'));
   const places = async () =>
-    (await listSubmissions(actor, { owner: actor.id, kata, limit: 9 })).map(({ steps }) => steps);
+    (await listSubmissions(asViewer(actor), { owner: actor.id, kata, limit: 9 })).map(({ steps }) => steps);
 
   await upload(folder('a b c', 'x a b'));
   expect(await places()).toEqual([
     { passed: 4, of: 6 },
     { passed: 2, of: 6 },
   ]);
-  expect((await selectOptionalSubmission(actor, atB.id))?.state).toMatchObject({
+  expect((await selectOptionalSubmission(asViewer(actor), atB.id))?.state).toMatchObject({
     verdict: { version: 1 },
     lesson: {
       turn: 'gained',
@@ -131,5 +133,7 @@ it('a learner stays at their step, and their earlier verdicts name the right one
     { passed: 0, of: 4 },
   ]);
   // The step that it gained is gone, which is no mistake of the learner's.
-  expect((await selectOptionalSubmission(actor, atB.id))?.state).toMatchObject({ lesson: { turn: 'untried' } });
+  expect((await selectOptionalSubmission(asViewer(actor), atB.id))?.state).toMatchObject({
+    lesson: { turn: 'untried' },
+  });
 });

@@ -4,15 +4,15 @@ import { describe, expect, it } from 'vitest';
 import { failedWith, passedWith } from '#contract/testing/verdicts.ts';
 import { visibilityOfAttempt, visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { selectSurroundings } from '#domain/work/history/surroundings.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { listAttempts } from './attempts.ts';
 import { listHistory } from './history-page.ts';
-import { selectSurroundings } from './surroundings.ts';
 import { inOrder, selectOptionalTimeline, type Timeline } from './timeline.ts';
 
 withServerDatabase();
@@ -207,7 +207,10 @@ it('a submission’s page shows the previous submission and the hints opened by 
   const third = await submit(actor, id, 9);
   await database().hintUse.create({ data: { attemptId: id, hint: 1, openedAt: minute(4) } });
   await database().hintUse.create({ data: { attemptId: id, hint: 2, openedAt: minute(6) } });
-  const around = await selectSurroundings(actor, (await selectOptionalSubmission(actor, second.id))!);
+  const around = await selectSurroundings(
+    asViewer(actor),
+    (await selectOptionalSubmission(asViewer(actor), second.id))!,
+  );
   expect(around).toMatchObject({ previous: first.id, hintsBefore: 1, limitMs: 1_200_000 });
   expect(around.others.map((row) => row.id)).toEqual([third.id, first.id]);
 });
@@ -227,7 +230,8 @@ it('a regraded submission describes its earlier verdict by rule titles, or as un
     const { id: submissionId } = await submit(actor, attempt.id, 1, passedWith([]));
     const regrade = { submissionId, suite: 'newer', outcome: 'passed', at: minute(30), addedAt: minute(30) };
     await database().regrade.create({ data: { ...regrade, earlierVerdict } });
-    return (await selectSurroundings(actor, (await selectOptionalSubmission(actor, submissionId))!)).regraded;
+    return (await selectSurroundings(asViewer(actor), (await selectOptionalSubmission(asViewer(actor), submissionId))!))
+      .regraded;
   };
   expect(await earlier(failedWith([], ['one-rule', 'another-rule']))).toMatchObject({
     outcome: 'failed',

@@ -3,6 +3,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { countWords } from '#content/prose/prose.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
@@ -13,12 +14,12 @@ import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { attemptSummary, type AttemptSummary } from '#domain/work/attempt/detail.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
 import { listWritings, type WritingRow } from '#domain/work/writing/versions.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listSubmissions, type SubmissionRow } from '#server/work/submission/queries.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
 export type TimelineEvent = { at: Date } & (
@@ -96,7 +97,7 @@ export async function selectOptionalTimeline(
       take: limit + 1,
       omit: { source: true },
     }),
-    listSubmissions(actor, { owner, attempt: id, limit: submissionsMax }),
+    listSubmissions(asViewer(actor), { owner, attempt: id, limit: submissionsMax }),
     listWritings(asViewer(actor), { owner, attemptId: id }),
     selectKata(actor, row.kata),
   ]);

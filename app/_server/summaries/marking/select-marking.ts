@@ -11,11 +11,11 @@ import {
 } from '#domain/work/exam/marking.ts';
 import { listSittings } from '#domain/work/exam/sittings.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
+import { lastToShow } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission, type SubmissionDetail } from '#domain/work/submission/submission.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { lastToShow } from '#server/work/submission/last-to-show.ts';
-import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
 import { selectOptionalExam, type ManagedExam } from '../room/select-exam.ts';
 
 interface Examinee {
@@ -78,7 +78,7 @@ async function selectCode(actor: Actor, attempt: string): Promise<Pick<Marking, 
   const seen = await visibilityOfAttempt(viewer, attempt);
   if (seen.kind !== 'shown') return { code: seen.kind === 'hidden' ? seen : { kind: 'none' }, unsubmitted: [] };
   const last = lastToShow(await listOutcomes(viewer, seen.work));
-  const submission = last && (await selectOptionalSubmission(actor, last.id));
+  const submission = last && (await selectOptionalSubmission(asViewer(actor), last.id));
   const unsubmitted = await listUnsubmitted(viewer, seen.work);
   return { code: submission ? { kind: 'submitted', submission } : { kind: 'none' }, unsubmitted };
 }

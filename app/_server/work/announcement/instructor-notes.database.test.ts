@@ -2,15 +2,16 @@ import { expect, it } from 'vitest';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { failedAtStep, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { violationsOf, type Verdict } from '#contract/verdict/verdict.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { storeExam } from '#server/testing/exam.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { jobEvents } from '../submission/events.ts';
-import { selectOptionalSubmission } from '../submission/queries.ts';
 import { answerInstructorNotes } from './instructor-notes.ts';
 import { someClass } from './testing/class.ts';
 
@@ -35,7 +36,7 @@ const notesIn = (state?: SubmissionState) => (state?.kind === 'done' && state.in
 
 /** The notes' texts, which the page, the stream and the route must agree on. */
 async function textsFor(learner: Actor, id: string): Promise<string[]> {
-  const notes = notesIn((await selectOptionalSubmission(learner, id))?.state);
+  const notes = notesIn((await selectOptionalSubmission(asViewer(learner), id))?.state);
   expect(notesIn(await streamed(learner, id))).toEqual(notes);
   expect(await (await answerInstructorNotes(sessionFor(learner), id)).json()).toEqual(notes);
   return notes.map(({ cohort, text }) => `${cohort}: ${text}`);
@@ -104,7 +105,10 @@ it('instructors cannot read the notes from a learner’s other cohort', async ()
   const learner = await other.admit(await own.admit(undefined, { sharesSince: new Date() }));
   await other.note('a', 'On a.');
   const id = await judged(learner, breaksA);
-  for (const state of [(await selectOptionalSubmission(own.instructor, id))?.state, await streamed(own.instructor, id)])
+  for (const state of [
+    (await selectOptionalSubmission(asViewer(own.instructor), id))?.state,
+    await streamed(own.instructor, id),
+  ])
     expect([state?.kind, notesIn(state)]).toEqual(['done', []]);
   expect((await answerInstructorNotes(sessionFor(own.instructor), id)).status).toBe(404);
   expect((await answerInstructorNotes(sessionFor(learner), 'no-id')).status).toBe(404);

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
 import { selectOpenAttempt, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, queuedJobs, kata, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalSubmission } from '../submission/queries.ts';
 import { submitJob } from '../submission/submit.ts';
 import { end } from './requests.ts';
 
@@ -26,7 +26,7 @@ describe('a submission', () => {
     const { id } = await started(actor, 'timed');
     const submission = await submitted(actor, after(deadlineAt, ms));
     expect(submission.attempt).toBe(id);
-    const { attempt, createdAt, by } = (await selectOptionalSubmission(actor, submission.id))!;
+    const { attempt, createdAt, by } = (await selectOptionalSubmission(asViewer(actor), submission.id))!;
     expect({ attempt, createdAt, by }).toMatchObject({
       attempt: { id, mode: 'timed', number: 1, inTime },
       createdAt: after(deadlineAt, ms),
@@ -84,7 +84,7 @@ describe('an attempt’s end', () => {
     const submissions = outcomes.flatMap((outcome) => (outcome.kind === 'ended' && outcome.submission) || []);
     expect(submissions).toHaveLength(1);
     expect(await queuedJobs(submissions[0]!)).toHaveLength(1);
-    expect(await selectOptionalSubmission(actor, submissions[0]!)).toMatchObject({
+    expect(await selectOptionalSubmission(asViewer(actor), submissions[0]!)).toMatchObject({
       source: 'a draft',
       createdAt: soon,
       by: 'learner',

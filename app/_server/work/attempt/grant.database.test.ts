@@ -2,11 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { after, deadlineAt, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalSubmission } from '../submission/queries.ts';
 import { grant } from './grant.ts';
 import { end } from './requests.ts';
 
@@ -25,7 +25,7 @@ describe('extra minutes', () => {
       '5 by Somebody',
     ]);
     const late = await submitted(actor, after(deadlineAt, 7 * 60_000));
-    expect((await selectOptionalSubmission(actor, late.id))?.attempt.inTime).toBe(true);
+    expect((await selectOptionalSubmission(asViewer(actor), late.id))?.attempt.inTime).toBe(true);
   });
 
   it('an instructor of the learner’s open cohort can grant minutes, and the learner cannot', async () => {

@@ -7,8 +7,10 @@ import { beforeAll, expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { addLearner, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holding, someExamTerm } from '#server/summaries/gradebook/testing/exam-term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -17,7 +19,6 @@ import { judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.
 import { expireAt } from '#worker/testing/timed-attempts.ts';
 import { start } from '../attempt/start.ts';
 import { selectSolutions } from '../solution/queries.ts';
-import { selectOptionalSubmission } from '../submission/queries.ts';
 import { browserOf, refusal } from './testing/candidate.ts';
 
 withServerDatabase();
@@ -118,7 +119,7 @@ test('a learner who practised beforehand can reuse neither that code nor the sol
   const earlier = await ada.passOutside(-20, 'practice');
   const reads = async (minute: number) => [
     await ada.solutions(minute),
-    (await ada.at(minute, (who) => selectOptionalSubmission(who, earlier)))?.source,
+    (await ada.at(minute, (who) => selectOptionalSubmission(asViewer(who), earlier)))?.source,
   ];
   expect(await reads(-1)).toEqual(['shown', 'the solution']);
   expect(await reads(0)).toEqual(['exam', undefined]);
@@ -161,7 +162,7 @@ test('a timed pass from before a learner joined earns nothing, and nor does a se
   expect(await ada.points()).toBe('0');
 
   const { id } = await ada.sit(0);
-  expect(await ada.at(1, (who) => selectOptionalSubmission(who, practised))).toBeNull();
+  expect(await ada.at(1, (who) => selectOptionalSubmission(asViewer(who), practised))).toBeNull();
   expect(await elsewhere.start(1)).toEqual({ kind: 'elsewhere' });
   expect(await elsewhere.submit(1.5, id, 'the solution')).toMatchObject(refusal('running in another browser'));
   await expireAt(examMinute(31), id);

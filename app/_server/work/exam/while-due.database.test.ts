@@ -1,6 +1,7 @@
 /** From the window's opening until the learner has sat the exam, its family takes no work but drafts. */
 import { expect, it } from 'vitest';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -10,7 +11,6 @@ import { askAboutCopy, noteHint } from '../attempt/requests.ts';
 import { start } from '../attempt/start.ts';
 import { answerDraftText } from '../draft/requests.ts';
 import { jobEvents } from '../submission/events.ts';
-import { listSubmissions } from '../submission/queries.ts';
 import { browserOf, dueExam, refusal } from './testing/candidate.ts';
 
 withServerDatabase();
@@ -50,7 +50,7 @@ it('the site stores a draft while an exam is due, but no answer shows earlier wo
     expect(await askAboutCopy(who, { attempt, source: '', prose: null })).toEqual({ kind: 'hidden' });
     expect(await selectOpenAttempt(asViewer(who), examKata)).toBeNull();
     expect((await selectPracticeWork(who, examKata)).sources).toEqual({});
-    expect(await listSubmissions(who, { limit: 9 })).toEqual([]);
+    expect(await listSubmissions(asViewer(who), { limit: 9 })).toEqual([]);
   });
   expect((await ada.at(60, (who) => selectOpenAttempt(asViewer(who), examKata)))?.draft?.source).toBe(
     'earlier, and more',

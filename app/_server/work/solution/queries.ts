@@ -4,6 +4,7 @@ import { readSolutions, unlistedSolution, type KataSolution } from '#content/sol
 import { readOwnSolutions } from '#domain/kata/read-programs.ts';
 import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectSolutionAccess } from './access.ts';
 import { onceAsked, type SolutionAccess } from './policy.ts';
@@ -26,7 +27,10 @@ export async function selectSolutions(actor: Actor, kata: Kata, { asked = false 
   const isTheirs = kata.own?.access === 'staff' && ['on-request', 'not-passed'].includes(usual.kind);
   const access = isTheirs ? ({ kind: 'shown', pass: null } as const) : asked ? onceAsked(usual) : usual;
   if (access.kind !== 'shown') return access;
-  const [all, wild] = await Promise.all([offersSolutions(kata) ? readAll(kata) : [], listWild(actor.id, kata.slug)]);
+  const [all, wild] = await Promise.all([
+    offersSolutions(kata) ? readAll(kata) : [],
+    listWild(asViewer(actor), kata.slug),
+  ]);
   const solutions = all.filter(({ language }) => isOffered(actor, language) || language === access.pass?.language);
   return { ...access, solutions, wild };
 }

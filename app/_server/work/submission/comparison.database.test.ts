@@ -5,22 +5,22 @@ import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { failedAt, failedAtStep, passedWith } from '#contract/testing/verdicts.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { readVersions } from '#domain/work/standing/versions.ts';
-import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
+import { createJobStore } from '#domain/work/judging/job-store.ts';
+import { applyVerdicts } from '#domain/work/regrade/apply.ts';
 import { readItemTries, readTries } from '#domain/work/standing/tries.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import { compareLessons } from '#domain/work/submission/comparison.ts';
+import { listSubmissions, selectOptionalReplayOrder } from '#domain/work/submission/list.ts';
 import { isCleanRun, listMistakes } from '#domain/work/submission/mistakes.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { createJobStore } from '#domain/work/judging/job-store.ts';
 import { selectLearnerWork } from '../standing/work.ts';
-import { listSubmissions, selectOptionalSubmission } from './queries.ts';
-import { selectOptionalReplayOrder } from './replay-order.ts';
 
 withServerDatabase();
 
@@ -51,7 +51,9 @@ async function gains(actor: Actor): Promise<boolean[]> {
   const items = (await selectLearnerWork(actor)).work.filter((item) => item.kind === 'submission');
   const failed = items.filter(({ outcome }) => outcome === 'failed');
   const gained = failed.map(({ gainedStep }) => gainedStep === true);
-  const listed = (await listSubmissions(actor, { kata, limit: 99 })).filter(({ outcome }) => outcome === 'failed');
+  const listed = (await listSubmissions(asViewer(actor), { kata, limit: 99 })).filter(
+    ({ outcome }) => outcome === 'failed',
+  );
   expect(listed.map(({ summary }) => summary!.endsWith('is next')).toReversed()).toEqual(gained);
   const [tried] = (await readTries(await readVersions(viewer))).get(actor.id)!;
   const tries = tried!.tries.filter(({ outcome }) => outcome === 'failed');
@@ -59,7 +61,7 @@ async function gains(actor: Actor): Promise<boolean[]> {
   const onSheet = await readItemTries(viewer, failed);
   expect(failed.map(({ id }) => onSheet.get(id))).toEqual(tries);
   for (const { id } of failed.filter(({ gainedStep }) => gainedStep))
-    expect((await selectOptionalSubmission(actor, id))!.state).toMatchObject({ lesson: { turn: 'gained' } });
+    expect((await selectOptionalSubmission(asViewer(actor), id))!.state).toMatchObject({ lesson: { turn: 'gained' } });
   return gained;
 }
 
@@ -178,18 +180,22 @@ test('practice tells a gained, a tried and a lost step apart, and ignores edits 
   ];
   const turns = [];
   for (const [source, verdict] of submitted) {
-    const { state } = (await selectOptionalSubmission(actor, await judged(practice, source, verdict)))!;
+    const { state } = (await selectOptionalSubmission(asViewer(actor), await judged(practice, source, verdict)))!;
     turns.push(state.kind === 'done' && state.lesson?.turn);
   }
   expect(turns).toEqual(submitted.map(([, , turn]) => turn));
 
-  const [last] = await listSubmissions(actor, { kata, limit: 1 });
+  const [last] = await listSubmissions(asViewer(actor), { kata, limit: 1 });
   expect(last).toMatchObject({
     steps: { passed: 1, of: steps.length },
     headway: `1 of ${steps.length} steps passed`,
     summary: 'Headline of step',
   });
-  const order = await selectOptionalReplayOrder(actor, kata, { submission: last!.id, rule: 'step', ofStep: true });
+  const order = await selectOptionalReplayOrder(asViewer(actor), kata, {
+    submission: last!.id,
+    rule: 'step',
+    ofStep: true,
+  });
   expect(order?.replay.invariant).toBe('step');
 });
 
@@ -202,8 +208,8 @@ test.each([
   const practice = await someAttempt(database(), actor.id, { kata });
   await judged(practice, written('a b c d e'), at(4));
   const id = await judged(practice, written(lines), at(1));
-  expect((await selectOptionalSubmission(actor, id))!.state).toMatchObject({ lesson });
-  const rows = await listSubmissions(actor, { kata, limit: 2 });
+  expect((await selectOptionalSubmission(asViewer(actor), id))!.state).toMatchObject({ lesson });
+  const rows = await listSubmissions(asViewer(actor), { kata, limit: 2 });
   expect(rows.map((row) => row.isRestart)).toEqual([isRestart, undefined]);
 });
 
@@ -211,7 +217,9 @@ test('a list names a mistake only for a step that was tried', async () => {
   const actor = await someActor();
   const practice = await someAttempt(database(), actor.id, { kata });
   for (const [index, passed] of [1, 1, 2, 5].entries()) await judged(practice, `edit${index}`, at(passed));
-  const summaries = (await listSubmissions(actor, { kata, limit: 9 })).map(({ summary }) => summary).toReversed();
+  const summaries = (await listSubmissions(asViewer(actor), { kata, limit: 9 }))
+    .map(({ summary }) => summary)
+    .toReversed();
   expect(summaries).toEqual(['Step 2 is next', 'Headline of step', 'Step 3 is next', 'Headline of step']);
 });
 
@@ -220,8 +228,11 @@ test('a timed attempt learns nothing of steps', async () => {
   const deadlineAt = new Date(Date.now() + 1_200_000);
   const timed = await someAttempt(database(), actor.id, { kata, mode: 'timed', limitSeconds: 1200, deadlineAt });
   const submission = await judged(timed, 'a', at(1));
-  const seen = [await selectOptionalSubmission(actor, submission), await listSubmissions(actor, { kata, limit: 1 })];
+  const seen = [
+    await selectOptionalSubmission(asViewer(actor), submission),
+    await listSubmissions(asViewer(actor), { kata, limit: 1 }),
+  ];
   expect(JSON.stringify(seen)).toContain('Headline of later');
   expect(JSON.stringify(seen)).not.toMatch(/step|lesson/);
-  expect(await selectOptionalReplayOrder(actor, kata, { submission, rule: 'step', ofStep: true })).toBeNull();
+  expect(await selectOptionalReplayOrder(asViewer(actor), kata, { submission, rule: 'step', ofStep: true })).toBeNull();
 });

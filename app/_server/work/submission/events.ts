@@ -1,25 +1,16 @@
 /** A job's event stream, which brings its place in the queue, its progress and its result back to the page. */
-import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { jobKinds, type Job } from '#contract/job/queue.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
 import { isUuid } from '#domain/uuid.ts';
-import { maySeeOldWork } from '#domain/work/access/hiding.ts';
-import { hidingColumn, listHidings, type HidingRow } from '#domain/work/access/read-hidings.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
-import { sessionHolds } from '#domain/work/access/session.ts';
-import type { WorkOwner } from '#domain/work/access/sharing.ts';
-import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { readPlaceInLine } from '#domain/work/queue/line.ts';
-import { Prisma } from '#prisma/generated/client.ts';
+import { selectJobState, type JobState } from '#domain/work/submission/state.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { answerWithStream, type Streamed } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { hasJoined } from '../announcement/audience.ts';
-import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { shownState, shownRunState, withoutChanges, type ShownRow, type RunRow } from './state.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
 const tickMs = 1000;
@@ -61,7 +52,12 @@ function watching(session: Session, job: Job): Streamed<JobState> {
     if (onlyPlace) return readPlaceInLine(unrestricted(database(), 'queue'), job.id, since);
     checkedAt = at;
     isQueued = false;
-    const state = await selectJobState(session, job, since);
+    const viewer = asViewer({ id: session.accountId });
+    const state = await selectJobState(viewer, job, {
+      session,
+      selectPerson: () => actorOf(session),
+      placeSince: since,
+    });
     isQueued = state?.kind === 'queued';
     return state;
   }
@@ -91,49 +87,4 @@ function watching(session: Session, job: Job): Streamed<JobState> {
     },
     soonMs: (state) => placeDelayMs(state?.kind === 'queued' ? state.ahead : 0),
   };
-}
-
-type JobState = SubmissionState | RunState;
-
-type Row = { accountId: string; createdAt: Date } & HidingRow &
-  (({ kind: 'submission'; hasJoined: boolean } & ShownRow) | ({ kind: 'run' } & RunRow));
-
-const tables = {
-  submission: Prisma.sql`
-    select 'submission' as kind, id, "accountId", kata, "createdAt", state::text,
-      "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict, comparison,
-      ${hasJoined(Prisma.sql`"Submission"."accountId"`)} as "hasJoined"
-    from "Submission"`,
-  run: Prisma.sql`select 'run' as kind, id, "accountId", kata, "createdAt", state::text, report from "Run"`,
-};
-
-/**
- * Null if there is no such job, the session has ended, or its owner may not see the job now. For the job's owner, one
- * statement checks all that. A place in the queue is no older than `placeSince` (line.ts).
- */
-async function selectJobState(session: Session, { kind, id }: Job, placeSince: number): Promise<JobState | null> {
-  const viewer = asViewer({ id: session.accountId });
-  const [row] = await database().$queryRaw<Row[]>`
-    select job.*, ${hidingColumn(viewer)} from (${tables[kind]}) as job
-    where job.id = ${id}::uuid and ${sessionHolds(session, Prisma.sql`exam.kata = job.kata`)}`;
-  if (row === undefined) return null;
-  const isOwn = row.accountId === session.accountId;
-  const learner = isOwn ? null : await selectLearner(session, row);
-  if (!isOwn && learner === null) return null;
-  const { kata, createdAt } = row;
-  const hidings = await listHidings(viewer, row);
-  const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
-  if (maySeeOldWork(hidings, work).kind === 'denied') return null;
-  if (row.kind === 'run') return shownRunState(row, hidings, placeSince);
-  const state = await shownState(viewer, row, hidings, placeSince);
-  if (learner?.left) return withoutChanges(state);
-  return row.hasJoined && isOwn ? withInstructorNotes(state, row) : state;
-}
-
-async function selectLearner(session: Session, row: Row): Promise<WorkOwner | null> {
-  // A run never counts, so it is never shared.
-  if (row.kind === 'run') return null;
-  const actor = await actorOf(session);
-  const visibility = actor && (await visibilityOfSubmission(asViewer(actor), row.id));
-  return visibility?.kind === 'shown' ? visibility.learner : null;
 }

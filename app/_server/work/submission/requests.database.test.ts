@@ -3,16 +3,17 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Job } from '#contract/job/queue.ts';
 import { submitAnswerSchema, submissionListSchema } from '#contract/job/submit.ts';
 import { withClock } from '#domain/clock.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
 import { whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { after, deadlineAt, queuedJobs, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { listSubmissions } from './queries.ts';
 import { answerSubmit, answerSubmissionList } from './requests.ts';
 
 withServerDatabase();
@@ -153,7 +154,7 @@ it('the site dates a submission from the arrival of its request', async () => {
   const session = await sessionOf(actor);
   const at = after(startedAt, 1234);
   await withClock(at, () => post(session, 'submission'));
-  expect(await listSubmissions(actor, { limit: 2 })).toMatchObject([{ createdAt: at }]);
+  expect(await listSubmissions(asViewer(actor), { limit: 2 })).toMatchObject([{ createdAt: at }]);
 });
 
 describe('the list of submissions', () => {
@@ -164,7 +165,7 @@ describe('the list of submissions', () => {
     const actor = await someActor();
     await submitted(actor, startedAt);
     await submitted(await someActor(), startedAt);
-    const onPage = await listSubmissions(actor, { kata, limit: 5 });
+    const onPage = await listSubmissions(asViewer(actor), { kata, limit: 5 });
     expect(onPage).toHaveLength(1);
     expect(await listed(await sessionOf(actor))).toEqual(onPage);
   });

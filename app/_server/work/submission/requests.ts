@@ -3,13 +3,14 @@ import type { Job } from '#contract/job/queue.ts';
 import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
 import { now } from '#domain/clock.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
 import { gateStatus, json, plain, turnAway } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { listSubmissions } from './queries.ts';
 import { submitJobFrom } from './submit.ts';
 
 function statusOf(answer: SubmitAnswer): number {
@@ -44,6 +45,6 @@ export async function answerSubmissionList(session: Session | null, kata: string
   if (!isActor(actor)) return turnAway(actor);
   if (actor.seat && actor.seat.kata !== kata) return turnAway(closedByExam);
   if ((await selectKata(actor, kata)) === undefined) return plain(404, missing.kata);
-  const submissions = await listSubmissions(actor, { kata, limit: listedMax, forWorkbench: true });
+  const submissions = await listSubmissions(asViewer(actor), { kata, limit: listedMax, forWorkbench: true });
   return json(200, { submissions });
 }

@@ -5,8 +5,7 @@ import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
-import { readKata } from '#domain/kata/own-rows.ts';
-import { readMaterial } from '#domain/kata/read-material.ts';
+import { readMaterial, readMaterialBySlug } from '#domain/kata/read-material.ts';
 import { database } from '#server/database.ts';
 
 /** Code is in backticks. Without a `language`, the title keeps the suite's own names. */
@@ -31,11 +30,8 @@ export async function readRuleTitles(katas: Pick<KnownKatas, 'all'>): Promise<Ti
   };
 }
 
-/** For a verdict that the reader may see. Its `version` may have rules that an own kata has since lost. */
-export async function readVerdictMaterial(slug: string, version?: number | null): Promise<Material | undefined> {
-  const kata = await readKata(database(), { kata: slug });
-  return kata && readMaterial(database(), kata, version);
-}
+export const readVerdictMaterial = (slug: string, version?: number | null): Promise<Material | undefined> =>
+  readMaterialBySlug(database(), slug, version);
 
 /** For the middle of a sentence of plain text. */
 export const quoted =

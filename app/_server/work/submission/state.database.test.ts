@@ -1,15 +1,17 @@
 import { expect, it } from 'vitest';
+import { selectTitledName } from '#app/(learn)/submissions/titles.ts';
 import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission, selectOptionalSubmissionName } from '#domain/work/submission/submission.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { jobEvents } from './events.ts';
-import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 
 withServerDatabase();
 
@@ -26,7 +28,7 @@ async function judged({ id: attemptId, accountId, kata }: Attempt, verdict: Verd
   };
   return (await database().submission.create({ data: { ...row, state: 'done', verdict } })).id;
 }
-const stateOf = async (actor: Actor, id: string) => (await selectOptionalSubmission(actor, id))?.state;
+const stateOf = async (actor: Actor, id: string) => (await selectOptionalSubmission(asViewer(actor), id))?.state;
 const allHeld = passedWith(['a', 'b', 'c', 'd'].map((id) => ruleThat('held', id)));
 
 it('a verdict is compared with the last one of its attempt that ran the rules, even from memory', async () => {
@@ -66,7 +68,7 @@ it('pages and streams get no unshown rules or earlier work during a from-memory 
   ).text();
   expect(stream).toContain('Title of shown');
   expect(stream).not.toContain('secret');
-  expect(await selectOptionalSubmissionName(actor, earlier)).toBeNull();
+  expect(await selectOptionalSubmissionName(asViewer(actor), earlier)).toBeNull();
 
   await database().attempt.update({ where: { id: memory.id }, data: { endedAt: new Date(), end: 'handed_in' } });
   expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: { length: 4 } } });
@@ -132,7 +134,7 @@ it('lists and titles describe a submission in the words that its verdict opens w
   await judged(attempt, { ...failedWith([], ['since-removed']), rules: undefined });
   await judged(attempt, { ...allHeld, part: 'process' });
   const unfinished = await judged(attempt, { ...failedWith([], ['not-started']), unfinished: true, stages });
-  expect((await listSubmissions(actor, { limit: 9 })).toReversed()).toMatchObject([
+  expect((await listSubmissions(asViewer(actor), { limit: 9 })).toReversed()).toMatchObject([
     { shown: 'failed', headway: '2 of 3 stages passed', summary: 'Headline of lead' },
     { shown: 'failed', headway: null, summary: 'Broke “Title of harm”', headline: 'cause' },
     { shown: 'failed', summary: (await findShippedRule(attempt.kata, 'clocks-start-at-zero'))!.headline },
@@ -140,8 +142,10 @@ it('lists and titles describe a submission in the words that its verdict opens w
     { shown: 'passed', summary: 'Covers the clock rules only' },
     { shown: 'right-so-far', summary: '`verify` is not started.', outcome: 'failed' },
   ]);
-  expect(await selectOptionalSubmissionName(actor, partWay)).toMatchObject({ headway: '2 of 3 stages passed' });
-  expect(await selectOptionalSubmissionName(actor, unfinished)).toMatchObject({ outcome: 'right-so-far' });
+  expect(await selectOptionalSubmissionName(asViewer(actor), partWay)).toMatchObject({
+    headway: '2 of 3 stages passed',
+  });
+  expect(await selectOptionalSubmissionName(asViewer(actor), unfinished)).toMatchObject({ outcome: 'right-so-far' });
 });
 
 it('a page’s title numbers a submission within its attempt, for its owner alone', async () => {
@@ -152,10 +156,10 @@ it('a page’s title numbers a submission within its attempt, for its owner alon
   await judged(attempt, allHeld);
   const place = { attempt: 1, number: 2 };
   const name = { kata: attempt.kata, language: 'typescript', ...place, outcome: 'passed', part: null, learner: null };
-  expect(await selectOptionalSubmissionName(actor, id)).toEqual({
+  expect(await selectTitledName(actor, id)).toEqual({
     ...name,
     kataTitle: 'Lamport and vector clocks',
     version: null,
   });
-  expect(await selectOptionalSubmissionName(await someActor(), id)).toBeNull();
+  expect(await selectOptionalSubmissionName(asViewer(await someActor()), id)).toBeNull();
 });

@@ -6,14 +6,16 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { queueJob } from '#domain/queue.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { readPlaceInLine } from '#domain/work/queue/line.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { submissionState } from '#domain/work/submission/state.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { emptyQueue, markCompleted, whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { queuedJobs } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { listSubmissions, selectOptionalSubmission } from './queries.ts';
-import { submissionState } from './state.ts';
 import { submitJob } from './submit.ts';
 
 withServerDatabase();
@@ -78,7 +80,7 @@ describe('new jobs', () => {
     const actor = await someActor();
     const source = '\ufeffconst nothing = "\u0000";\r\n// 𝒜';
     const id = await submit(actor, source);
-    expect((await selectOptionalSubmission(actor, id))?.source).toBe(source);
+    expect((await selectOptionalSubmission(asViewer(actor), id))?.source).toBe(source);
   });
 
   it.each(['submission', 'run'] as const)('the site takes 64 KiB as a %s, and refuses more at once', async (kind) => {
@@ -120,11 +122,11 @@ describe('a submission', () => {
   it('another learner finds no submission, and neither does a malformed id', async () => {
     const actor = await someActor();
     const id = await submit(actor);
-    expect(await selectOptionalSubmission(actor, id)).toMatchObject({ id, state: { kind: 'queued' } });
-    expect(await selectOptionalSubmission(await someActor(true), id)).toBeNull();
-    expect(await selectOptionalSubmission(actor, randomUUID())).toBeNull();
+    expect(await selectOptionalSubmission(asViewer(actor), id)).toMatchObject({ id, state: { kind: 'queued' } });
+    expect(await selectOptionalSubmission(asViewer(await someActor(true)), id)).toBeNull();
+    expect(await selectOptionalSubmission(asViewer(actor), randomUUID())).toBeNull();
     for (const malformed of ['', '1', `${id}x`, "' or 1=1", '\u0000']) {
-      expect(await selectOptionalSubmission(actor, malformed)).toBeNull();
+      expect(await selectOptionalSubmission(asViewer(actor), malformed)).toBeNull();
     }
   });
 
@@ -136,7 +138,7 @@ describe('a submission', () => {
     for (let run = 0; run < 3; run += 1) await submitJob('run', flooding, solution);
     ids.push(await submit(flooding), await submit(actor));
     const stateOf = async (id: string): Promise<unknown> =>
-      submissionState(await database().submission.findUniqueOrThrow({ where: { id } }));
+      submissionState(asViewer(actor), await database().submission.findUniqueOrThrow({ where: { id } }));
     expect(await Promise.all(ids.map(stateOf))).toEqual([1, 4, 2].map((ahead) => ({ kind: 'queued', ahead })));
     await markCompleted(database(), ids[0]!);
     expect(await stateOf(ids[1]!)).toEqual({ kind: 'queued', ahead: 1 });
@@ -165,7 +167,7 @@ describe('a submission', () => {
     const id = await submit(actor);
     await emptyQueue(database());
     await submit(actor);
-    expect((await selectOptionalSubmission(actor, id))?.state).toEqual({ kind: 'queued', ahead: 1 });
+    expect((await selectOptionalSubmission(asViewer(actor), id))?.state).toEqual({ kind: 'queued', ahead: 1 });
   });
 
   it('a submission that finishes while its place is read does not go to the back', async () => {
@@ -175,7 +177,7 @@ describe('a submission', () => {
     const queued = await database().submission.findUniqueOrThrow({ where: { id } });
     await markCompleted(database(), id);
     await database().submission.update({ where: { id }, data: { state: 'done', verdict: {}, judgedAt: new Date() } });
-    expect(await submissionState(queued)).toEqual({ kind: 'queued', ahead: 0 });
+    expect(await submissionState(asViewer(actor), queued)).toEqual({ kind: 'queued', ahead: 0 });
   });
 
   it('an unreadable verdict shows as an internal error, and is logged', async () => {
@@ -183,7 +185,7 @@ describe('a submission', () => {
     const id = await submit(actor);
     await database().submission.update({ where: { id }, data: { state: 'done', verdict: { kind: 'failed' } } });
     const alert = vi.spyOn(console, 'error').mockReturnValue();
-    expect((await selectOptionalSubmission(actor, id))?.state).toEqual({
+    expect((await selectOptionalSubmission(asViewer(actor), id))?.state).toEqual({
       kind: 'done',
       verdict: internalErrorVerdict({ id, kata: 'logical-clocks' }),
     });
@@ -211,13 +213,13 @@ it('a learner sees their own submissions, newest first, with their outcomes', as
     bonusViolations: [],
     sample: { nodes: 1, events: [] },
   });
-  const rows = await listSubmissions(actor, { limit: 10 });
+  const rows = await listSubmissions(asViewer(actor), { limit: 10 });
   expect(rows).toMatchObject([
     { id: ids[2], state: 'queued', outcome: null, headline: null, schedules: 0 },
     { id: ids[1], state: 'done', outcome: 'passed', headline: null, schedules: 7 },
     { id: ids[0], state: 'done', outcome: 'crashed', headline: 'TypeError: x is undefined', schedules: 7 },
   ]);
   expect(rows[0]!.createdAt).toBeInstanceOf(Date);
-  expect(await listSubmissions(actor, { kata: 'raft-election', limit: 10 })).toEqual([]);
-  expect(await listSubmissions(actor, { limit: 1 })).toHaveLength(1);
+  expect(await listSubmissions(asViewer(actor), { kata: 'raft-election', limit: 10 })).toEqual([]);
+  expect(await listSubmissions(asViewer(actor), { limit: 1 })).toHaveLength(1);
 });

@@ -25,6 +25,7 @@ import {
   type MeantAttempt,
   type NewJob,
 } from '#domain/work/submission/accept.ts';
+import { selectOptionalReplayOrder } from '#domain/work/submission/list.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
@@ -41,7 +42,6 @@ import { callerOf, closedByExam, type Caller } from '#server/requests/session/ca
 import type { Session } from '#server/requests/session/session-token.ts';
 import { dueRefusal, mayUseLanguage, seatRefusal } from '../attempt/policy.ts';
 import { maySubmit } from './policy.ts';
-import { selectOptionalReplayOrder } from './replay-order.ts';
 
 const jobRequestSchema = z.object({
   kata: z.string().max(100),
@@ -131,7 +131,8 @@ async function createJob(
   { language, source, attempt: believed, unsavedMs, replay }: Solution,
   { kind, kata, createdAt }: { kind: Job['kind']; kata: Kata; createdAt: Date },
 ): Promise<SubmitAnswer> {
-  const order = kind === 'run' && replay ? await selectOptionalReplayOrder(actor, kata.slug, replay) : undefined;
+  const order =
+    kind === 'run' && replay ? await selectOptionalReplayOrder(asViewer(actor), kata.slug, replay) : undefined;
   if (order === null) return refused('That counterexample isn’t available. Submit your code to get a new one.');
   const work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
   const job: NewJob = kind === 'run' ? { ...work, kind, order } : { ...work, kind, unsavedMs };

@@ -5,6 +5,7 @@ import { withClock } from '#domain/clock.ts';
 import { canAsk } from '#domain/work/access/conversations.ts';
 import { listHidings, selectDueExam } from '#domain/work/access/read-hidings.ts';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
@@ -21,7 +22,6 @@ import { listUnread } from '../conversation/unread.ts';
 import { answerLevel } from '../level/requests.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
-import { listSubmissions } from '../submission/queries.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { everyWay, families, waysTo, workIn } from './testing/earlier-work.ts';
 
@@ -138,7 +138,7 @@ it('each of two exams on one kata closes every code kata in its own window', asy
 it('an exam costs no statement before its window, or days after it', async () => {
   const { learner } = await candidate();
   await workIn(await pastAttempt(learner));
-  const read = () => Promise.all([listHidings(asViewer(learner)), listSubmissions(learner, { limit: 9 })]);
+  const read = () => Promise.all([listHidings(asViewer(learner)), listSubmissions(asViewer(learner), { limit: 9 })]);
   for (const minute of [-1, 48 * 60])
     expect(await statementsOf(() => withClock(examMinute(minute), read))).toHaveLength(2);
 });

@@ -5,6 +5,8 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import { selectOpenAttempt, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
@@ -19,7 +21,6 @@ import { selectKataTexts, selectRuleGuide } from '../attempt/queries.ts';
 import { end } from '../attempt/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { jobEvents } from '../submission/events.ts';
-import { listSubmissions, selectOptionalSubmission } from '../submission/queries.ts';
 
 withServerDatabase();
 
@@ -100,9 +101,9 @@ describe('an open from-memory attempt', () => {
 
   it('a from-memory attempt closes every way to old work', async () => {
     const { actor, old, submission, run } = await beginningAgain();
-    expect(await selectOptionalSubmission(actor, submission)).toBeNull();
-    expect(await listSubmissions(actor, { limit: 9 })).toEqual([]);
-    expect(await listSubmissions(actor, { attempt: old.id, limit: 9 })).toEqual([]);
+    expect(await selectOptionalSubmission(asViewer(actor), submission)).toBeNull();
+    expect(await listSubmissions(asViewer(actor), { limit: 9 })).toEqual([]);
+    expect(await listSubmissions(asViewer(actor), { attempt: old.id, limit: 9 })).toEqual([]);
     expect(await selectOptionalAttempt(asViewer(actor), old.id)).toBeNull();
     expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).not.toContain(old.id);
     expect(await listDrafts(asViewer(actor), old.id)).toEqual([]);
@@ -123,8 +124,11 @@ describe('an open from-memory attempt', () => {
     const own = await database().submission.create({ data: { ...common, kata, attemptId: memory.id } });
     const other = await database().submission.create({ data: { ...common, kata: raft.kata, attemptId: raft.id } });
     const run = await database().run.create({ data: { ...common, kata } });
-    for (const { id } of [own, other]) expect(await selectOptionalSubmission(actor, id)).toMatchObject({ id });
-    expect((await listSubmissions(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([own.id, other.id].sort());
+    for (const { id } of [own, other])
+      expect(await selectOptionalSubmission(asViewer(actor), id)).toMatchObject({ id });
+    expect((await listSubmissions(asViewer(actor), { limit: 9 })).map(({ id }) => id).sort()).toEqual(
+      [own.id, other.id].sort(),
+    );
     expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([memory.id, raft.id].sort());
     expect((await selectOpenAttempt(asViewer(actor), kata))?.id).toBe(memory.id);
     expect((await attemptNow(sessionFor(signedIn), memory.id)).status).toBe(200);
@@ -134,7 +138,7 @@ describe('an open from-memory attempt', () => {
   it('old work stays hidden past the deadline until the attempt ends, as time may still be granted', async () => {
     const past = await beginningAgain();
     await database().attempt.update({ where: { id: past.memory.id }, data: { deadlineAt: hourAgo } });
-    expect(await selectOptionalSubmission(past.actor, past.submission)).toBeNull();
+    expect(await selectOptionalSubmission(asViewer(past.actor), past.submission)).toBeNull();
     expect((await selectKataTexts(past.actor, kata)).kind).toBe('hidden');
   });
 
@@ -149,8 +153,8 @@ it('everything is visible again once the from-memory attempt has ended', async (
   await close(past);
   const { actor, old, submission, run, memory } = past;
   expect((await selectKataTexts(actor, kata)).kind).toBe('shown');
-  expect(await selectOptionalSubmission(actor, submission)).toMatchObject({ source: source.toString() });
-  expect(await listSubmissions(actor, { attempt: old.id, limit: 9 })).toHaveLength(1);
+  expect(await selectOptionalSubmission(asViewer(actor), submission)).toMatchObject({ source: source.toString() });
+  expect(await listSubmissions(asViewer(actor), { attempt: old.id, limit: 9 })).toHaveLength(1);
   expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).toEqual([memory.id, old.id]);
   expect((await selectOptionalDraft(asViewer(actor), old.id, 1))?.source).toBe(source.toString());
   expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run, request))).toBe(200);

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { canAsk, selectConversationAccess } from '#domain/work/access/conversations.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -15,7 +16,6 @@ import { failure, pastAttempt } from '#server/testing/stored-work.ts';
 import { selectKataTexts } from '../attempt/queries.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
-import { selectOptionalSubmission } from '../submission/queries.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { everyWay, families, waysTo, workIn, type Worked } from './testing/earlier-work.ts';
 
@@ -32,7 +32,7 @@ async function classWithExam(kata = examKata) {
 }
 
 async function withholdsRules(reader: Actor, { submission }: Worked): Promise<boolean> {
-  const { state } = (await selectOptionalSubmission(reader, submission))!;
+  const { state } = (await selectOptionalSubmission(asViewer(reader), submission))!;
   return state.kind === 'done' && state.ruleNotes?.kind === 'withheld';
 }
 

@@ -3,6 +3,8 @@ import { randomUUID } from 'node:crypto';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -12,7 +14,6 @@ import { sessionFor } from '#server/testing/database.ts';
 import { judged, pass } from '#server/testing/stored-work.ts';
 import { selectAttemptNews } from '#server/work/attempt/events.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
-import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
 
 export const families = [
   { exam: 'logical-clocks', family: ['logical-clocks'] },
@@ -42,8 +43,8 @@ export async function waysTo(reader: Actor, { id, accountId: owner, submission }
     news: await selectAttemptNews(reader, id),
     timeline: await selectOptionalTimeline(reader, id, { measure: () => ({ added: 0, removed: 0 }) }),
     draft: await selectOptionalDraft(asViewer(reader), id, 1),
-    submission: await selectOptionalSubmission(reader, submission),
-    list: (await listSubmissions(reader, { owner, limit: 99 })).some((row) => row.id === submission),
+    submission: await selectOptionalSubmission(asViewer(reader), submission),
+    list: (await listSubmissions(asViewer(reader), { owner, limit: 99 })).some((row) => row.id === submission),
     stream: (await stream.text()).includes('verdict'),
   };
   return Object.entries(found).flatMap(([way, shown]) => (shown ? way : []));

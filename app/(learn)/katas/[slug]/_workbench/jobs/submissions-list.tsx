@@ -2,9 +2,9 @@
 /** A learner's submissions to this kata, newest first; each opens its verdict in this pane. */
 import { z } from 'zod';
 import { visibleText } from '#content/words/visible-text.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { resources } from '#contract/verdict/verdict.ts';
-import type { SubmissionRow } from '#server/work/submission/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { signOf, Status } from '#ui/signs/status.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';

@@ -2,7 +2,7 @@
 /** The judge's results: the verdict, the last run and all earlier submissions. */
 import type { ReactNode, Ref } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import type { SubmissionRow } from '#server/work/submission/queries.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
 import { Tabs } from '#ui/controls/tabs.tsx';
 import type { Job } from '#ui/job/job.ts';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';

@@ -1,10 +1,11 @@
 /** Selects the submission that the workbench shows: the one in the URL, or else the newest. Server only. */
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { listedMax } from '#contract/job/submit.ts';
+import { listedMax, type SubmissionRow } from '#contract/job/submit.ts';
 import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
+import { lastToShow, listSubmissions } from '#domain/work/submission/list.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/session.ts';
-import { lastToShow } from '#server/work/submission/last-to-show.ts';
-import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/work/submission/queries.ts';
 import type { Followed } from '#ui/job/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;
@@ -26,7 +27,7 @@ export async function selectShown(
   if (attempt && attempt.mode !== 'practice' && attempt.state.kind !== 'ended')
     return selectShownIn(actor, attempt, named);
   if (Array.isArray(named)) return { kind: 'unknown' };
-  const submissions = await listSubmissions(actor, { kata, limit: listedMax });
+  const submissions = await listSubmissions(asViewer(actor), { kata, limit: listedMax });
   return showAmong(actor, kata, submissions, named);
 }
 
@@ -36,7 +37,7 @@ export async function selectShownIn(
   attempt: { id: string; kata: string },
   named: unknown,
 ): Promise<Shown> {
-  const own = await listSubmissions(actor, { kata: attempt.kata, attempt: attempt.id, limit: listedMax });
+  const own = await listSubmissions(asViewer(actor), { kata: attempt.kata, attempt: attempt.id, limit: listedMax });
   return showAmong(actor, attempt.kata, own, own.find(({ id }) => id === named)?.id);
 }
 
@@ -48,7 +49,7 @@ async function showAmong(
 ): Promise<Shown> {
   const id = named ?? lastToShow(submissions)?.id;
   if (id === undefined) return { kind: 'known', shown: null, named: false, submissions };
-  const found = await selectOptionalSubmission(actor, id);
+  const found = await selectOptionalSubmission(asViewer(actor), id);
   // The workbench shows only the actor's own work. Other learners' submissions have their own page.
   if (found === null || found.owner !== actor.id || found.kata !== kata) return { kind: 'unknown' };
   const { language, source, createdAt, state } = found;

@@ -2,12 +2,12 @@
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { StartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
-import type { SubmissionRow } from '#server/work/submission/queries.ts';
 import type { NoteHint } from '#ui/attempt/hints/send-hints.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { StartActions } from '#ui/attempt/start/use-start.ts';

@@ -5,6 +5,7 @@ import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { selectLastLanguage } from '#domain/work/attempt/detail.ts';
 import { isCleanRun, listMistakes, withPictures, type PicturedMistake } from '#domain/work/submission/mistakes.ts';
+import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -19,7 +20,6 @@ import {
   type SeenSolutions,
 } from '#server/work/solution/queries.ts';
 import { selectProgress, type Progress } from '#server/work/standing/progress.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { selectOptionalSentence, type OwnSentence } from '#server/work/writing/own-sentence.ts';
 import { attemptsMax } from '../../_workbench/props/result.ts';
 
@@ -72,7 +72,7 @@ export async function loadPassed(
     return { kind: 'unpassed', teaches, compared: await compare(actor, kata, seen, progress) };
   }
   const [latest, attempts, sentence, compared, mistakes] = await Promise.all([
-    selectOptionalSubmission(actor, pass.id),
+    selectOptionalSubmission(asViewer(actor), pass.id),
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
     selectOptionalSentence(actor, kata.slug),
     seen.kind === 'shown' ? compare(actor, kata, seen, progress) : seen.kind,
@@ -98,7 +98,7 @@ async function compare(
   { read }: Progress,
 ): Promise<Compared> {
   if (pass) {
-    const submission = await selectOptionalSubmission(actor, pass.id);
+    const submission = await selectOptionalSubmission(asViewer(actor), pass.id);
     return { solutions, own: submission?.source ?? null, language: pass.language, unpassed: false };
   }
   const language = (await selectLastLanguage(asViewer(actor), kata)) ?? kata.languages[0]!;

@@ -3,12 +3,12 @@ import { notFound } from 'next/navigation';
 import { comparedSide } from '#app/(learn)/attempts/_history/compared-side.tsx';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { Crumbs, learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
-import { comparisonTitle } from '#app/(learn)/submissions/titles.ts';
+import { comparisonTitle, selectTitledName } from '#app/(learn)/submissions/titles.ts';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { readSubmission, type SubmissionDetail } from '#domain/work/submission/submission.ts';
+import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
-import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
 import { CompareView } from '#ui/history/compare-view.tsx';
 import { compareLines } from '#ui/text/line-difference.ts';
 
@@ -16,27 +16,20 @@ type Params = Promise<{ id: string; other: string }>;
 
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
   const [{ id, other }, actor] = await Promise.all([params, requireActor()]);
-  const [left, right] = await Promise.all([
-    selectOptionalSubmissionName(actor, id),
-    selectOptionalSubmissionName(actor, other),
-  ]);
+  const [left, right] = await Promise.all([selectTitledName(actor, id), selectTitledName(actor, other)]);
   return { title: comparisonTitle(left, right) };
 }
 
 export default async function ComparePage({ params }: { params: Params }) {
   const [{ id, other }, actor] = await Promise.all([params, requireActor()]);
-  const visibilities = await Promise.all([
-    visibilityOfSubmission(asViewer(actor), id),
-    visibilityOfSubmission(asViewer(actor), other),
-  ]);
-  if (visibilities.some(({ kind }) => kind === 'unknown')) notFound();
-  const hidden = visibilities.find((visibility) => visibility.kind === 'hidden');
+  const viewer = asViewer(actor);
+  const [one, two] = await Promise.all([visibilityOfSubmission(viewer, id), visibilityOfSubmission(viewer, other)]);
+  if (one.kind === 'unknown' || two.kind === 'unknown') notFound();
+  const hidden = [one, two].find((visibility) => visibility.kind === 'hidden');
   if (hidden) return <HiddenPage by={hidden.by} />;
-  const [left, right] = await Promise.all([
-    selectOptionalSubmission(actor, id),
-    selectOptionalSubmission(actor, other),
-  ]);
-  if (left === null || right === null || left.kata !== right.kata || left.owner !== right.owner) notFound();
+  if (one.kind !== 'shown' || two.kind !== 'shown') notFound();
+  const [left, right] = await Promise.all([readSubmission(viewer, one), readSubmission(viewer, two)]);
+  if (left.kata !== right.kata || left.owner !== right.owner) notFound();
   const { learner } = right;
   const before = sideOf(left);
   const after = sideOf(right);
@@ -48,7 +41,7 @@ export default async function ComparePage({ params }: { params: Params }) {
         <Crumbs
           crumbs={[
             {
-              title: right.kataTitle,
+              title: await selectKataTitle(actor, right.kata),
               href: `${learner ? learnerHref(learner) : '/attempts'}?kata=${right.kata}`,
             },
             { title: 'Submission', href: `/submissions/${right.id}` },

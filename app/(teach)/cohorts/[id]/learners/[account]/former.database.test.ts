@@ -5,6 +5,8 @@ import { atWork, fail, minutesAgo, readThen } from '#app/(teach)/testing/work.ts
 import { withClock } from '#domain/clock.ts';
 import type { Seen } from '#domain/work/access/reader.ts';
 import { visibilityOfAttempt, type WritingHead } from '#domain/work/access/visibility.ts';
+import { selectSurroundings } from '#domain/work/history/surroundings.ts';
+import { selectOptionalSubmission, selectOptionalSubmissionName } from '#domain/work/submission/submission.ts';
 import { selectArgumentCode } from '#domain/work/writing/argument-code.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { addLearner, leaveCohort } from '#server/cohorts/cohort/members.ts';
@@ -14,13 +16,10 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { etcd, explain, pass, someTerm } from '#server/summaries/gradebook/testing/term.ts';
-import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
-import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { listAbsences } from '#server/summaries/learner/absences.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { earlierVersions } from '#server/work/review/testing/classroom.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
-import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import LearnerPage from './page.tsx';
 
@@ -78,8 +77,8 @@ async function exported(file: string): Promise<unknown> {
 }
 
 it.each<[string, Opening]>([
-  ['source and verdict', selectOptionalSubmission],
-  ['title', selectOptionalSubmissionName],
+  ['source and verdict', (reader, id) => selectOptionalSubmission(asViewer(reader), id)],
+  ['title', (reader, id) => selectOptionalSubmissionName(asViewer(reader), id)],
   ['stream', streams],
 ])('only managers get a former learner’s %s, and only for the course’s katas while a member', async (_what, open) => {
   expect(await opened(open, instructor)).toEqual(kept);
@@ -103,8 +102,11 @@ it('a kept submission leads neither to its attempt nor to the other submissions 
   const page = await readThen(SubmissionPage, instructor, { params: { id: kept[0]! } });
   expect(page.facts()).toMatchObject({ Learner: 'Ben' });
   expect(page.targets.join()).not.toContain('/attempts');
-  const first = await selectOptionalSubmission(instructor, kept[0]!);
-  expect(await selectSurroundings(instructor, first!)).toMatchObject({ previous: null, others: [{ id: kept[1] }] });
+  const first = await selectOptionalSubmission(asViewer(instructor), kept[0]!);
+  expect(await selectSurroundings(asViewer(instructor), first!)).toMatchObject({
+    previous: null,
+    others: [{ id: kept[1] }],
+  });
   const argument = { accountId: ben.id, kind: 'argument', attemptId } as Seen<WritingHead>;
   expect(await selectArgumentCode(asViewer(instructor), argument)).toMatchObject({ submission: kept[1] });
 });
@@ -147,7 +149,7 @@ it.each([
   const leaver = await member('Di', { ...terms, leftAt: minutesAgo(1) });
   const id = await fail(leaver, await atWork(leaver, 10), 1);
   await database().cohort.update({ where: { id: cohortId }, data: { archivedAt } });
-  expect(await selectOptionalSubmission(reader, id)).toBeNull();
+  expect(await selectOptionalSubmission(asViewer(reader), id)).toBeNull();
   expect(await new Response((await selectOptionalExport(reader, cohortId, 'submissions.json'))!.body).json()).toEqual(
     [],
   );

@@ -8,21 +8,20 @@ import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
 import { InSeat } from '#app/(learn)/submissions/in-seat.tsx';
-import { attemptCrumbs, executionTitle } from '#app/(learn)/submissions/titles.ts';
+import { attemptCrumbs, executionTitle, selectTitledName } from '#app/(learn)/submissions/titles.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/material.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { budgetIn, crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
 import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
-import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
-import { selectKata } from '#server/cohorts/kata/select-katas.ts';
+import { readSubmission, type SubmissionDetail } from '#domain/work/submission/submission.ts';
+import { selectKata, selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
-import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
+import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { mayTakeOver } from '#server/work/submission/policy.ts';
-import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
 import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
@@ -39,7 +38,7 @@ const executionWords = new Map([
 
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
   const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
-  const submission = await selectOptionalSubmissionName(actor, id);
+  const submission = await selectTitledName(actor, id);
   const rule =
     submission &&
     findRule(
@@ -59,7 +58,8 @@ interface ExecutionPageProps {
 
 export default async function ExecutionPage({ params, searchParams }: ExecutionPageProps) {
   const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
-  const visibility = await visibilityOfSubmission(asViewer(actor), id);
+  const viewer = asViewer(actor);
+  const visibility = await visibilityOfSubmission(viewer, id);
   if (actor.seat && visibility.kind !== 'shown') redirect('/exam');
   if (visibility.kind === 'hidden')
     return (
@@ -68,12 +68,13 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
         <HiddenPage by={visibility.by} />
       </>
     );
-  const submission = await selectOptionalSubmission(actor, id);
-  const verdict = submission?.state.kind === 'done' ? submission.state.verdict : null;
+  if (visibility.kind !== 'shown') notFound();
+  const submission = await readSubmission(viewer, visibility);
+  const verdict = submission.state.kind === 'done' ? submission.state.verdict : null;
   const execution = verdict && executionOf(verdict, decodeURIComponent(name));
   // A regrade replaces the verdict with its executions, but the submission's page still has their conversations.
-  if (submission && !execution && 'comments' in (await searchParams)) redirect(`/submissions/${id}`);
-  if (!submission || !verdict || !execution) notFound();
+  if (!execution && 'comments' in (await searchParams)) redirect(`/submissions/${id}`);
+  if (!verdict || !execution) notFound();
   if (budgetIn(execution)) redirect(`/submissions/${id}`);
   const kata = await selectKata(actor, submission.kata);
   const [material, running, discussion] = await Promise.all([
@@ -94,7 +95,7 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
           part={verdict.part}
           suite={verdict.suite}
           rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
-          crumbs={crumbsOf(submission)}
+          crumbs={crumbsOf(submission, await selectKataTitle(actor, submission.kata))}
           code={{ language, source }}
           isAuthor={mayTakeOver(actor, submission).kind === 'allowed'}
           running={running}
@@ -111,11 +112,15 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
  * Breadcrumbs for an execution. They start at the workbench for its author, and at the learner's page for an
  * instructor.
  */
-function crumbsOf(detail: SubmissionDetail): Crumb[] {
-  const { id, kata, kataTitle: title, learner } = detail;
+function crumbsOf(detail: SubmissionDetail, title: string): Crumb[] {
+  const { id, kata, learner } = detail;
   const submission = { title: 'Submission', href: `/submissions/${id}` };
   if (!learner) return [{ title, href: `/katas/${kata}` }, submission];
-  return [{ title: visibleText(learner.name), href: learnerHref(learner) }, ...attemptCrumbs(detail), submission];
+  return [
+    { title: visibleText(learner.name), href: learnerHref(learner) },
+    ...attemptCrumbs(detail, title),
+    submission,
+  ];
 }
 
 /** Finds the attempt whose clock the viewer's own page shows. Null unless the author is in a timed attempt at the kata. */
