@@ -4,11 +4,11 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import {
   queue,
@@ -57,7 +57,7 @@ describe('an attempt’s deadline', () => {
     });
     const detail = await selectOptionalAttempt(asViewer(actor), id);
     expect(detail?.state).toEqual({ kind: 'ended', end: 'expired', endedAt: deadlineAt });
-    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: true }]);
+    expect(await listAttempts(asViewer(actor), { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: true }]);
   });
 
   it('an attempt stays open during its grace period', async () => {
@@ -100,7 +100,9 @@ describe('an attempt’s deadline', () => {
       expect(await expireAt(closed, id)).toEqual({ kind: 'expired', submission: null, writing: null });
       expect(await submissionsOf(id)).toHaveLength(before.length);
     }
-    expect(await listAttempts(same.actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: false }]);
+    expect(await listAttempts(asViewer(same.actor), { limit: 1 })).toMatchObject([
+      { submissions: 1, draftSubmitted: false },
+    ]);
   });
 
   it('the deadline does not submit a starter from an earlier version', async () => {
@@ -128,7 +130,9 @@ export const failureModes: FailureMode[] = [];
     expect(await database().writing.findMany({ where: { attemptId: id } })).toMatchObject([
       { kind: 'argument', by: 'deadline', words: 2, complete: false, createdAt: after(startedAt, 30 * 60_000) },
     ]);
-    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, argument: 'unfinished' }]);
+    expect(await listAttempts(asViewer(actor), { limit: 1 })).toMatchObject([
+      { submissions: 1, argument: 'unfinished' },
+    ]);
   });
 
   it('the deadline submits the payments argument alone if there is no code', async () => {
@@ -137,7 +141,7 @@ export const failureModes: FailureMode[] = [];
     await save(actor, id, after(startedAt, 1000), starters.typescript!, { argument: 'word '.repeat(60) });
     const expiry = await expireAt(after(startedAt, 30 * 60_000 + graceMs + 1), id);
     expect(expiry).toMatchObject({ kind: 'expired', submission: null, writing: expect.any(String) });
-    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 0, argument: 'complete' }]);
+    expect(await listAttempts(asViewer(actor), { limit: 1 })).toMatchObject([{ submissions: 0, argument: 'complete' }]);
   });
 
   it('the deadline submits an analysis of the chosen incident, even if the draft names another', async () => {

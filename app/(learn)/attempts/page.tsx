@@ -1,10 +1,11 @@
 import type { Metadata } from 'next';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { now } from '#domain/clock.ts';
+import { listHistory } from '#domain/work/history/entries.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { selectKata, selectPersonalKatas } from '#server/cohorts/kata/select-katas.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { listHistory } from '#server/summaries/history/history-page.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { DayTable } from '#ui/history/day-table.tsx';
@@ -28,7 +29,7 @@ export default async function HistoryPage({ searchParams }: { searchParams: Prom
   const chosen = typeof query.kata === 'string' ? await selectKata(actor, query.kata) : undefined;
   const kata = chosen?.slug;
   const after = typeof query.after === 'string' ? query.after : undefined;
-  const { entries, next, hidden } = await listHistory(actor, { kata, after });
+  const { entries, next, hidden } = await listHistory(asViewer(actor), { kata, after });
   const titles = await selectIncidentTitles(actor);
   const at = now().getTime();
   return (

@@ -5,7 +5,7 @@ import { now } from '#domain/clock.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { closingHidings, maySeeOldWork, unhidden, type Hiding } from './hiding.ts';
+import { maySeeOldWork, unhidden, type Hiding } from './hiding.ts';
 import {
   assignmentsOn,
   dueMark,
@@ -79,14 +79,6 @@ export async function readUnhidden<Row extends { kata: string; attempt: string }
   for (const row of rows) delete row.hiding;
   return rows;
 }
-
-/** `maySeeOldWork` as a condition on attempts. */
-export const seenAttempts = (hidings: readonly Hiding[]): Prisma.AttemptWhereInput => ({
-  NOT: closingHidings(hidings).map((hiding) => ({
-    ...(hiding.kind !== 'sitting' && { kata: hiding.kata }),
-    ...(hiding.kind !== 'exam-due' && { id: { not: hiding.attempt } }),
-  })),
-});
 
 /** Whether this account works from memory or sits an exam, at any kata. A note on one kata may give away another. */
 export const isUnaided = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`exists (

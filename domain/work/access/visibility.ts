@@ -21,6 +21,9 @@ export type Visibility<Work> =
   | { kind: 'withheld' }
   | { kind: 'unknown' };
 
+/** For pages, which may not import Prisma's types. */
+export type SeenAttempt = Seen<Attempt>;
+
 /** Prisma spells these columns' values with underscores. */
 const enums: readonly string[] = ['mode', 'end'];
 

@@ -4,27 +4,35 @@ import { decodeText, encodeText } from '#contract/text/codec.ts';
 import { decodeDraft } from '#domain/attempt/stored-draft.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import type { Viewer } from '../access/reader.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import type { Seen, Viewer } from '../access/reader.ts';
 import { visibilityOfAttempt } from '../access/visibility.ts';
 
 /** `bytes` is the source's size in UTF-8. */
 export type DraftRow = Pick<Draft, 'revision' | 'tab' | 'language'> & { savedAt: Date; bytes: number };
 
-/** Every kept revision, oldest first. Empty if the viewer may not see the attempt now. */
-export async function listDrafts(viewer: Viewer, attempt: string): Promise<DraftRow[]> {
-  if ((await visibilityOfAttempt(viewer, attempt)).kind !== 'shown') return [];
-  return viewer.select`
-    select revision, tab, language, "savedAt", octet_length(source) as bytes
-    from "Draft" where "attemptId" = ${attempt}::uuid order by revision`;
+/** Every kept revision, oldest first. */
+export const listDrafts = (viewer: Viewer, { id }: Seen<Attempt>): Promise<DraftRow[]> => viewer.select`
+  select revision, tab, language, "savedAt", octet_length(source) as bytes
+  from "Draft" where "attemptId" = ${id}::uuid order by revision`;
+
+/** `revision` may be any number. */
+export async function selectOptionalRevision(
+  viewer: Viewer,
+  attempt: Seen<Attempt>,
+  revision: number,
+): Promise<Draft | null> {
+  if (!Number.isSafeInteger(revision) || revision < 1 || revision > 2 ** 31 - 1) return null;
+  const row = await viewer.database.draft.findUnique({
+    where: { attemptId_revision: { attemptId: attempt.id, revision } },
+  });
+  return row && decodeDraft(isProse(attempt.kata) ? { ...row, language: null } : row);
 }
 
-/** One revision; null if it does not exist or the viewer may not see it now. */
-export async function selectOptionalDraft(viewer: Viewer, attemptId: string, revision: number): Promise<Draft | null> {
-  if (!Number.isSafeInteger(revision) || revision < 1 || revision > 2 ** 31 - 1) return null;
-  const visibility = await visibilityOfAttempt(viewer, attemptId);
-  if (visibility.kind !== 'shown') return null;
-  const row = await viewer.database.draft.findUnique({ where: { attemptId_revision: { attemptId, revision } } });
-  return row && decodeDraft(isProse(visibility.work.kata) ? { ...row, language: null } : row);
+/** Also null if the viewer may not see the attempt now. */
+export async function selectOptionalDraft(viewer: Viewer, attempt: string, revision: number): Promise<Draft | null> {
+  const visibility = await visibilityOfAttempt(viewer, attempt);
+  return visibility.kind === 'shown' ? selectOptionalRevision(viewer, visibility.work, revision) : null;
 }
 
 /** Earlier versions saved analyses with a language, but an analysis has none. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TimelineEvent } from '#server/summaries/history/timeline.ts';
+import type { TimelineEvent } from '#domain/work/history/timeline.ts';
 import { choicesOf } from './choices-of.ts';
 
 const at = (minutes: number) => new Date(Date.UTC(2026, 10, 25, 18, minutes));

@@ -2,8 +2,8 @@
  * Lists the versions that can be compared: this attempt's, oldest first, plus any older one that the URL names; then
  * those of the kata's other attempts.
  */
-import type { ComparableAttempt } from '#server/summaries/history/comparable.ts';
-import type { Timeline } from '#server/summaries/history/timeline.ts';
+import type { ComparableAttempt } from '#domain/work/history/attempts.ts';
+import type { Timeline } from '#domain/work/history/timeline.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
 import type { Choice } from '#ui/history/compare-form.tsx';
 import { spanText } from '#ui/history/time-words.ts';

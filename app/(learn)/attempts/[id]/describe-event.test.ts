@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TimelineEvent } from '#server/summaries/history/timeline.ts';
+import type { TimelineEvent } from '#domain/work/history/timeline.ts';
 import { describeEvent } from './describe-event.ts';
 
 const start = Date.UTC(2026, 10, 23, 9);

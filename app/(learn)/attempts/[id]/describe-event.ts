@@ -2,7 +2,7 @@
 import { isPasted } from '#content/attempt/arrival.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Timeline, TimelineEvent } from '#server/summaries/history/timeline.ts';
+import type { Timeline, TimelineEvent } from '#domain/work/history/timeline.ts';
 import type { TimelineItem } from '#ui/history/timeline-item.ts';
 
 type Of = Pick<Timeline, 'id' | 'deadlineAt'>;

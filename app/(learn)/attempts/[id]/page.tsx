@@ -3,14 +3,15 @@ import { notFound } from 'next/navigation';
 import { setApart } from '#contract/text/direction.ts';
 import { now } from '#domain/clock.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { readTimeline } from '#domain/work/history/timeline.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Timeline } from '#ui/history/timeline.tsx';
-import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
+import { Withheld } from '#ui/prose/withheld.tsx';
 import { compareLines } from '#ui/text/line-difference.ts';
 import { AttemptHead } from '../_history/attempt-head.tsx';
 import { attemptTitle } from '../_history/attempt-title.ts';
@@ -27,23 +28,22 @@ interface AttemptPageProps {
 const cellsMax = 250_000;
 
 export async function generateMetadata({ params }: AttemptPageProps): Promise<Metadata> {
-  const { id } = await params;
-  const { kind } = await visibilityOfAttempt(asViewer(await requireActor()), id);
-  return kind === 'withheld' ? withheldTitle : attemptTitle(id);
+  return attemptTitle((await params).id);
 }
 
 export default async function AttemptPage({ params, searchParams }: AttemptPageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
-  const visibility = await visibilityOfAttempt(asViewer(actor), id);
+  const viewer = asViewer(actor);
+  const visibility = await visibilityOfAttempt(viewer, id);
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
   if (visibility.kind === 'withheld') return <Withheld />;
   if (visibility.kind === 'unknown') notFound();
-  const { learner } = visibility;
-  const timeline = await selectOptionalTimeline(actor, id, {
+  const { work: attempt, learner } = visibility;
+  const timeline = await readTimeline(viewer, attempt, {
+    definition: await selectKata(actor, attempt.kata),
     before: momentOf(query.before),
     measure: (before, after) => compareLines(before, after, cellsMax),
   });
-  if (timeline === null) notFound();
   const at = now().getTime();
   const title = timeline.definition?.title ?? timeline.kata;
   return (

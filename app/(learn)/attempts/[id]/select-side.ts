@@ -5,11 +5,10 @@
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
-import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import type { Viewer } from '#domain/work/access/reader.ts';
+import { visibilityOfAttempt, type SeenAttempt } from '#domain/work/access/visibility.ts';
+import { selectOptionalRevision } from '#domain/work/draft/read-drafts.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
-import { asViewer } from '#server/readers.ts';
-import type { Actor } from '#server/requests/session/session.ts';
 
 export interface Side {
   id: string;
@@ -26,38 +25,25 @@ export interface Side {
 
 const draftName = /^(?:([0-9a-f-]{36})\.)?d(\d{1,10})$/;
 
-/** Returns null if this learner has no such version for this kata, or the actor may not see it now. */
-export async function selectOptionalSide(
-  actor: Actor,
-  { attempt, kata, owner }: { attempt: string; kata: string; owner: string },
-  id: string,
-): Promise<Side | null> {
+/** Returns null if this learner has no such version for this kata, or the viewer may not see it now. */
+export async function selectOptionalSide(viewer: Viewer, attempt: SeenAttempt, id: string): Promise<Side | null> {
+  const { kata, accountId } = attempt;
   const [isDraft, elsewhere, revision] = draftName.exec(id) ?? [];
   if (isDraft !== undefined) {
-    const of = elsewhere ?? attempt;
-    if (elsewhere !== undefined) {
-      const visibility = await visibilityOfAttempt(asViewer(actor), elsewhere);
-      if (visibility.kind !== 'shown' || visibility.work.kata !== kata || visibility.work.accountId !== owner)
-        return null;
-    }
-    const draft = await selectOptionalDraft(asViewer(actor), of, Number(revision));
+    const other = elsewhere === undefined ? null : await visibilityOfAttempt(viewer, elsewhere);
+    if (other && (other.kind !== 'shown' || other.work.kata !== kata || other.work.accountId !== accountId))
+      return null;
+    const of = other?.work ?? attempt;
+    const draft = await selectOptionalRevision(viewer, of, Number(revision));
     if (draft === null) return null;
     const { language, source, prose, savedAt } = draft;
-    return {
-      id,
-      own: of === attempt,
-      href: `/attempts/${of}/drafts/${draft.revision}`,
-      at: new Date(savedAt),
-      language,
-      source,
-      prose,
-      verdict: null,
-    };
+    const href = `/attempts/${of.id}/drafts/${draft.revision}`;
+    return { id, own: of.id === attempt.id, href, at: new Date(savedAt), language, source, prose, verdict: null };
   }
-  const submission = await selectOptionalSubmission(asViewer(actor), id);
-  if (submission === null || submission.kata !== kata || submission.owner !== owner) return null;
+  const submission = await selectOptionalSubmission(viewer, id);
+  if (submission === null || submission.kata !== kata || submission.owner !== accountId) return null;
   const { language, source, createdAt, state } = submission;
   const verdict = state.kind === 'done' ? state.verdict : null;
-  const own = submission.attempt.id === attempt;
+  const own = submission.attempt.id === attempt.id;
   return { id, own, href: `/submissions/${id}`, at: createdAt, language, source, prose: null, verdict };
 }

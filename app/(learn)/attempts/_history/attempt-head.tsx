@@ -1,7 +1,7 @@
 /** The attempt's summary and outcome, above its timeline. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
-import type { Timeline } from '#server/summaries/history/timeline.ts';
+import type { Timeline } from '#domain/work/history/timeline.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';

@@ -1,9 +1,11 @@
 import type { Metadata } from 'next';
+import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { selectAttemptSubject } from '#server/summaries/history/names.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
+import { withheldTitle } from '#ui/prose/withheld.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 
 /**
@@ -12,11 +14,12 @@ import { notFoundTitle, titled } from '#ui/shell/titled.ts';
  */
 export async function attemptTitle(id: string, page?: string): Promise<Metadata> {
   const actor = await requireActor();
-  const subject = await selectAttemptSubject(actor, id);
-  if (subject.kind === 'unknown' || subject.kind === 'withheld') return notFoundTitle;
-  const kata = await selectKataTitle(actor, subject.kata);
-  if (subject.kind === 'hidden') return titled('Hidden work', kata);
-  const { learner, number, incident } = subject;
-  const about = incident === null ? kata : incidentName(incident, await selectIncidentTitles(actor));
-  return titled(page, learner, `Attempt ${number}`, about);
+  const visibility = await visibilityOfAttempt(asViewer(actor), id);
+  if (visibility.kind === 'hidden') return titled('Hidden work', await selectKataTitle(actor, visibility.kata));
+  // Only the attempt's own page says that it is withheld.
+  if (visibility.kind !== 'shown') return visibility.kind === 'withheld' && !page ? withheldTitle : notFoundTitle;
+  const { kata, number, incident } = visibility.work;
+  const about =
+    incident === null ? await selectKataTitle(actor, kata) : incidentName(incident, await selectIncidentTitles(actor));
+  return titled(page, visibility.learner?.name, `Attempt ${number}`, about);
 }

@@ -8,6 +8,7 @@ import { ownIdOf, ownSlug, personalIdOf, personalSlug } from '#content/katas/out
 import { now } from '#domain/clock.ts';
 import { visibilityOfAttempt, visibilityOfWriting } from '#domain/work/access/visibility.ts';
 import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { listHistory } from '#domain/work/history/entries.ts';
 import { listWaiting, tallyWaiting } from '#domain/work/writing/queue.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { database } from '#server/database.ts';
@@ -17,15 +18,13 @@ import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
-import { listHistory } from '#server/summaries/history/history-page.ts';
-import { selectAttemptSubject } from '#server/summaries/history/names.ts';
-import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
 import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { exportOwnData } from '#server/summaries/own-data/download.ts';
 import { makeRecord } from '#server/summaries/record/make-record.ts';
 import { selectSharedRecord } from '#server/summaries/record/queries.ts';
 import { started } from '#server/testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
+import { selectOptionalTimeline } from '#server/testing/history.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { answerDraftText } from '#server/work/draft/requests.ts';
 import { isStored, quotedIn, verbatimOf } from '#server/work/publication/queries.ts';
@@ -109,7 +108,7 @@ async function everythingFor(actor: Actor, cohort: string, scene: Scene): Promis
     writings: await listWritings(asViewer(actor), { owner: learner.id }),
     writing: await selectOptionalWriting(actor, writing),
     earlier: await earlierVersions(actor, { id: writing }),
-    subject: await selectAttemptSubject(actor, attempt),
+    subject: await visibilityOfAttempt(asViewer(actor), attempt),
     timeline: await selectOptionalTimeline(actor, attempt, { measure: () => ({ added: 0, removed: 0 }) }),
     draft: await selectOptionalDraft(asViewer(actor), attempt, 1),
     newestDraft: await route(attempt),
@@ -184,7 +183,11 @@ it.each(['has left', 'was in an archived cohort'])('a learner who %s keeps only 
     : archiveCohort(owning.instructor, owning.cohort, true));
   const data = await exportOwnData(learner);
   const download = data.kind === 'file' ? await textOf(data.body) : '';
-  const found = [await everythingFor(learner, owning.cohort, scene), await listHistory(learner, {}), download];
+  const found = [
+    await everythingFor(learner, owning.cohort, scene),
+    await listHistory(asViewer(learner), {}),
+    download,
+  ];
   expect(download).toContain(quotation);
   for (const secret of Object.values(fields)) expect(JSON.stringify(found)).not.toContain(secret);
 });

@@ -7,6 +7,7 @@ import type { StageResult } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { compareLessons } from '#domain/work/submission/comparison.ts';
 import { selectOptionalSubmissionName } from '#domain/work/submission/submission.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
@@ -16,9 +17,8 @@ import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { selectOptionalTimeline } from '#server/testing/history.ts';
 import { matrixOf } from '../export/matrix.ts';
-import { listAttempts } from '../history/attempts.ts';
-import { selectOptionalTimeline } from '../history/timeline.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import { selectOptionalResults } from '../results/select-results.ts';
 import { selectOptionalBoard } from './select-board.ts';
@@ -87,7 +87,7 @@ async function after(verdicts: readonly object[], mode: Attempt['mode'] = 'timed
           cohort.id,
         )
       ).get(learner.id)![0]!,
-      history: (await listAttempts(learner, { limit: 1 }))[0]!,
+      history: (await listAttempts(asViewer(learner), { limit: 1 }))[0]!,
       timeline: (await selectOptionalTimeline(instructor, attempt.id, { measure }))!,
     };
   });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { listComparable } from './comparable.ts';
+import { listComparable } from '#server/testing/history.ts';
 
 withServerDatabase();
 

@@ -4,16 +4,17 @@ import { describe, expect, it } from 'vitest';
 import { failedWith, passedWith } from '#contract/testing/verdicts.ts';
 import { visibilityOfAttempt, visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
+import { listHistory } from '#domain/work/history/entries.ts';
 import { selectSurroundings } from '#domain/work/history/surroundings.ts';
+import { inOrder, type Timeline } from '#domain/work/history/timeline.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { listAttempts } from './attempts.ts';
-import { listHistory } from './history-page.ts';
-import { inOrder, selectOptionalTimeline, type Timeline } from './timeline.ts';
+import { selectOptionalTimeline } from '#server/testing/history.ts';
 
 withServerDatabase();
 
@@ -137,7 +138,7 @@ describe('the list of attempts', () => {
     const seen: string[] = [];
     let after: string | undefined;
     do {
-      const page = await listHistory(actor, { attempts: 2, after });
+      const page = await listHistory(asViewer(actor), { attempts: 2, after });
       seen.push(...page.entries.map((entry) => (entry.kind === 'attempt' ? entry.attempt.id : entry.writing.id)));
       after = page.next ?? undefined;
     } while (after !== undefined);
@@ -149,7 +150,7 @@ describe('the list of attempts', () => {
     const actor = await someActor();
     await someAttempt(database(), actor.id, timed);
     for (const after of ['', '9'.repeat(400), '12.x', `1.${'-'.repeat(36)}`])
-      expect((await listHistory(actor, { after })).entries).toHaveLength(1);
+      expect((await listHistory(asViewer(actor), { after })).entries).toHaveLength(1);
   });
 
   it('the history takes an attempt’s language from its last draft or submission', async () => {
@@ -157,7 +158,7 @@ describe('the list of attempts', () => {
     const { id } = await someAttempt(database(), actor.id, timed);
     await submit(actor, id, 1);
     await draft(id, 1, 2, 'x', 'javascript');
-    const [entry] = (await listHistory(actor, {})).entries;
+    const [entry] = (await listHistory(asViewer(actor), {})).entries;
     expect(entry).toMatchObject({ attempt: { language: 'javascript' } });
   });
 });
@@ -175,14 +176,14 @@ describe('an open from-memory attempt', () => {
     expect(await visibilityOfAttempt(asViewer(actor), old.id)).toEqual(hidden);
     expect(await visibilityOfSubmission(asViewer(actor), submission.id)).toEqual(hidden);
     expect(await selectOptionalTimeline(actor, old.id, { measure })).toBeNull();
-    const page = await listHistory(actor, {});
+    const page = await listHistory(asViewer(actor), {});
     expect(page.hidden).toMatchObject([{ kata }]);
     expect(page.entries).toMatchObject([{ kind: 'attempt', attempt: { id: memory.id } }]);
     expect(await visibilityOfAttempt(asViewer(actor), memory.id)).toMatchObject({ kind: 'shown' });
 
     await database().attempt.update({ where: { id: memory.id }, data: { endedAt: minute(50), end: 'abandoned' } });
     expect(await visibilityOfAttempt(asViewer(actor), old.id)).toMatchObject({ kind: 'shown' });
-    expect((await listHistory(actor, {})).entries).toHaveLength(3);
+    expect((await listHistory(asViewer(actor), {})).entries).toHaveLength(3);
   });
 });
 
@@ -196,7 +197,7 @@ it('a learner finds none of another learner’s attempts and submissions', async
   expect(await visibilityOfAttempt(asViewer(stranger), 'no id')).toEqual({ kind: 'unknown' });
   expect(await visibilityOfSubmission(asViewer(stranger), 'no id')).toEqual({ kind: 'unknown' });
   expect(await selectOptionalTimeline(stranger, id, { measure })).toBeNull();
-  expect((await listHistory(stranger, {})).entries).toEqual([]);
+  expect((await listHistory(asViewer(stranger), {})).entries).toEqual([]);
 });
 
 it('a submission’s page shows the previous submission and the hints opened by then', async () => {
@@ -207,11 +208,10 @@ it('a submission’s page shows the previous submission and the hints opened by 
   const third = await submit(actor, id, 9);
   await database().hintUse.create({ data: { attemptId: id, hint: 1, openedAt: minute(4) } });
   await database().hintUse.create({ data: { attemptId: id, hint: 2, openedAt: minute(6) } });
-  const around = await selectSurroundings(
-    asViewer(actor),
-    (await selectOptionalSubmission(asViewer(actor), second.id))!,
-  );
-  expect(around).toMatchObject({ previous: first.id, hintsBefore: 1, limitMs: 1_200_000 });
+  const submission = (await selectOptionalSubmission(asViewer(actor), second.id))!;
+  const around = await selectSurroundings(asViewer(actor), submission);
+  expect(around).toMatchObject({ previous: first.id, hintsBefore: 1 });
+  expect(submission.limitMs).toBe(1_200_000);
   expect(around.others.map((row) => row.id)).toEqual([third.id, first.id]);
 });
 
@@ -219,7 +219,7 @@ it('the history gives an analysis no language, although its drafts were saved wi
   const actor = await someActor();
   const { id } = await someAttempt(database(), actor.id, { kata: 'outage-postmortem', incident: 'github-2018-10-21' });
   await draft(id, 1, 1, '');
-  expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ language: null }]);
+  expect(await listAttempts(asViewer(actor), { limit: 1 })).toMatchObject([{ language: null }]);
   expect(await selectOptionalDraft(asViewer(actor), id, 1)).toMatchObject({ language: null });
 });
 

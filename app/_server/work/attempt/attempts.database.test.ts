@@ -4,10 +4,10 @@ import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import { withClock } from '#domain/clock.ts';
 import { selectOpenAttempt, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { after, deadlineAt, kata, limitMs, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectPracticeWork } from './queries.ts';
@@ -144,7 +144,7 @@ it('a learner sees their attempts newest first, with their outcomes', async () =
   const early = await submitted(actor, after(startedAt, 60_000));
   const late = await submitted(actor, after(deadlineAt, graceMs + 1));
   await database().submission.update({ where: { id: early.id }, data: { state: 'done', verdict: { kind: 'failed' } } });
-  expect(await listAttempts(actor, { kata, limit: 5 })).toMatchObject([
+  expect(await listAttempts(asViewer(actor), { kata, limit: 5 })).toMatchObject([
     { submissions: 2, outcome: 'failed', passed: null },
   ]);
   await database().submission.update({ where: { id: late.id }, data: { state: 'done', verdict: { kind: 'passed' } } });
@@ -152,7 +152,7 @@ it('a learner sees their attempts newest first, with their outcomes', async () =
     kata: 'raft-election',
     startedAt: after(deadlineAt, 60_000),
   });
-  const rows = await withClock(after(deadlineAt, 10_000), () => listAttempts(actor, { limit: 5 }));
+  const rows = await withClock(after(deadlineAt, 10_000), () => listAttempts(asViewer(actor), { limit: 5 }));
   expect(rows).toMatchObject([
     { id: other.id, mode: 'practice', submissions: 0, outcome: null, passed: null, state: { kind: 'open' } },
     {
@@ -163,6 +163,6 @@ it('a learner sees their attempts newest first, with their outcomes', async () =
       passed: { submission: late.id, usedMs: limitMs + graceMs + 1, inTime: false },
     },
   ]);
-  expect(await listAttempts(actor, { limit: 1 })).toHaveLength(1);
-  expect(await listAttempts(await someActor(true), { limit: 5 })).toEqual([]);
+  expect(await listAttempts(asViewer(actor), { limit: 1 })).toHaveLength(1);
+  expect(await listAttempts(asViewer(await someActor(true)), { limit: 5 })).toEqual([]);
 });

@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { after, kata, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end, noteHint } from './requests.ts';
@@ -24,7 +24,7 @@ describe('hints', () => {
       { openedAt: after(startedAt, 1000) },
     ]);
     expect((await selectOpenAttempt(asViewer(actor), kata))?.hintsOpened).toEqual([1, 2]);
-    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ hintsOpened: 2 }]);
+    expect(await listAttempts(asViewer(actor), { limit: 1 })).toMatchObject([{ hintsOpened: 2 }]);
   });
 
   it('a hint opened offline is recorded later with its true time, even after the attempt ends', async () => {

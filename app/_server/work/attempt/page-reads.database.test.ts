@@ -1,13 +1,13 @@
 /** Each statement costs the site CPU time, and a class opens these pages many times a second. */
 import { expect, it } from 'vitest';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { after, kata, saved, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
@@ -48,7 +48,7 @@ it('a page reads an open attempt with its draft, hints, extra time and work in t
 it('a page reads the work in all languages in one statement, and a list of attempts in three', async () => {
   const actor = await learnerAtWork();
   expect(await count(() => selectPracticeWork(actor, kata))).toBe(1 + hidings + attempts);
-  expect(await count(() => listAttempts(actor, { limit: 40 }))).toBe(3);
+  expect(await count(() => listAttempts(asViewer(actor), { limit: 40 }))).toBe(3);
 });
 
 it('a page reads a learner’s cohorts in one statement and their work in one, or two with texts', async () => {

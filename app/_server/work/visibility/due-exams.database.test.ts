@@ -5,13 +5,13 @@ import { withClock } from '#domain/clock.ts';
 import { canAsk } from '#domain/work/access/conversations.ts';
 import { listHidings, selectDueExam } from '#domain/work/access/read-hidings.ts';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { exportOwnData } from '#server/summaries/own-data/download.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
@@ -65,7 +65,7 @@ it.each(families)('a due exam on $exam closes its whole family, and no other kat
       if (isClosed) expect(await selectOptionalWriting(learner, writing)).toBeNull();
     }
     const open = slugs.filter((kata) => !family.includes(kata)).toSorted();
-    expect(katasOf(await listAttempts(learner, { limit: 99 }))).toEqual(open);
+    expect(katasOf(await listAttempts(asViewer(learner), { limit: 99 }))).toEqual(open);
     expect(katasOf(await listWritings(asViewer(learner)))).toEqual(open);
     expect(katasOf(await listUnread(learner.id))).toEqual(open);
     expect(await canAsk(asViewer(learner))).toBe(true);

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import { selectOpenAttempt, selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
-import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
@@ -12,8 +13,8 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
+import { listDrafts } from '#server/testing/history.ts';
 import { statesOf } from '#server/testing/streams.ts';
 import { attemptEvents, attemptNow, selectAttemptNews } from '../attempt/events.ts';
 import { grant } from '../attempt/grant.ts';
@@ -105,7 +106,7 @@ describe('an open from-memory attempt', () => {
     expect(await listSubmissions(asViewer(actor), { limit: 9 })).toEqual([]);
     expect(await listSubmissions(asViewer(actor), { attempt: old.id, limit: 9 })).toEqual([]);
     expect(await selectOptionalAttempt(asViewer(actor), old.id)).toBeNull();
-    expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).not.toContain(old.id);
+    expect((await listAttempts(asViewer(actor), { limit: 9 })).map(({ id }) => id)).not.toContain(old.id);
     expect(await listDrafts(asViewer(actor), old.id)).toEqual([]);
     expect(await selectOptionalDraft(asViewer(actor), old.id, 1)).toBeNull();
     expect(await selectAttemptNews(actor, old.id)).toBeNull();
@@ -129,7 +130,9 @@ describe('an open from-memory attempt', () => {
     expect((await listSubmissions(asViewer(actor), { limit: 9 })).map(({ id }) => id).sort()).toEqual(
       [own.id, other.id].sort(),
     );
-    expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([memory.id, raft.id].sort());
+    expect((await listAttempts(asViewer(actor), { limit: 9 })).map(({ id }) => id).sort()).toEqual(
+      [memory.id, raft.id].sort(),
+    );
     expect((await selectOpenAttempt(asViewer(actor), kata))?.id).toBe(memory.id);
     expect((await attemptNow(sessionFor(signedIn), memory.id)).status).toBe(200);
     expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run.id, request))).toBe(200);
@@ -155,7 +158,7 @@ it('everything is visible again once the from-memory attempt has ended', async (
   expect((await selectKataTexts(actor, kata)).kind).toBe('shown');
   expect(await selectOptionalSubmission(asViewer(actor), submission)).toMatchObject({ source: source.toString() });
   expect(await listSubmissions(asViewer(actor), { attempt: old.id, limit: 9 })).toHaveLength(1);
-  expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).toEqual([memory.id, old.id]);
+  expect((await listAttempts(asViewer(actor), { limit: 9 })).map(({ id }) => id)).toEqual([memory.id, old.id]);
   expect((await selectOptionalDraft(asViewer(actor), old.id, 1))?.source).toBe(source.toString());
   expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run, request))).toBe(200);
 });

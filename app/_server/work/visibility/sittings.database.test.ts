@@ -2,16 +2,16 @@
 import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { canAsk, selectConversationAccess } from '#domain/work/access/conversations.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
-import { listComparable } from '#server/summaries/history/comparable.ts';
 import { whyNoDownload } from '#server/summaries/own-data/download.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser, storeExam, storeSitting } from '#server/testing/exam.ts';
+import { listComparable } from '#server/testing/history.ts';
 import { failure, pastAttempt } from '#server/testing/stored-work.ts';
 import { selectKataTexts } from '../attempt/queries.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
@@ -44,7 +44,7 @@ it.each(families)('a sitting of $exam hides all other work until it ends', async
   const ways = (reader: Actor) => Promise.all([sitting, earlier, elsewhere].map((work) => waysTo(reader, work)));
   const seated = await inBrowser(learner);
   expect(await ways(seated)).toEqual([everyWay, [], []]);
-  expect(await listAttempts(seated, { limit: 9 })).toMatchObject([{ id: sitting.id, examKind: 'exam' }]);
+  expect(await listAttempts(asViewer(seated), { limit: 9 })).toMatchObject([{ id: sitting.id, examKind: 'exam' }]);
   expect((await selectKataTexts(seated, kata)).kind).toBe('shown');
   expect(await selectKataTexts(seated, other)).toMatchObject({ message: 'Hidden until your exam ends.' });
   expect((await selectSolutionAccess(seated))(other)).toEqual({ kind: 'exam', until: 'until your exam ends' });

@@ -1,10 +1,11 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
+import { listComparable } from '#domain/work/history/attempts.ts';
+import { readTimeline } from '#domain/work/history/timeline.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { listComparable } from '#server/summaries/history/comparable.ts';
-import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { CompareForm } from '#ui/history/compare-form.tsx';
 import { CompareView } from '#ui/history/compare-view.tsx';
@@ -28,17 +29,18 @@ export async function generateMetadata({ params }: ComparePageProps): Promise<Me
 
 export default async function ComparePage({ params, searchParams }: ComparePageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
-  const visibility = await visibilityOfAttempt(asViewer(actor), id);
+  const viewer = asViewer(actor);
+  const visibility = await visibilityOfAttempt(viewer, id);
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
   if (visibility.kind !== 'shown' || typeof query.left !== 'string' || typeof query.right !== 'string') notFound();
-  const here = { attempt: id, kata: visibility.work.kata, owner: visibility.work.accountId };
+  const attempt = visibility.work;
   const [left, right, others, timeline] = await Promise.all([
-    selectOptionalSide(actor, here, query.left),
-    selectOptionalSide(actor, here, query.right),
-    listComparable(actor, id),
-    selectOptionalTimeline(actor, id, { measure: () => ({ added: 0, removed: 0 }) }),
+    selectOptionalSide(viewer, attempt, query.left),
+    selectOptionalSide(viewer, attempt, query.right),
+    listComparable(viewer, attempt),
+    readTimeline(viewer, attempt, { definition: await selectKata(actor, attempt.kata) }),
   ]);
-  if (left === null || right === null || timeline === null) notFound();
+  if (left === null || right === null) notFound();
 
   // Prose is compared separately. Without code, it is the only part.
   const bare = left.language === null && right.language === null;

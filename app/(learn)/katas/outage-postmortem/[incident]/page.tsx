@@ -17,7 +17,7 @@ import {
 } from '#server/cohorts/incident/for-learner.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { listAttempts } from '#server/summaries/history/attempts.ts';
+import { listAttempts } from '#domain/work/history/attempts.ts';
 import { startClock } from '#domain/work/attempt/clock.ts';
 import { isStored } from '#server/work/publication/queries.ts';
 import { selectNextStep } from '#server/work/standing/progress.ts';
@@ -64,7 +64,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
     await Promise.all([
       readMaterial(database(), kata),
       selectOpenAttempt(asViewer(actor), slug),
-      listAttempts(actor, { kata: slug, limit: attemptsMax }),
+      listAttempts(asViewer(actor), { kata: slug, limit: attemptsMax }),
       listWritings(asViewer(actor), { kind: 'analysis' }),
       selectExtraMinutes(actor, kata),
       selectStartTerms(actor, kata),

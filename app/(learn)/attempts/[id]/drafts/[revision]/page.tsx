@@ -6,7 +6,7 @@ import { HistoryPageFrame } from '#app/(learn)/attempts/_history/page-frame.tsx'
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
-import { listDrafts, selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { listDrafts, selectOptionalRevision } from '#domain/work/draft/read-drafts.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
@@ -33,13 +33,14 @@ export async function generateMetadata({ params }: DraftPageProps): Promise<Meta
 
 export default async function DraftPage({ params }: DraftPageProps) {
   const [{ id, revision }, actor] = await Promise.all([params, requireActor()]);
-  const visibility = await visibilityOfAttempt(asViewer(actor), id);
+  const viewer = asViewer(actor);
+  const visibility = await visibilityOfAttempt(viewer, id);
   if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
   if (visibility.kind !== 'shown') notFound();
   const { learner, work: attempt } = visibility;
   const [draft, drafts] = await Promise.all([
-    selectOptionalDraft(asViewer(actor), id, revisionOf(revision)),
-    listDrafts(asViewer(actor), id),
+    selectOptionalRevision(viewer, attempt, revisionOf(revision)),
+    listDrafts(viewer, attempt),
   ]);
   if (draft === null) notFound();
   const previous = drafts.findLast((one) => one.revision < draft.revision)?.revision;

@@ -6,7 +6,7 @@ import type { Prose } from '#contract/attempt/draft.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import type { Followed } from '#ui/job/job.ts';

@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { mayRaise } from '#app/(learn)/_course/open-points.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import type { Followed } from '#ui/job/job.ts';
 import type { WorkbenchProps } from '../props/workbench-props.ts';

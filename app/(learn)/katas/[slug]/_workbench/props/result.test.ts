@@ -5,7 +5,7 @@ import { requirementsOf } from '#content/standing/standard.ts';
 import { argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, reachedSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');

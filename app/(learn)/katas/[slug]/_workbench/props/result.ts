@@ -4,7 +4,7 @@ import { stepNames, type FamilyStep } from '#content/standing/family-steps.ts';
 import type { RequirementStanding, WhyNot } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { ordinalWord } from '#ui/attempt/mode-words.ts';
 

@@ -2,12 +2,12 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { canAsk } from '#domain/work/access/conversations.ts';
 import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
+import { listKataAttempts, type AttemptRow } from '#domain/work/history/attempts.ts';
 import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listKataAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectKataTexts, type SeenTexts } from '#server/work/attempt/queries.ts';
 import { selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
@@ -38,7 +38,7 @@ export async function selectContext(
   attempt: AttemptDetail | null,
   named: string | string[] | undefined,
 ): Promise<Context> {
-  const attempts = await listKataAttempts(actor, kata.slug, attemptsMax);
+  const attempts = await listKataAttempts(asViewer(actor), kata.slug, attemptsMax);
   const [texts, answer, extraMinutes, terms] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     named === undefined && hasSubmittedNothing(attempts) ? nothingShown : selectShown(actor, kata.slug, attempt, named),
@@ -74,7 +74,7 @@ export async function selectExamContext(
   named: unknown,
 ): Promise<Context> {
   const { isTrial, languages } = attempt.exam!;
-  const attempts = await listKataAttempts(actor, kata.slug, attemptsMax);
+  const attempts = await listKataAttempts(asViewer(actor), kata.slug, attemptsMax);
   const [texts, answer, terms] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     hasSubmittedNothing(attempts) ? nothingShown : selectShownIn(actor, attempt, named),

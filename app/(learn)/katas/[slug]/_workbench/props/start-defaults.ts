@@ -3,8 +3,8 @@ import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { Asked } from './asked.ts';
 
 /** Practice until a first pass or until points are nearly due, then the clock that earns them. */

@@ -4,12 +4,12 @@ import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { selectLastLanguage } from '#domain/work/attempt/detail.ts';
+import { listAttempts, type AttemptRow } from '#domain/work/history/attempts.ts';
 import { isCleanRun, listMistakes, withPictures, type PicturedMistake } from '#domain/work/submission/mistakes.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectPracticeWork } from '#server/work/attempt/queries.ts';
 import { needsNoPass, passesOf } from '#server/work/solution/policy.ts';
 import {
@@ -73,7 +73,7 @@ export async function loadPassed(
   }
   const [latest, attempts, sentence, compared, mistakes] = await Promise.all([
     selectOptionalSubmission(asViewer(actor), pass.id),
-    listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
+    listAttempts(asViewer(actor), { kata: kata.slug, limit: attemptsMax }),
     selectOptionalSentence(actor, kata.slug),
     seen.kind === 'shown' ? compare(actor, kata, seen, progress) : seen.kind,
     listMistakes(asViewer(actor), pass.attempt.id, progress.read.work),

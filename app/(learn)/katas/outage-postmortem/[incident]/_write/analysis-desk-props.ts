@@ -5,10 +5,10 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import type { WritingRow } from '#domain/work/writing/versions.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { Lock } from '#server/cohorts/assignment/start-terms.ts';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { Feedback } from '#server/work/writing/feedback.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { PromptParts } from '#ui/prompt/prompt-view.tsx';

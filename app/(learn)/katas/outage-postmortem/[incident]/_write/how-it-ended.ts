@@ -1,7 +1,7 @@
 /** Says how an incident's last attempt ended and where to find its text. Pure. */
 import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import type { WritingRow } from '#domain/work/writing/versions.ts';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 
 /** `see` is the path of the submitted analysis or, if there is none, of the attempt with its drafts. */
 export function howItEnded(

@@ -1,7 +1,7 @@
 'use client';
 /** An incident's page outside the desk: the incident and the task to read, and the form to start. */
 import { Grades } from '#app/(learn)/_course/grades.tsx';
-import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
 import { attemptName, nextAttemptName } from '#ui/attempt/mode-words.ts';
 import { LeftList } from '#ui/attempt/start/left-list.tsx';

@@ -1,4 +1,5 @@
 /** The events of one attempt, in order. */
+import { setImmediate } from 'node:timers/promises';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { countWords } from '#content/prose/prose.ts';
 import type { End } from '#contract/attempt/attempt.ts';
@@ -6,21 +7,18 @@ import { usedMs } from '#contract/attempt/used-time.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
+import { decodeText } from '#contract/text/codec.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { StepsPassed } from '#contract/verdict/steps.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
-import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
-import { attemptSummary, type AttemptSummary } from '#domain/work/attempt/detail.ts';
-import { listSubmissions } from '#domain/work/submission/list.ts';
-import { listWritings, type WritingRow } from '#domain/work/writing/versions.ts';
-import { selectKata } from '#server/cohorts/kata/select-katas.ts';
-import { database } from '#server/database.ts';
-import { asViewer } from '#server/readers.ts';
-import type { Actor } from '#server/requests/session/actor.ts';
-import { measureDrafts, type Measure } from './timeline-drafts.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import type { Seen, Viewer } from '../access/reader.ts';
+import { attemptSummary, selectOpeningSources, type AttemptSummary } from '../attempt/detail.ts';
+import { listSubmissions } from '../submission/list.ts';
+import { listWritings, type WritingRow } from '../writing/versions.ts';
 
 export type TimelineEvent = { at: Date } & (
   | { kind: 'started' }
@@ -48,8 +46,6 @@ export type Timeline = AttemptSummary & {
   examKind?: ExamKind;
   /** Undefined if the kata has left the catalogue. */
   definition: Kata | undefined;
-  /** The id of the account that owns the attempt. */
-  owner: string;
   hintsOpened: number;
   submissions: number;
   /** The first pass, if any. `usedMs` counts from the attempt's start. `covers` is set if only a part passed. */
@@ -70,44 +66,39 @@ const pageDrafts = 200;
 const pageBytes = 2 * 1024 * 1024;
 const submissionsMax = 1000;
 
-/**
- * An attempt's events, covering the last `drafts` drafts before `before`. Null if the attempt does not exist or this
- * actor may not see it now. `measure` counts the change from one source to the next.
- */
-export async function selectOptionalTimeline(
-  actor: Actor,
-  id: string,
-  { measure, before, drafts: most = pageDrafts }: { measure: Measure; before?: Date; drafts?: number },
-): Promise<Timeline | null> {
-  const visibility = await visibilityOfAttempt(asViewer(actor), id);
-  if (visibility.kind !== 'shown') return null;
-  const owner = visibility.work.accountId;
-  const row = await database().attempt.findUniqueOrThrow({
-    where: { id },
-    include: {
-      grants: { orderBy: { grantedAt: 'asc' }, include: { grantedBy: { select: { name: true } } } },
-      hintUses: true,
-    },
-  });
-  const limit = await countFittingDrafts(id, before, most);
-  const [found, submissions, writings, definition] = await Promise.all([
-    database().draft.findMany({
-      where: { attemptId: id, ...(before && { savedAt: { lt: before } }) },
+interface Paging {
+  /** The kata, if the viewer knows of it. */
+  definition: Kata | undefined;
+  /** Without it, no source is read and no draft shows a change. */
+  measure?: Measure;
+  before?: Date;
+  drafts?: number;
+}
+
+/** An attempt's events, covering the last `drafts` drafts before `before`. */
+export async function readTimeline(
+  viewer: Viewer,
+  row: Seen<Attempt>,
+  { definition, measure, before, drafts: most = pageDrafts }: Paging,
+): Promise<Timeline> {
+  const { database } = viewer;
+  const { id: attemptId, accountId: owner } = row;
+  const limit = await countFittingDrafts(viewer, attemptId, before, most);
+  const [found, submissions, writings, hintUses, grants] = await Promise.all([
+    database.draft.findMany({
+      where: { attemptId, ...(before && { savedAt: { lt: before } }) },
       orderBy: { revision: 'desc' },
       take: limit + 1,
       omit: { source: true },
     }),
-    listSubmissions(asViewer(actor), { owner, attempt: id, limit: submissionsMax }),
-    listWritings(asViewer(actor), { owner, attemptId: id }),
-    selectKata(actor, row.kata),
+    listSubmissions(viewer, { owner, attempt: attemptId, limit: submissionsMax }),
+    listWritings(viewer, { owner, attemptId }),
+    database.hintUse.findMany({ where: { attemptId } }),
+    database.grant.findMany({ where: { attemptId }, include: { grantedBy: { select: { name: true } } } }),
   ]);
   const drafts = found.slice(0, limit).reverse();
-  const changes = await measureDrafts(
-    asViewer(actor),
-    visibility.work,
-    drafts.map((draft) => draft.revision),
-    measure,
-  );
+  const revisions = drafts.map(({ revision }) => revision);
+  const changes = measure && (await measureDrafts(viewer, row, revisions, measure));
   const earlier = found.length > limit ? drafts[0]!.savedAt : null;
   const summary = attemptSummary(row, now());
   const { startedAt, deadlineAt, state } = summary;
@@ -115,28 +106,28 @@ export async function selectOptionalTimeline(
 
   const events: TimelineEvent[] = [
     { kind: 'started', at: startedAt },
-    ...row.hintUses.map(({ hint, openedAt }): TimelineEvent => ({ kind: 'hint', at: openedAt, hint })),
-    ...row.grants.map(({ grantedAt: at, minutes, grantedBy }): TimelineEvent => ({
+    ...hintUses.map(({ hint, openedAt }): TimelineEvent => ({ kind: 'hint', at: openedAt, hint })),
+    ...grants.map(({ grantedAt: at, minutes, grantedBy }): TimelineEvent => ({
       kind: 'granted',
       at,
       minutes,
       by: nameOrErased(grantedBy),
     })),
     ...drafts.map(({ revision, language, savedAt, prose }): TimelineEvent => {
-      const change = changes.get(revision) ?? { added: 0, removed: 0 };
+      const change = changes?.get(revision) ?? { added: 0, removed: 0 };
       return {
         kind: 'draft',
         at: savedAt,
         revision,
         language: definition?.languages.find((known) => known === language) ?? null,
         ...change,
-        words: wordsOf(prose),
+        words: countProseWords(prose),
       };
     }),
     ...submissions.toReversed().map((submission, index): TimelineEvent => {
       const at = submission.createdAt;
       // How the code arrived is for instructors only.
-      const shown = owner === actor.id ? { ...submission, pastedPercent: null } : submission;
+      const shown = owner === viewer.id ? { ...submission, pastedPercent: null } : submission;
       return { kind: 'submission', at, number: index + 1, inTime: inTime(row, at), submission: shown };
     }),
     ...writings.map((writing): TimelineEvent => ({ kind: 'writing', at: writing.createdAt, writing })),
@@ -151,8 +142,7 @@ export async function selectOptionalTimeline(
     ...summary,
     examKind: examKindOf(row),
     definition,
-    owner,
-    hintsOpened: row.hintUses.length,
+    hintsOpened: hintUses.length,
     submissions: submissions.length,
     passed: pass
       ? { usedMs: usedMs(row, pass.createdAt), inTime: inTime(row, pass.createdAt), covers: pass.summary }
@@ -167,8 +157,8 @@ export async function selectOptionalTimeline(
 }
 
 /** How many of the last `most` drafts before `before` fit into `pageBytes`. One draft always does. */
-async function countFittingDrafts(attemptId: string, before: Date | undefined, most: number): Promise<number> {
-  const rows = await database().$queryRaw<{ bytes: bigint }[]>`
+async function countFittingDrafts({ database }: Viewer, attemptId: string, before: Date | undefined, most: number) {
+  const rows = await database.$queryRaw<{ bytes: bigint }[]>`
     select sum(octet_length(source) + coalesce(octet_length(prose), 0)) over (order by revision desc) as bytes
     from "Draft" where "attemptId" = ${attemptId}::uuid and "savedAt" < coalesce(${before ?? null}::timestamptz, 'infinity')
     order by revision desc limit ${most}`;
@@ -191,7 +181,7 @@ const ranks: Record<TimelineEvent['kind'], number> = {
 export const inOrder = (events: readonly TimelineEvent[]): TimelineEvent[] =>
   [...events].sort((one, other) => one.at.getTime() - other.at.getTime() || ranks[one.kind] - ranks[other.kind]);
 
-function wordsOf(bytes: Uint8Array | null): number | null {
+function countProseWords(bytes: Uint8Array | null): number | null {
   const prose = decodeProse(bytes);
   return (
     prose &&
@@ -202,4 +192,49 @@ function wordsOf(bytes: Uint8Array | null): number | null {
         .join('\n\n'),
     )
   );
+}
+
+/** Counts the lines that changed from one source to the next. */
+export type Measure = (before: string, after: string) => { added: number; removed: number };
+
+/** A long attempt may have tens of megabytes of sources, so only this many are read at a time. */
+const batch = 25;
+
+/**
+ * Returns changes by revision. `revisions` must be this attempt's, ascending. Each is compared with the previous one in
+ * its language, and the first with the editor's initial text.
+ */
+async function measureDrafts(viewer: Viewer, attempt: Seen<Attempt>, revisions: readonly number[], measure: Measure) {
+  const changes = new Map<number, ReturnType<Measure>>();
+  const last = new Map<string | null, string>();
+  const openings = revisions.length > 0 ? await selectOpeningSources(viewer, attempt) : {};
+  for (let start = 0; start < revisions.length; start += batch) {
+    const rows = await viewer.database.draft.findMany({
+      where: { attemptId: attempt.id, revision: { in: revisions.slice(start, start + batch) } },
+      orderBy: { revision: 'asc' },
+      select: { revision: true, language: true, source: true },
+    });
+    for (const { revision, language, source } of rows) {
+      const text = decodeText(source);
+      const before =
+        last.get(language) ??
+        (await sourceBefore(viewer, attempt.id, revision, language)) ??
+        openings[language ?? ''] ??
+        '';
+      changes.set(revision, measure(before, text));
+      last.set(language, text);
+      // The largest drafts take tens of milliseconds each, so let other requests in between them.
+      await setImmediate();
+    }
+  }
+  return changes;
+}
+
+async function sourceBefore(viewer: Viewer, attemptId: string, revision: number, language: string | null) {
+  const row = await viewer.database.draft.findFirst({
+    where: { attemptId, language, revision: { lt: revision } },
+    orderBy: { revision: 'desc' },
+    select: { source: true },
+  });
+  return row && decodeText(row.source);
 }

@@ -4,11 +4,10 @@
  */
 import { z } from 'zod';
 import { isUuid } from '#domain/uuid.ts';
-import { closingHidings, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
-import { listHidings } from '#domain/work/access/read-hidings.ts';
-import { listWritings, type WritingRow } from '#domain/work/writing/versions.ts';
-import { asViewer } from '#server/readers.ts';
-import type { Actor } from '#server/requests/session/actor.ts';
+import { closingHidings, type Hiding } from '../access/hiding.ts';
+import { listHidings } from '../access/read-hidings.ts';
+import type { Viewer } from '../access/reader.ts';
+import { listWritings, type WritingRow } from '../writing/versions.ts';
 import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
 
 export type WritingEntry = {
@@ -45,29 +44,30 @@ const cursorSchema = z
   })
   .refine(({ id }) => isUuid(id));
 
-const cursorOf = ({ startedAt, id }: AttemptCursor): string => `${startedAt.getTime()}.${id}`;
+const cursorText = ({ startedAt, id }: AttemptCursor): string => `${startedAt.getTime()}.${id}`;
 
 /** `after` is the previous page's `next`; any other value gives the first page. `attempts` limits the page's size. */
 export async function listHistory(
-  actor: Actor,
+  viewer: Viewer,
   { kata, after, attempts = pageAttempts }: { kata?: string; after?: string; attempts?: number },
 ): Promise<HistoryPage> {
   const before = cursorSchema.safeParse(after).data;
   const [found, writings, hidings] = await Promise.all([
-    listAttempts(actor, { kata, before, limit: attempts + 1 }),
-    listWritings(asViewer(actor), { kata }),
-    listHidings(asViewer(actor)),
+    listAttempts(viewer, { kata, before, limit: attempts + 1 }),
+    listWritings(viewer, { kata }),
+    listHidings(viewer),
   ]);
   const shown = found.slice(0, attempts);
   const last = found.length > attempts ? shown.at(-1)! : null;
-  const seen = writings.filter((writing) => isSeen(hidings, writing));
   const entries = [
-    ...shown.map((attempt) => attemptEntry(attempt, seen)),
-    ...seen.filter(({ kind, createdAt }) => kind !== 'analysis' && isWithin(createdAt, before, last)).map(writingEntry),
+    ...shown.map((attempt) => attemptEntry(attempt, writings)),
+    ...writings
+      .filter(({ kind, createdAt }) => kind !== 'analysis' && isWithin(createdAt, before, last))
+      .map(writingEntry),
   ];
   return {
     entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
-    next: last && cursorOf(last),
+    next: last && cursorText(last),
     hidden: closingHidings(hidings).filter((hiding) => kata === undefined || hiding.kata === kata),
   };
 }
@@ -83,10 +83,6 @@ function writingEntry(writing: WritingRow): WritingEntry {
   const toAssess = writing.state.kind === 'waiting' && !writing.hasReviewer;
   return { kind: 'writing', at: writing.createdAt, writing, toAssess };
 }
-
-/** Prose about a kata gives away as much as code does. */
-const isSeen = (hidings: readonly Hiding[], { kata, attemptId, createdAt }: WritingRow): boolean =>
-  maySeeOldWork(hidings, attemptId === null ? { kata, createdAt } : { kata, attempt: attemptId }).kind === 'allowed';
 
 /**
  * Each moment belongs to exactly one page: at or after its last attempt, and before the previous page's last attempt.

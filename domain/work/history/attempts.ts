@@ -1,6 +1,7 @@
 /** A learner's attempts, without those that are hidden now. */
 import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
 import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
@@ -9,15 +10,16 @@ import type { StepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
-import { maySeeOldWork } from '#domain/work/access/hiding.ts';
-import { listHidings, seenAttempts } from '#domain/work/access/read-hidings.ts';
-import { attemptSummary, type AttemptSummary } from '#domain/work/attempt/detail.ts';
-import { listOwnAttempts } from '#domain/work/attempt/own-attempts.ts';
-import { isProse } from '#domain/work/draft/read-drafts.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
-import { database } from '#server/database.ts';
-import { asViewer } from '#server/readers.ts';
-import type { Actor } from '#server/requests/session/actor.ts';
+import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { maySeeOldWork, unhidden } from '../access/hiding.ts';
+import { listHidings } from '../access/read-hidings.ts';
+import type { Seen, Viewer } from '../access/reader.ts';
+import { attemptColumns, isSharedWith } from '../access/visibility.ts';
+import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
+import { listOwnAttempts } from '../attempt/own-attempts.ts';
+import { isProse } from '../draft/read-drafts.ts';
+
+const { sql, empty } = Prisma;
 
 export type AttemptRow = AttemptSummary & {
   examKind?: ExamKind;
@@ -69,39 +71,30 @@ interface Totals {
 /** A list continues after this attempt. */
 export type AttemptCursor = { startedAt: Date; id: string };
 
-/**
- * Up to `limit` of this actor's attempts, newest first, optionally of one kata and continuing from `before`. Reads no
- * source and no trace.
- */
+/** Up to `limit` of the viewer's attempts, newest first, optionally of one kata. Reads no source and no trace. */
 export async function listAttempts(
-  actor: Actor,
+  viewer: Viewer,
   { kata, before, limit }: { kata?: string; before?: AttemptCursor; limit: number },
 ): Promise<AttemptRow[]> {
-  const rows = await database().attempt.findMany({
-    where: {
-      accountId: actor.id,
-      ...(kata !== undefined && { kata }),
-      ...seenAttempts(await listHidings(asViewer(actor))),
-      ...(before !== undefined && {
-        OR: [{ startedAt: { lt: before.startedAt } }, { startedAt: before.startedAt, id: { lt: before.id } }],
-      }),
-    },
-    orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
-    take: limit,
-  });
-  return withTotals(rows);
+  const rows = await viewer.select<Attempt[]>`
+    select ${attemptColumns} from "Attempt"
+    where "accountId" = ${viewer.id}::uuid and ${unhidden(await listHidings(viewer), sql`kata`, sql`id`)}
+      ${kata === undefined ? empty : sql`and kata = ${kata}`}
+      ${before ? sql`and ("startedAt", id) < (${before.startedAt}::timestamptz, ${before.id}::uuid)` : empty}
+    order by "startedAt" desc, id desc limit ${limit}`;
+  return withTotals(viewer, rows);
 }
 
 /** As `listAttempts`, from the rows that a kata's page has read anyway. A reopened exam comes first. */
-export async function listKataAttempts(actor: Actor, kata: string, limit: number): Promise<AttemptRow[]> {
-  const rows = await listOwnAttempts(asViewer(actor), kata);
-  const hidings = await listHidings(asViewer(actor));
+export async function listKataAttempts(viewer: Viewer, kata: string, limit: number): Promise<AttemptRow[]> {
+  const rows = await listOwnAttempts(viewer, kata);
+  const hidings = await listHidings(viewer);
   const seen = rows.filter(({ id }) => maySeeOldWork(hidings, { kata, attempt: id }).kind !== 'denied');
-  return withTotals(seen.slice(0, limit));
+  return withTotals(viewer, seen.slice(0, limit));
 }
 
-async function withTotals(rows: readonly Attempt[]): Promise<AttemptRow[]> {
-  const totals = await totalsOf(rows.map(({ id }) => id));
+async function withTotals(viewer: Viewer, rows: readonly Attempt[]): Promise<AttemptRow[]> {
+  const totals = await readTotals(viewer, rows);
   const at = now();
   return rows.map((row) => {
     const { hintsOpened, language, submissions, byDeadline, argumentComplete, ...outcome } = totals.get(row.id)!;
@@ -136,9 +129,9 @@ function lastOutcome({ last, progress: column }: Pick<Totals, 'last' | 'progress
  * Reads each submission's derived `outcome`, because its verdict would have to be unpacked, traces and all. Only a pass
  * from memory is unpacked, for its part.
  */
-async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
+async function readTotals(viewer: Viewer, attempts: readonly Attempt[]): Promise<Map<string, Totals>> {
   if (attempts.length === 0) return new Map();
-  const rows = await database().$select<Totals[]>`
+  const rows = await viewer.select<Totals[]>`
     select attempt.id, submitted.*,
       (select s.verdict->>'part' from "Submission" s join "Attempt" a on a.id = s."attemptId"
         where s.id = submitted.passed and a.mode = 'from-memory') as part,
@@ -153,7 +146,7 @@ async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
         ) as work order by at desc limit 1) as language,
       (select complete from "Writing" where "attemptId" = attempt.id and kind = 'argument'
         order by "createdAt" desc, id desc limit 1) as "argumentComplete"
-    from unnest(${attempts}::uuid[]) as attempt (id),
+    from unnest(${attempts.map(({ id }) => id)}::uuid[]) as attempt (id),
     lateral (
       select count(*)::int as submissions, bool_or(by = 'deadline') as "byDeadline",
         (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,
@@ -162,4 +155,45 @@ async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
         (array_agg(progress order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as progress
       from "Submission" where "attemptId" = attempt.id) as submitted`;
   return new Map(rows.map((row) => [row.id, row]));
+}
+
+export type ComparableAttempt = {
+  id: string;
+  mode: Mode;
+  number: number;
+  startedAt: Date;
+  /** The newest ones, newest first. */
+  drafts: { revision: number; savedAt: Date }[];
+  submissions: { id: string; createdAt: Date }[];
+};
+
+/** A longer list would be hard to search. A URL can still name older work. */
+const attemptsMax = 20;
+const worksMax = 40;
+
+/**
+ * What an attempt's work can be compared with: the other attempts of the same kata and, if it has incidents, the same
+ * incident. Newest first, without empty attempts.
+ */
+export async function listComparable(viewer: Viewer, attempt: Seen<Attempt>): Promise<ComparableAttempt[]> {
+  const { id, accountId, kata, incident } = attempt;
+  // The dates in the two lists arrive as text.
+  const rows = await viewer.select<ComparableAttempt[]>`
+    select id, mode::text as mode, number, "startedAt", coalesce(drafts, '[]') as drafts, coalesce(submissions, '[]') as submissions
+    from "Attempt" as other,
+      lateral (select json_agg(one order by revision desc) as drafts from (
+        select revision, "savedAt" from "Draft" where "attemptId" = other.id
+        order by revision desc limit ${worksMax}) as one) as saved,
+      lateral (select json_agg(one order by "createdAt" desc) as submissions from (
+        select id, "createdAt" from "Submission" where "attemptId" = other.id
+        order by "createdAt" desc limit ${worksMax}) as one) as submitted
+    where "accountId" = ${accountId}::uuid and kata = ${kata} and incident is not distinct from ${incident}::text
+      and id <> ${id}::uuid and coalesce(drafts, submissions) is not null
+      and ${isSharedWith(viewer, accountId, sql`other.id`, null)} and ${unhidden(await listHidings(viewer), sql`kata`, sql`id`)}
+    order by number desc limit ${attemptsMax}`;
+  return rows.map((row) => ({
+    ...row,
+    drafts: row.drafts.map(({ revision, savedAt }) => ({ revision, savedAt: new Date(savedAt) })),
+    submissions: row.submissions.map(({ id, createdAt }) => ({ id, createdAt: new Date(createdAt) })),
+  }));
 }
