@@ -19,7 +19,7 @@ import { oncePerVersion, type Version } from './read-version.ts';
 export const ownMaterial = (files: FolderFiles, { kata, pictures }: Pick<Version, 'kata' | 'pictures'>): Material =>
   withPictures(folderMaterial(parseWithoutMutants(files)), kata, pictures);
 
-export const readOwnMaterial = oncePerVersion(ownMaterial);
+const readOwnMaterial = oncePerVersion(ownMaterial);
 
 const readOurMaterial = oncePerKata(async (slug) =>
   withPictures(await readShippedMaterial(slug), slug, (await readShippedPictures(slug)).pictures),

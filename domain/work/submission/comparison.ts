@@ -3,37 +3,22 @@
  * by then is passed over for good, because its learner has not seen one either. So workers need no lock, and no later
  * verdict takes a gained step back.
  */
-import {
-  type Comparison,
-  compareVerdicts,
-  gainedStep,
-  type Previous,
-  shownLesson,
-} from '#content/attempt/comparison.ts';
-import { findKata } from '#content/catalogue.ts';
-import { type Material, readShippedMaterial } from '#content/kata-files/material.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { isOwnKata } from '#contract/folder/own-slug.ts';
+import { type Comparison, compareVerdicts, gainedStep, type Previous } from '#content/attempt/comparison.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Lesson } from '#contract/verdict/lesson.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
 import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
-import { versionFor } from '#domain/kata/own-rows.ts';
-import { readOwnMaterial } from '#domain/kata/read-material.ts';
+import { readAttemptTexts } from '#domain/kata/read-material.ts';
 import { Prisma, type Submission } from '#prisma/generated/client.ts';
-import type { Unrestricted, Viewer } from '../access/reader.ts';
+import type { Seen, Unrestricted, Viewer } from '../access/reader.ts';
 
 const { sql } = Prisma;
-
-/** Of an own kata: the version that serves the attempt `a`. Its verdicts count that one's steps, whichever judged them. */
-const servingVersion = sql`(select ${versionFor(sql`a.contract`)} from "OwnKata" k where slug = a.kata) as version`;
 
 interface Row {
   kata: string;
   language: string;
-  version: number | null;
+  contract: number | null;
   /** Only a lesson has sources. */
   source: Uint8Array | null;
   previousSource: Uint8Array | null;
@@ -43,7 +28,7 @@ interface Row {
 async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdict): Promise<Comparison> {
   if (stagesOf(verdict).length === 0) return { changes: [] };
   const [row] = await reader.select<Row[]>`
-    select own.kata, own.language, ${servingVersion}, case when "isLesson" then own.source end as source,
+    select own.kata, own.language, a.contract, case when "isLesson" then own.source end as source,
       case when "isLesson" and p."attemptId" = a.id then p.source end as "previousSource",
       (select to_jsonb(found) from (
         select v.kind, v.suite, v.schedules, v.stages, p.steps, p.comparison,
@@ -61,17 +46,13 @@ async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdi
       order by "createdAt" desc, id desc limit 1) as p on true
     where own.id = ${id}::uuid`;
   if (!row?.source) return compareVerdicts(verdict, row?.previous ?? null);
-  const { kata, version, previousSource } = row;
   const language = languageSchema.parse(row.language);
-  // A worker may lack the build that our katas' material needs.
-  const texts = await (version === null
-    ? readKataTexts(kata)
-    : readOwnMaterial(reader.database, kata, version).then(({ texts }) => texts));
+  const texts = await readAttemptTexts(reader.database, row);
   return compareVerdicts(verdict, row.previous, {
     language,
     starter: texts.starters[language] ?? '',
     source: decodeText(row.source),
-    previousSource: previousSource && decodeText(previousSource),
+    previousSource: row.previousSource && decodeText(row.previousSource),
   });
 }
 
@@ -117,25 +98,9 @@ export async function compareLessons(reader: Unrestricted): Promise<void> {
   for (const { id } of rows) await compareStored(reader, id);
 }
 
-export type Compared = Pick<Submission, 'id' | 'kata' | 'language' | 'attemptId' | 'comparison'>;
-
-/** For a verdict that the viewer may see. `isLesson`: it has steps, and its attempt is practice. */
-export async function readComparison(
+/** An upgrade compares only lessons, because no list needs the others. Those are compared when they are shown. */
+export const readComparison = async (
   viewer: Viewer,
-  row: Compared,
+  { id, comparison }: Seen<Pick<Submission, 'id' | 'comparison'>>,
   verdict: Verdict,
-): Promise<Pick<Comparison, 'changes'> & { isLesson: boolean; lesson?: Lesson | undefined }> {
-  // An upgrade compares only lessons, because no list needs the others.
-  const comparison = (row.comparison as Comparison | null) ?? (await compare(viewer, row.id, verdict));
-  const { changes } = comparison;
-  if (!comparison.lesson) return { changes, isLesson: false };
-  const steps = (await readServingMaterial(viewer, row))?.textsIn(languageSchema.parse(row.language)).steps;
-  return { changes, isLesson: true, lesson: shownLesson(verdict, comparison, steps?.map(({ title }) => title) ?? []) };
-}
-
-async function readServingMaterial(viewer: Viewer, { kata, attemptId }: Compared): Promise<Material | undefined> {
-  if (!isOwnKata(kata)) return findKata(kata) && readShippedMaterial(kata);
-  const [served] = await viewer.select<Pick<Row, 'version'>[]>`
-    select ${servingVersion} from "Attempt" a where id = ${attemptId}::uuid`;
-  return served?.version ? readOwnMaterial(viewer.database, kata, served.version) : undefined;
-}
+): Promise<Comparison> => (comparison as Comparison | null) ?? compare(viewer, id, verdict);

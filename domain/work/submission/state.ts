@@ -1,5 +1,6 @@
 /** A job's state as one viewer gets it, on a page or in an event stream. A hidden rule never leaves this file. */
 import type { z } from 'zod';
+import { shownLesson } from '#content/attempt/comparison.ts';
 import { findRule } from '#content/kata-files/material.ts';
 import {
   runStateSchema,
@@ -14,7 +15,8 @@ import { breaksRules, type InstructorNote } from '#contract/teaching/announcemen
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { asLesson } from '#contract/verdict/steps.ts';
 import { violationsOf, type Verdict } from '#contract/verdict/verdict.ts';
-import { readMaterialBySlug } from '#domain/kata/read-material.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import { readSolutionCosts } from '#domain/kata/read-solution-costs.ts';
 import { Prisma, type Run, type Submission } from '#prisma/generated/client.ts';
 import { hidingOfComments, maySeeKataTexts, maySeeOldWork, maySeeRules } from '../access/hiding.ts';
@@ -26,7 +28,7 @@ import type { WorkOwner } from '../access/sharing.ts';
 import { withoutRules, withoutSteps } from '../access/verdicts.ts';
 import { visibilityOfSubmission } from '../access/visibility.ts';
 import { readPlaceInLine } from '../queue/line.ts';
-import { readComparison, type Compared } from './comparison.ts';
+import { readComparison } from './comparison.ts';
 
 const { sql } = Prisma;
 
@@ -34,7 +36,8 @@ export type JobState = SubmissionState | RunState;
 
 type StateRow = Pick<Submission, 'id' | 'kata' | 'state' | 'schedulesExplored' | 'schedulesPlanned' | 'verdict'>;
 /** `hasJoined`: its owner may learn in a cohort, whose instructors may have notes. */
-type SubmissionRow = StateRow & Compared & { hasJoined: boolean };
+type SubmissionRow = StateRow &
+  Pick<Submission, 'attemptId' | 'language' | 'comparison'> & { contract: number | null; hasJoined: boolean };
 type RunRow = Pick<Run, 'id' | 'kata' | 'state' | 'report'>;
 
 type JobRow = { accountId: string; createdAt: Date } & HidingRow &
@@ -44,6 +47,7 @@ const tables = {
   submission: sql`
     select 'submission' as kind, id, "accountId", kata, "createdAt", state::text,
       "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict, comparison,
+      (select contract from "Attempt" where id = "attemptId"),
       ${hasJoined(sql`"Submission"."accountId"`)} as "hasJoined"
     from "Submission"`,
   run: sql`select 'run' as kind, id, "accountId", kata, "createdAt", state::text, report from "Run"`,
@@ -88,17 +92,17 @@ export async function shownState(
 ): Promise<SubmissionState> {
   const state = await submissionState(viewer, row, placeSince);
   if (state.kind !== 'done') return state;
-  const { isLesson, changes, lesson } = await readComparison(viewer, row, state.verdict);
+  const comparison = await readComparison(viewer, row, state.verdict);
   // A rule's explanation restates the prompt, so an attempt from memory gets none.
   const seesRules = maySeeRules(await listHidings(viewer), row).kind === 'allowed';
-  const verdict = isLesson && seesRules ? state.verdict : withoutSteps(state.verdict);
+  const verdict = comparison.lesson && seesRules ? state.verdict : withoutSteps(state.verdict);
   const told: typeof state = seesRules
     ? { ...state, verdict, explained: await explain(viewer, row, verdict) }
     : { ...state, ...withoutRules(verdict) };
   // A former learner's previous submission may be from before they joined.
   if (!learner?.left) {
-    if (changes.length > 0) told.changes = changes;
-    if (seesRules && lesson) told.lesson = lesson;
+    if (comparison.changes.length > 0) told.changes = comparison.changes;
+    if (seesRules && comparison.lesson) told.lesson = shownLesson(verdict, comparison, await stepTitles(viewer, row));
   }
   if (seesRules && verdict.kind === 'passed' && verdict.budgets)
     told.solutionCosts = await readSolutionCosts(viewer.database, row.kata, verdict.version);
@@ -107,11 +111,21 @@ export async function shownState(
   return instructorNotes?.length ? { ...told, instructorNotes } : told;
 }
 
+/** Without a `version`, that of the version which serves the attempt. Its verdicts count that one's steps. */
+async function attemptMaterial(viewer: Viewer, row: SubmissionRow, version?: number) {
+  const kata = await viewer.remember(`kata ${row.attemptId}`, () => readKata(viewer.database, row));
+  return kata && readMaterial(viewer.database, kata, version);
+}
+
+const stepTitles = async (viewer: Viewer, row: SubmissionRow): Promise<string[]> =>
+  (await attemptMaterial(viewer, row))?.textsIn(languageSchema.parse(row.language)).steps.map(({ title }) => title) ??
+  [];
+
 /** Covers only the rules that the verdict shows with a counterexample. Undefined if there are none. */
 async function explain(viewer: Viewer, row: SubmissionRow, verdict: Verdict): Promise<Explained | undefined> {
   const shown = new Set(violationsOf(asLesson(verdict)).map(({ invariant }) => invariant));
   if (shown.size === 0) return undefined;
-  const material = await readMaterialBySlug(viewer.database, row.kata, verdict.version);
+  const material = await attemptMaterial(viewer, row, verdict.version);
   const worded = [...shown].flatMap((id) => findRule(material, id, languageSchema.parse(row.language)) ?? []);
   return Object.fromEntries(
     worded.map(({ id, title, headline, explanation }) => [id, { title, headline, why: explanation }]),

@@ -72,7 +72,7 @@ export async function readSubmission(
       inTime: inTime(attempt, createdAt),
     },
     limitMs: attempt.deadlineAt && attempt.deadlineAt.getTime() - attempt.startedAt.getTime(),
-    state: await shownState(viewer, { ...work, ...row, hasJoined }, learner),
+    state: await shownState(viewer, { ...work, ...row, contract: attempt.contract, hasJoined }, learner),
   } satisfies SubmissionDetail as Seen<SubmissionDetail>;
 }
 
