@@ -68,22 +68,84 @@ async function gains(actor: Actor): Promise<boolean[]> {
 /** The lines that a submission adds to the starter, the steps that it passes, whether that is a gain, and its language. */
 type Edit = [lines: string, passed: number, isGain: boolean, language?: string];
 
-// prettier-ignore
 test.each<[string, Edit[]]>([
-  ['gains step after step', [['a', 1, true], ['a b', 2, true], ['a b c', 4, true]]],
-  ['tries a step', [['a', 1, true], ['a b', 1, false]]],
-  ['submits again, and rewords', [['a', 1, true], ['a', 1, true], ['a //note', 1, true]]],
-  ['rewords a mistake', [['a', 1, true], ['a b', 1, false], ['a b //note', 1, false]]],
-  ['starts over', [['a b c d', 2, true], ['z', 1, true], ['z y', 2, true]]],
-  ['breaks a step', [['a b c d', 2, true], ['a b c', 1, false]]],
-  ['writes ahead', [['a', 3, false], ['a //note', 3, false], ['a b', 4, true]]],
-  ['mends an early step', [['a', 2, true], ['a b', 0, false], ['a b c', 0, false], ['a b c d', 3, true]]],
-  ['turns to another language', [['a', 2, true], ['a', 1, true, 'python'], ['a b', 2, false]]],
+  [
+    'gains step after step',
+    [
+      ['a', 1, true],
+      ['a b', 2, true],
+      ['a b c', 4, true],
+    ],
+  ],
+  [
+    'tries a step',
+    [
+      ['a', 1, true],
+      ['a b', 1, false],
+    ],
+  ],
+  [
+    'submits again, and rewords',
+    [
+      ['a', 1, true],
+      ['a', 1, true],
+      ['a //note', 1, true],
+    ],
+  ],
+  [
+    'rewords a mistake',
+    [
+      ['a', 1, true],
+      ['a b', 1, false],
+      ['a b //note', 1, false],
+    ],
+  ],
+  [
+    'starts over',
+    [
+      ['a b c d', 2, true],
+      ['z', 1, true],
+      ['z y', 2, true],
+    ],
+  ],
+  [
+    'breaks a step',
+    [
+      ['a b c d', 2, true],
+      ['a b c', 1, false],
+    ],
+  ],
+  [
+    'writes ahead',
+    [
+      ['a', 3, false],
+      ['a //note', 3, false],
+      ['a b', 4, true],
+    ],
+  ],
+  [
+    'mends an early step',
+    [
+      ['a', 2, true],
+      ['a b', 0, false],
+      ['a b c', 0, false],
+      ['a b c d', 3, true],
+    ],
+  ],
+  [
+    'turns to another language',
+    [
+      ['a', 2, true],
+      ['a', 1, true, 'python'],
+      ['a b', 2, false],
+    ],
+  ],
 ])('all readers agree on a learner who %s, and so does an upgrade', async (_, edits) => {
   const actor = await someActor();
   const practice = await someAttempt(database(), actor.id, { kata });
   const ids = [];
-  for (const [lines, passed, , language] of edits) ids.push(await judged(practice, written(lines), at(passed), language));
+  for (const [lines, passed, , language] of edits)
+    ids.push(await judged(practice, written(lines), at(passed), language));
   const expected = edits.map(([, , isGain]) => isGain);
   expect(await gains(actor)).toEqual(expected);
 
@@ -104,11 +166,11 @@ test.each<[string, Edit[]]>([
 test('a learner who goes on in a new attempt has not written ahead, unless a pass ended their lesson', async () => {
   const actor = await someActor();
   const ended = () => someAttempt(database(), actor.id, { kata, endedAt: new Date(), end: 'handed_in' });
-  const [first, second, third] = [await ended(), await ended(), await ended()];
-  await judged(first, 'a', at(2));
+  await judged(await ended(), 'a', at(2));
+  const second = await ended();
   await judged(second, 'b', at(4));
   await judged(second, 'c', { ...passedWith([]), stages: failedAt(3, []).stages });
-  await judged(third, 'd', at(4));
+  await judged(await ended(), 'd', at(4));
   expect(await gains(actor)).toEqual([true, true, false]);
 });
 
