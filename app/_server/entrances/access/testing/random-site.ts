@@ -38,7 +38,7 @@ const firstStart = { startedAt: new Date(Date.UTC(2020, 2, 1)) };
 
 async function someCohort(random: Random): Promise<Cohort> {
   const id = await cohortOf();
-  const archived = random.chance(0.15);
+  const archived = random.chance(0.3);
   await database().cohort.update({ where: { id }, data: { archivedAt: archived ? new Date() : null } });
   const ownKata = await addOwnKata(database(), id);
   const rows = [...katas, ownKata]
