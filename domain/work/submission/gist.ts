@@ -1,5 +1,4 @@
 /** Sums up a verdict for a list, in the words that the verdict itself opens with. */
-import { findKata } from '#content/catalogue.ts';
 import { readShippedMaterial, type RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import { withoutTypesetting } from '#content/words/visible-text.ts';
@@ -8,6 +7,7 @@ import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
 import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { showsSteps } from '../access/verdicts.ts';
 
@@ -81,7 +81,7 @@ export async function rulesForUntitled(
   gists: readonly (Omit<Gist, 'outcome'> & { kata: string })[],
 ): Promise<Record<string, readonly RuleWords[] | undefined>> {
   const untitled = gists.filter(
-    ({ kata, lead, unfinished }) => lead && !lead.headline && !unfinished && findKata(kata),
+    ({ kata, lead, unfinished }) => lead && !lead.headline && !unfinished && publicKatas.find(kata),
   );
   const katas = [...new Set(untitled.map(({ kata }) => kata))];
   return Object.fromEntries(
