@@ -155,6 +155,7 @@ export default {
     { from: { path: ownKatas }, to: { path: folderFiles } },
     packages(domain, 'zod', '@node-rs/argon2'),
     packages('^domain/work/judging/', 'pg-boss'),
+    packages('^domain/work/summary/attempt-news[.]ts$', 'dataloader'),
     packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
     packages('^contract/teaching/', 'temporal-polyfill'),
     packages('^(domain/platform|app/_server/entrances/lti)/', 'jose', 'openid-client'),

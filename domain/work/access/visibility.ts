@@ -4,12 +4,12 @@
  */
 import { isUuid } from '#domain/uuid.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
-import { findHiding, maySeeOldWork, type Hiding } from './hiding.ts';
+import { awaitsOthers, findHiding, maySeeOldWork, type Hiding } from './hiding.ts';
 import { isKataKnownTo, knowsSubject } from './private-work.ts';
 import { listHidings } from './read-hidings.ts';
 import type { Seen, Viewer } from './reader.ts';
 import { reviewingCohorts, type ReviewingCohort } from './reviewers.ts';
-import { isManagedBy, isShown, joinShown, selectWorkOwner, type WorkOwner } from './sharing.ts';
+import { isManagedBy, isShown, joinShown, selectWorkOwner, type SharedWork, type WorkOwner } from './sharing.ts';
 
 /** `learner` is null for the viewer's own work. */
 export type Shown<Work> = { kind: 'shown'; work: Seen<Work>; learner: WorkOwner | null };
@@ -74,6 +74,22 @@ async function visibility<Work>(
   if (maySeeOldWork(hidings, { kata, attempt: id }).kind === 'denied')
     return { kind: 'hidden', kata, by: findHiding(hidings, kata)! };
   return { kind: 'shown', work: work as Seen<Work>, learner };
+}
+
+/** Whether the viewer may hear of an attempt's state and clock. They hold none of the work, so its incident is no bar. */
+export async function mayFollowAttempt(
+  viewer: Viewer,
+  attempt: SharedWork & Pick<Attempt, 'id' | 'endedAt'>,
+): Promise<boolean> {
+  const { id, accountId, kata, endedAt } = attempt;
+  const isOwn = accountId === viewer.id;
+  // A learner has one open attempt of a kata, so no other can hide it. An exam that is due hides only its text.
+  if (isOwn && endedAt === null) return true;
+  if (!isOwn && !((await selectWorkOwner(viewer, attempt, null)) && (await knowsSubject(viewer, { accountId, kata }))))
+    return false;
+  // An exam's page must hear of the end that closes its kata.
+  const hidings = (await listHidings(viewer)).filter((hiding) => !awaitsOthers(hiding));
+  return maySeeOldWork(hidings, { kata, attempt: id }).kind === 'allowed';
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { holdsSame, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
-import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import type { Viewer } from '../access/reader.ts';
 import { sessionHolds, type SessionClaim } from '../access/session.ts';
 import { countDrafts, hasQuotaLeft } from '../attempt/quota.ts';

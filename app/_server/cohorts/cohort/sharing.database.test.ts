@@ -7,6 +7,7 @@ import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { selectSurroundings } from '#domain/work/history/surroundings.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
+import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
@@ -14,7 +15,6 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listComparable, listDrafts, selectOptionalTimeline } from '#server/testing/history.ts';
-import { selectAttemptNews } from '#server/work/attempt/events.ts';
 import { noteHint } from '#server/work/attempt/requests.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 
@@ -68,7 +68,7 @@ async function seenBy(actor: Actor): Promise<{ shown: number; of: number }> {
     (await visibilityOfAttempt(asViewer(actor), attempt)).kind === 'shown',
     (await visibilityOfSubmission(asViewer(actor), submission)).kind === 'shown',
     (await selectOptionalAttempt(asViewer(actor), attempt)) !== null,
-    (await selectAttemptNews(actor, attempt)) !== null,
+    (await selectAttemptNews(asViewer(actor), attempt)) !== null,
     (await selectOptionalTimeline(actor, attempt, { measure })) !== null,
     (await listDrafts(asViewer(actor), attempt)).length === 1,
     (await selectOptionalDraft(asViewer(actor), attempt, 1)) !== null,

@@ -1,5 +1,5 @@
 /**
- * Sets extra time in advance. Each attempt receives it at its start (attempt/open.ts), in addition to any minutes
+ * Sets extra time in advance. Each attempt receives it at its start (`openAttempt`), in addition to any minutes
  * granted live.
  */
 import { z } from 'zod';

@@ -6,6 +6,7 @@ import { previewErasure } from '#domain/erasure/preview.ts';
 import { canAsk, selectConversationAccess } from '#domain/work/access/conversations.ts';
 import { seesAllWork, seesSomeWork } from '#domain/work/access/sharing.ts';
 import { listConversations, listOpenRequests } from '#domain/work/conversation/conversations.ts';
+import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
 import { listWaiting } from '#domain/work/writing/queue.ts';
 import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
 import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
@@ -32,7 +33,6 @@ import { selectOptionalLinks } from '#server/summaries/export/invitation-links.t
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { askAboutCopy } from '#server/work/attempt/requests.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
@@ -77,7 +77,7 @@ async function awaitsInstructor(one: Person): Promise<boolean> {
   return work.some((item) => 'review' in item && item.review.kind === 'waiting' && item.review.for === 'instructor');
 }
 
-const hearsNotices: Question = async ({ attempt }) => (await selectNewsRow(attempt))!.cohorts;
+const hearsNotices: Question = async (one) => (await selectAttemptNews(asViewer(one), one.attempt))!.own!.cohorts;
 const seesCode: Question = async (one) => (await listCohorts(one)).some((row) => row.joinCode === joinCode);
 const readsKey: Question = (one) => selectOptionalOwnKey(one, `own-${incident}`, { earned: false });
 const comparesCopy: Question = (one) => askAboutCopy(one, { attempt: cast.learner.attempt, source: '', prose: null });

@@ -9,6 +9,7 @@ import { selectPerson } from '#domain/erasure/person.ts';
 import { policiesFor, tableOf } from '#domain/erasure/policies.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
 import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
+import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
 import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { listChanges } from '#server/cohorts/change/queries.ts';
 import { database } from '#server/database.ts';
@@ -22,7 +23,6 @@ import { readAround } from '#server/summaries/learner/around.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
 import { started, startedAt } from '#server/testing/attempt.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { listUnread } from '#server/work/conversation/unread.ts';
 import { ownClass } from '#server/work/exam/testing/own-class.ts';
@@ -54,7 +54,7 @@ async function classmatesViews({ classmate, colleague, cohortId, kept, operator 
     await selectStanding(classmate),
     await selectOptionalWriting(classmate, kept.review.writingId),
     await selectOptionalAttempt(asViewer(classmate), kept.attemptId),
-    await selectNewsRow(kept.attemptId),
+    await selectAttemptNews(asViewer(classmate), kept.attemptId),
     (await readAround(classmate.id))(kept.attemptId),
     await selectDiscussion(classmate, kept.submissionId),
     await listUnread(classmate.id),

@@ -1,13 +1,14 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
+import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import { asViewer } from '#server/readers.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import { keepSeen, listOwnSessions, recordSession } from '#server/requests/session/session-rows.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { cohortOf } from '#server/work/review/testing/classroom.ts';
 import { tokensWork } from '../token/bearer.ts';
 
@@ -36,7 +37,11 @@ it('a sign-on session ends on time everywhere, despite renewal and practice', as
   const attempt = await someAttempt(database(), session.accountId, { startedAt: hour(1) });
   await withClock(hour(11), () => keepSeen(database(), session, null));
   const read = () =>
-    Promise.all([actorOf(session), selectNewsRow(attempt.id, session), listOwnSessions(database(), session)]);
+    Promise.all([
+      actorOf(session),
+      selectAttemptNews(asViewer({ id: session.accountId }), attempt.id, session),
+      listOwnSessions(database(), session),
+    ]);
   expect(await withClock(hour(12, -1), read)).toEqual([expect.anything(), expect.anything(), [expect.anything()]]);
   expect(await withClock(hour(12), read)).toEqual([null, null, []]);
 });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/teaching/announcements.ts';
+import { heardCohorts } from '#domain/work/summary/attempt-news.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
@@ -10,7 +11,6 @@ import { sessionFor, someActor, withServerDatabase } from '#server/testing/datab
 import { storeSitting } from '#server/testing/exam.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { attemptEvents } from '../attempt/events.ts';
-import { heardCohorts } from './heard-cohorts.ts';
 import { someClass } from './testing/class.ts';
 
 withServerDatabase();

@@ -8,13 +8,13 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { tell } from '#domain/queue.ts';
+import { notesMark } from '#domain/work/summary/attempt-news.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { manage, type CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { notesMark } from './heard-cohorts.ts';
 
 /** Resolves to null if it changed nothing. */
 type Write = (

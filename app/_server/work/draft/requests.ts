@@ -14,6 +14,7 @@ import { attemptLock } from '#domain/work/attempt/open.ts';
 import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { keepingBrowserRun } from '#domain/work/attempt/spare-drafts.ts';
 import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
+import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
 import { database } from '#server/database.ts';
 import { waitingFor } from '#server/lock-waiters.ts';
 import { asViewer } from '#server/readers.ts';
@@ -24,7 +25,7 @@ import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { selectAttemptNews, selectSessionNews } from '../attempt/events.ts';
+import { selectSessionNews } from '../attempt/events.ts';
 import { seatRefusal } from '../attempt/policy.ts';
 import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { holdSave, releaseSaves } from './held-saves.ts';
@@ -184,16 +185,15 @@ export async function answerDraftText(
 
 /** One statement, because a whole class opens its first editor at once. Null if there is a draft, or nothing to see. */
 async function selectUntouched(session: Session, id: string): Promise<NewestDraft | null> {
-  const found = isUuid(id) ? await selectSessionNews(session, id.toLowerCase()) : null;
+  const found = await selectSessionNews(session, id);
   if (found === null || found.news.draft !== null) return null;
   return { draft: null, work: { language: null, sources: {}, prose: null }, attempt: found.news };
 }
 
 async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | null> {
   const detail = await selectOptionalAttempt(asViewer(actor), id);
-  const attempt = detail && (await selectAttemptNews(actor, detail.id));
-  if (detail === null || attempt === null) return null;
-  return { draft: detail.draft, work: detail.work, attempt };
+  const found = detail && (await selectAttemptNews(asViewer(actor), detail.id));
+  return detail && found && { draft: detail.draft, work: detail.work, attempt: found.news };
 }
 
 /**

@@ -8,6 +8,7 @@ import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { listAttempts } from '#domain/work/history/attempts.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
+import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
@@ -16,7 +17,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listDrafts } from '#server/testing/history.ts';
 import { statesOf } from '#server/testing/streams.ts';
-import { attemptEvents, attemptNow, selectAttemptNews } from '../attempt/events.ts';
+import { attemptEvents, attemptNow } from '../attempt/events.ts';
 import { grant } from '../attempt/grant.ts';
 import { selectKataTexts, selectRuleGuide } from '../attempt/queries.ts';
 import { end } from '../attempt/requests.ts';
@@ -109,7 +110,7 @@ describe('an open from-memory attempt', () => {
     expect((await listAttempts(asViewer(actor), { limit: 9 })).map(({ id }) => id)).not.toContain(old.id);
     expect(await listDrafts(asViewer(actor), old.id)).toEqual([]);
     expect(await selectOptionalDraft(asViewer(actor), old.id, 1)).toBeNull();
-    expect(await selectAttemptNews(actor, old.id)).toBeNull();
+    expect(await selectAttemptNews(asViewer(actor), old.id)).toBeNull();
     expect((await attemptNow(sessionFor(signedIn), old.id)).status).toBe(404);
     expect(await streamStatus((request) => attemptEvents(sessionFor(signedIn), old.id, request))).toBe(404);
     expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'submission', submission, request))).toBe(

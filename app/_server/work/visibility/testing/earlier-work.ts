@@ -5,6 +5,7 @@ import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { selectOptionalDraft } from '#domain/work/draft/read-drafts.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
+import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -12,7 +13,6 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor } from '#server/testing/database.ts';
 import { selectOptionalTimeline } from '#server/testing/history.ts';
 import { judged, pass } from '#server/testing/stored-work.ts';
-import { selectAttemptNews } from '#server/work/attempt/events.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 
 export const families = [
@@ -40,7 +40,7 @@ export async function waysTo(reader: Actor, { id, accountId: owner, submission }
   const stream = await jobEvents(sessionFor(reader), 'submission', submission, new Request('http://dojo.test/'));
   const found = {
     attempt: await selectOptionalAttempt(asViewer(reader), id),
-    news: await selectAttemptNews(reader, id),
+    news: await selectAttemptNews(asViewer(reader), id),
     timeline: await selectOptionalTimeline(reader, id, { measure: () => ({ added: 0, removed: 0 }) }),
     draft: await selectOptionalDraft(asViewer(reader), id, 1),
     submission: await selectOptionalSubmission(asViewer(reader), submission),
