@@ -1,6 +1,6 @@
 /**
  * Reads the work behind many learners' grades, in one query per kind of row and without sources or traces. The queries
- * skip the submissions that cannot change a grade, and graded-work.database.test.ts holds them to that.
+ * skip the submissions that cannot change a grade, and skipped-rows.database.test.ts holds them to that.
  */
 import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
