@@ -25,7 +25,7 @@ export interface AttemptItem {
 }
 
 /** What pages say about a verdict. A grade needs none of it, so a read of many learners leaves it out. */
-interface VerdictDetails {
+export interface VerdictDetails {
   /** Set if nothing is wrong but stages that are not started. Pages show it in place of `outcome`. */
   unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
   /** "2 of 5 stages passed", or in practice "2 of 9 steps passed". Pages show it in place of "Failed". */

@@ -12,7 +12,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/requests.ts';
 import { recordReview } from '#server/work/review/record-review.ts';
 import { writtenBy } from '#server/work/review/testing/classroom.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
+import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { after, expireAt, startedAt, timed } from '../testing/timed-attempts.ts';
 

@@ -14,7 +14,7 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/requests.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
+import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import {
   after,
   closed,

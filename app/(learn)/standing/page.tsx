@@ -1,9 +1,6 @@
 /** Progress: how far the learner has taken each kata, and beside that the standard's requirements. */
 import type { Metadata } from 'next';
-import { now } from '#domain/clock.ts';
-import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
-import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -14,10 +11,7 @@ export const metadata: Metadata = { title: 'Progress' };
 
 export default async function StandingPage() {
   const actor = await requireActor();
-  const [progress, titles] = await Promise.all([
-    listHidings(asViewer(actor)).then((hidings) => selectProgress(actor, now(), hidings)),
-    selectIncidentTitles(actor),
-  ]);
+  const [progress, titles] = await Promise.all([selectProgress(actor), selectIncidentTitles(actor)]);
   return (
     <main id="main" tabIndex={-1} className="page outline-none">
       <h1>Progress</h1>

@@ -11,7 +11,7 @@ import { readPage } from '#server/testing/read-page.tsx';
 import { acceptExplanations, selectExplanationsPage } from '#server/work/review/explanations.ts';
 import { recordSelfAssessment } from '#server/work/review/record-review.ts';
 import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/work/review/testing/classroom.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
+import { selectLearnerWork } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { selectStandaloneState } from '#server/work/writing/standalone-drafts.ts';
 import { receiveExplanation } from '#server/work/writing/submit.ts';

@@ -1,16 +1,22 @@
 /** The one mapping from rows to the items that standing and grades rest on. Moments are in ms since 1970. */
 import { earnedStages } from '#content/course/shares.ts';
+import type { RuleWords } from '#content/kata-files/material.ts';
 import type { Marks } from '#content/prose/rubric.ts';
+import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import type {
   AttemptItem,
   InstructorReview,
   ReviewState,
   SubmissionItem,
+  VerdictDetails,
   WritingItem,
 } from '#content/standing/work.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { dateOf, ms } from '#domain/bulk-sql.ts';
-import { Prisma } from '#prisma/generated/client.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
+import { Prisma, type Miss } from '#prisma/generated/client.ts';
+import { summaryOf, type Gist } from '../submission/gist.ts';
+import { selfAcceptance, withMiss, writingState, type ReviewSummary } from '../writing/state.ts';
 
 const { sql } = Prisma;
 
@@ -35,7 +41,7 @@ export const attemptItem = (row: AttemptRow): AttemptItem => ({
   number: row.number,
   startedAt: new Date(row.startedMs),
   deadlineAt: dateOf(row.deadlineMs),
-  standardDeadlineAt: dateOf(row.standardMs),
+  standardDeadlineAt: dateOf(row.standardMs) ?? undefined,
   endedAt: dateOf(row.endedMs),
   end: row.end,
 });
@@ -82,12 +88,38 @@ export function submissionItem(row: SubmissionRow, attempt: AttemptItem): Submis
   return held > 0 ? { ...item, held } : item;
 }
 
-interface ReviewRow extends Pick<InstructorReview, 'outcome' | 'cohortIds'> {
-  selfAssessed: boolean;
+/** The few fields of an unpacked verdict that pages need. */
+export interface VerdictRow extends Omit<Gist, 'outcome'>, Pick<VerdictDetails, 'suite' | 'traceHash'> {
+  outcome: SubmissionItem['outcome'];
+  error: string | null;
+  bonus: string[] | null;
+}
+
+/** `rules` are the kata's today, for a verdict that stores no headlines. */
+export function verdictDetails(
+  { gainedStep, ...row }: VerdictRow,
+  rules: readonly RuleWords[] | undefined,
+): VerdictDetails {
+  // Only a verdict that did not pass has a headline.
+  const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
+  const { shown, headway, steps, summary } = summaryOf({ ...row, outcome }, rules);
+  return {
+    ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
+    ...(headway && { headway }),
+    ...(steps && { steps }),
+    ...(gainedStep && { gainedStep }),
+    headline: summary ?? row.error,
+    suite: row.suite,
+    traceHash: row.traceHash,
+    bonus: row.bonus ?? [],
+  };
+}
+
+interface ReviewRow extends Pick<ReviewSummary, 'id' | 'outcome' | 'selfAssessed' | 'cohortIds'> {
   marks: Marks | null;
   atMs: number;
   /** The reviewer's name, if it was read. */
-  name?: string | null;
+  name: string | null;
 }
 
 export interface WritingRow extends Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' | 'words'> {
@@ -96,6 +128,9 @@ export interface WritingRow extends Pick<WritingItem, 'id' | 'kind' | 'kata' | '
   sameAs: string | null;
   /** Oldest first. */
   reviews: ReviewRow[];
+  miss?: Miss | null;
+  /** The open cohorts that it belongs to. A read for a cohort leaves them out, because an instructor then reviews it. */
+  reviewedIn?: string[];
 }
 
 /**
@@ -106,7 +141,7 @@ export const writingItemColumns = (reviewerName = sql`null::text`): Prisma.Sql =
   w.id, w.kind::text, w.kata, w.incident, ${ms('w."createdAt"')} as "atMs", w.words, w.complete,
   case when w.incident like 'personal-%' then (select "sameAs" from "OwnIncident" own
     where own."accountId" = w."accountId" and 'personal-' || own.id = w.incident) end as "sameAs",
-  array(select json_build_object('outcome', outcome, 'selfAssessed', "selfAssessed", 'cohortIds', "cohortIds",
+  array(select json_build_object('id', id, 'outcome', outcome, 'selfAssessed', "selfAssessed", 'cohortIds', "cohortIds",
       'marks', case when w.kind <> 'explanation' then marks end, 'atMs', ${ms('r."createdAt"')}, 'name', ${reviewerName})
     from "Review" r where "writingId" = w.id order by r."createdAt", r.id) as reviews`;
 
@@ -135,14 +170,36 @@ export function writingItem(row: WritingRow, attempt: AttemptItem | null): Writi
   };
 }
 
-/** Its state without the instructors' reviews, among which each cohort picks for itself. */
-function reviewState({ complete, reviews }: WritingRow): ReviewState {
-  if (!complete) return { kind: 'incomplete' };
-  const own = reviews.findLast(({ selfAssessed }) => selfAssessed);
-  return own ? { kind: own.outcome, ...assessed(own) } : { kind: 'waiting', for: 'instructor' };
+/** As its writer's own standing counts it. Each cohort picks among the instructors' reviews for itself. */
+function reviewState({ complete, miss = null, reviewedIn, ...row }: WritingRow): ReviewState {
+  const reviews = row.reviews.map((review) => ({ ...review, at: new Date(review.atMs) }));
+  const hasReviewer = reviewedIn?.length !== 0;
+  const state = withMiss(writingState(complete, reviews), miss, hasReviewer);
+  switch (state.kind) {
+    case 'incomplete':
+    case 'missed':
+      return { kind: state.kind };
+    case 'waiting':
+      return { kind: 'waiting', for: hasReviewer ? 'instructor' : 'writer' };
+    case 'accepted': {
+      const alsoReturned = reviews.some((review) => isStandingReturn(review, reviews, reviewedIn ?? []));
+      return { kind: 'accepted', ...assessed(state.review), ...(alsoReturned && { alsoReturned }) };
+    }
+    case 'returned': {
+      const own = selfAcceptance(reviews);
+      return own
+        ? { kind: 'accepted', ...assessed(own), alsoReturned: true }
+        : { kind: 'returned', ...assessed(state.review) };
+    }
+  }
 }
 
 const assessed = ({ atMs, selfAssessed, name }: ReviewRow): Pick<InstructorReview, 'at' | 'by'> => ({
   at: new Date(atMs),
   by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name: name ?? undefined },
 });
+
+export function decodeSentence(base64: string): string | null {
+  const text = decodeWriting('explanation', Buffer.from(base64, 'base64'));
+  return text.kind === 'explanation' ? text.sentence : null;
+}

@@ -18,19 +18,24 @@ export type ReviewSummary = {
   at: Date;
 };
 
-export type WritingState =
+export type WritingState<Review = ReviewSummary> =
   /** The deadline submitted it before its structure was valid. It is kept, but not reviewed. */
   | { kind: 'incomplete' }
   | { kind: 'waiting' }
   /** Only a reviewer could accept this analysis, and it has none. No revision can change that. */
   | { kind: 'missed'; why: Miss }
-  | { kind: 'accepted'; review: ReviewSummary }
-  | { kind: 'returned'; review: ReviewSummary };
+  | { kind: 'accepted'; review: Review }
+  | { kind: 'returned'; review: Review };
+
+type Decided = Pick<ReviewSummary, 'id' | 'outcome' | 'selfAssessed' | 'at'>;
 
 /** The state by the latest review, as the writer's own standing counts it. `reviews` may be in any order. */
-export function writingState(complete: boolean, reviews: readonly ReviewSummary[]): WritingState {
+export function writingState<Review extends Decided>(
+  complete: boolean,
+  reviews: readonly Review[],
+): WritingState<Review> {
   if (!complete) return { kind: 'incomplete' };
-  const review = reviews.reduce<ReviewSummary | null>(
+  const review = reviews.reduce<Review | null>(
     (latest, each) => (latest === null || isLater(each, latest) ? each : latest),
     null,
   );
@@ -51,15 +56,19 @@ export function writersState(
 }
 
 /** A miss ends the wait unless a cohort reviews the text, because a reviewer has the last word. */
-export const withMiss = (state: WritingState, miss: Miss | null, hasReviewer: boolean): WritingState =>
+export const withMiss = <Review>(
+  state: WritingState<Review>,
+  miss: Miss | null,
+  hasReviewer: boolean,
+): WritingState<Review> =>
   state.kind === 'waiting' && miss !== null && !hasReviewer ? { kind: 'missed', why: miss } : state;
 
 /** The writer's own acceptance, which an instructor's return cannot take from their standing. */
-export const selfAcceptance = (reviews: readonly ReviewSummary[]): ReviewSummary | undefined =>
+export const selfAcceptance = <Review extends Decided>(reviews: readonly Review[]): Review | undefined =>
   reviews.find(({ selfAssessed, outcome }) => selfAssessed && outcome === 'accepted');
 
 /** Ids ascend in creation order, so they break ties within a millisecond. */
-const isLater = (one: ReviewSummary, other: ReviewSummary): boolean =>
+const isLater = (one: Decided, other: Decided): boolean =>
   one.at.getTime() === other.at.getTime() ? one.id > other.id : one.at > other.at;
 
 /** What has happened to a text since a page showed it. */

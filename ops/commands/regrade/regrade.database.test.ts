@@ -25,7 +25,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/requests.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
+import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { findGains } from './regrade.ts';
 import { changedBy, type Report } from './report.ts';
 

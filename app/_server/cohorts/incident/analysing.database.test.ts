@@ -9,7 +9,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { isStored, quotedIn, verbatimOf } from '#server/work/publication/queries.ts';
 import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
-import { selectLearnerWork, selectStanding } from '#server/work/standing/work.ts';
+import { selectLearnerWork, selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { receiveRevision } from '#server/work/writing/submit.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';

@@ -11,7 +11,7 @@ import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { explain } from '#server/summaries/gradebook/testing/term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
+import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { leaveCohort } from '../cohort/members.ts';
 import { choose } from './choose.ts';
 import { listWithoutPoints } from './for-learner.ts';

@@ -35,7 +35,7 @@ import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts
 import { withServerDatabase } from '#server/testing/database.ts';
 import { askAboutCopy } from '#server/work/attempt/requests.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
+import { selectLearnerWork } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { longAgo, someCast, whoOf, type Cast, type Name, type Person, type Question } from './testing/cast.ts';
 

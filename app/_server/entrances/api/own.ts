@@ -1,12 +1,14 @@
 /** The operations about a token's owner. */
+import { standingOf } from '#content/standing/standard.ts';
 import { pageOf, unknownCursor } from '#contract/api/paging.ts';
 import { now } from '#domain/clock.ts';
 import { lockedUntil } from '#domain/work/access/kata-locks.ts';
 import { ownCourses } from '#domain/work/access/own-courses.ts';
+import { readOwnWork } from '#domain/work/standing/learner-work.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
+import { asViewer } from '#server/readers.ts';
 import { failure, type Handler, timeOf } from './handler.ts';
 import { isUsable } from './named-kata.ts';
 
@@ -33,7 +35,7 @@ export const listKatas: Handler<'listKatas'> = async ({ actor }, { cursor, limit
 };
 
 export const getStanding: Handler<'getStanding'> = async ({ actor }) => {
-  const { requirements, met } = await selectStanding(actor);
+  const { requirements, met } = standingOf((await readOwnWork(asViewer(actor))).work);
   return {
     complete: met === requirements.length,
     requirements: requirements.map(({ requirement: { number, title, katas }, ...progress }) => ({

@@ -27,7 +27,7 @@ import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { listUnread } from '#server/work/conversation/unread.ts';
 import { ownClass } from '#server/work/exam/testing/own-class.ts';
 import { listPublications } from '#server/work/publication/queries.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
+import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { backUp, erase } from './testing/erasing.ts';
 import { recordOf, someScene } from './testing/scene.ts';

@@ -10,6 +10,7 @@ import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { selectLearnerWork } from '#server/work/standing/testing/own-work.ts';
 import {
   now,
   rules,
@@ -18,7 +19,6 @@ import {
   bytes,
   violation,
 } from '#server/work/standing/testing/random-history.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { matrixOf } from '../export/matrix.ts';
 import { selectOptionalResults, type Results } from '../results/select-results.ts';
 import type { Board } from './board.ts';

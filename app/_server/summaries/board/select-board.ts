@@ -5,11 +5,12 @@ import type { Course } from '#content/course/course.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import { listLearnerFacts } from '#domain/work/standing/activity.ts';
 import { selectOptionalCohort, byName, hasGrades, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import { listAtWork } from './at-work.ts';
 import type { Board, BoardRow, BoardTable, BoardWork } from './board.ts';
@@ -89,7 +90,10 @@ export const readCohortCourse = cache((cohortId: string): Promise<Course> => rea
 /** A cohort's learners and their work. The caller must have checked the policy. */
 export async function readClass(cohort: CohortDetail, course: Course): Promise<Class> {
   const graded = [...cohort.members, ...cohort.former].filter(hasGrades).map(({ id }) => id);
-  const [facts, bare] = await Promise.all([listLearnerFacts(cohort.id, graded, course), listBareRows(cohort)]);
+  const [facts, bare] = await Promise.all([
+    listLearnerFacts(asCohort(cohort.id), graded, course),
+    listBareRows(cohort),
+  ]);
   const at = now();
   const members = new Map(
     bare

@@ -6,7 +6,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
+import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalExport } from './select-export.ts';
 
 withServerDatabase();

@@ -12,7 +12,8 @@ import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
 import { stuckOn } from '#content/trouble/stuck.ts';
 import { now } from '#domain/clock.ts';
 import { publicKatas, type KnownKatas } from '#domain/kata/known-katas.ts';
-import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
+import { listLearnerFacts } from '#domain/work/standing/activity.ts';
+import { asCohort } from '#server/readers.ts';
 import type { BoardWork } from '../board/board.ts';
 import { katasOf, showsWorkOn } from '../board/cohort-katas.ts';
 import { columnStemOf } from './column-stem.ts';
@@ -85,7 +86,7 @@ export function matrixOf(course: Course): Table<Work> {
     },
     async read(learners, cohortId) {
       const ids = learners.map(({ id }) => id);
-      const facts = await listLearnerFacts(cohortId, ids, course);
+      const facts = await listLearnerFacts(asCohort(cohortId), ids, course);
       const at = now();
       return new Map([...facts].map(([id, activity]) => [id, [workOf(activity, katas, at)]]));
     },

@@ -1,5 +1,5 @@
 /** The context of a learner's attempts: who granted them time, which hints they opened, and when they last saved. */
-import type { Try } from '#content/trouble/stuck.ts';
+import type { AttemptItem } from '#content/standing/work.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
 
@@ -18,8 +18,9 @@ export interface Around {
 }
 
 /** By attempt id. Each list is oldest first. */
-export async function readAround(accountId: string): Promise<(attempt: string) => Around> {
-  const ofAttempts = { attempt: { accountId } };
+export async function readAround(attempts: readonly AttemptItem[]): Promise<(attempt: string) => Around> {
+  const ofAttempts = { attemptId: { in: attempts.map(({ id }) => id) } };
+  const open = attempts.filter(({ endedAt }) => endedAt === null).map(({ id }) => id);
   const [grants, hints, drafts] = await Promise.all([
     database().grant.findMany({
       where: ofAttempts,
@@ -29,7 +30,7 @@ export async function readAround(accountId: string): Promise<(attempt: string) =
     database().hintUse.findMany({ where: ofAttempts, orderBy: { openedAt: 'asc' } }),
     database().draft.groupBy({
       by: 'attemptId',
-      where: { attempt: { accountId, endedAt: null } },
+      where: { attemptId: { in: open } },
       _max: { savedAt: true },
     }),
   ]);

@@ -2,7 +2,6 @@
 import { takesLanguage, type Course } from '#content/course/course.ts';
 import { measure, type Measured } from '#content/course/measure.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import { forCohort } from '#content/standing/cohort-count.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
@@ -14,19 +13,18 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
-import { closingHidings, maySeeOldWork, type Hiding } from '#domain/work/access/hiding.ts';
+import { closingHidings, findHiding, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
-import { isOfCohort } from '#domain/work/access/reviewers.ts';
+import { listLearnerFacts } from '#domain/work/standing/activity.ts';
+import { readSharedWork, type ExamAttempt } from '#domain/work/standing/learner-work.ts';
 import { readItemTries } from '#domain/work/standing/tries.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/queries.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { database } from '#server/database.ts';
-import { asViewer } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectScores } from '#server/work/level/wins.ts';
-import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import { selectCohortKatas, showsWorkOn } from '../board/cohort-katas.ts';
 import type { Student } from '../gradebook/gradebook.ts';
@@ -34,7 +32,6 @@ import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-gr
 import { selectRosterEntry } from '../gradebook/students.ts';
 import { listAbsences, type Absence } from './absences.ts';
 import { readAround, type Around } from './around.ts';
-import { withExams, type ExamAttempt } from './exam-attempts.ts';
 import { readTodaysStages, stagesOf, type KataStage, type TodaysStages } from './stages.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
@@ -91,79 +88,63 @@ export interface LearnerSheet {
   katas: KnownKatas;
 }
 
-/** `place` must come from selectOptionalPlace, which checks the policy. */
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
-  const { id, shares, reads, joinedAt, leftAt } = place;
-  const hidings = closingHidings(await listHidings(asViewer(actor)));
-  const [{ attempts: everywhere, work: own }, whole, around, entry, titles, absences] = await Promise.all([
-    selectLearnerWork(place, hidings),
-    readCourse(database(), place.cohort.id),
-    readAround(id),
-    selectRosterEntry(place.cohort.id, id),
-    selectIncidentTitles(actor, place.cohort.id),
+  const { id, cohort, shares, leftAt } = place;
+  const viewer = asViewer(actor);
+  const whole = await readCourse(database(), cohort.id);
+  const [shared, entry, titles, absences] = await Promise.all([
+    readSharedWork(viewer, asCohort(cohort.id), whole, id),
+    selectRosterEntry(cohort.id, id),
+    selectIncidentTitles(actor, cohort.id),
     listAbsences(place),
   ]);
-  const katas = await selectCohortKatas(actor, place.cohort.id, [...everywhere, ...hidings]);
-  const isShown = (item: { kata: string }): boolean => showsWorkOn(katas, item);
-  const all = everywhere.filter(isShown);
-  const work = forCohort(own.filter(isShown), {
-    cohortId: place.cohort.id,
-    joinedMs: joinedAt.getTime(),
-    leftMs: leftAt?.getTime() ?? null,
-  });
-  const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
-  const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
-  const attempts = (await withExams(all, place.cohort.id)).filter((attempt) => isSeen(attempt.kata, attempt.id));
-  const sittings = attempts.filter(({ sittingOf }) => sittingOf).toReversed();
-  const limits = place.own || leftAt ? null : await listTimeLimits(place, whole);
-  const endsMs = new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs]));
+  const { attempts, work, counted } = shared;
+  const sittings = shared.sittings.toReversed();
+  const hidings = closingHidings(await listHidings(viewer));
+  const katas = await selectCohortKatas(actor, cohort.id, [...attempts, ...sittings, ...work, ...hidings]);
   const course = shares || leftAt || sittings.length > 0 ? await selectLearnerGrades(place, whole) : null;
+  // A former learner's own page must not give away the kata of an exam that they never sat.
+  const listed = leftAt ? work.filter(({ kata }) => course?.grades.some((grade) => grade.kata === kata)) : work;
+  const submitted = listed.filter((item) => item.kind === 'submission');
+  const writings = listed.filter((item) => item.kind !== 'submission');
   const about = {
     entry,
     titles,
     katas,
     absences,
     sittings,
-    hidings: hidings.filter(isShown),
-    limits,
-    endsMs,
+    hidings: hidings.filter((hiding) => showsWorkOn(katas, hiding)),
+    limits: place.own || leftAt ? null : await listTimeLimits(place, whole),
+    endsMs: new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs])),
     course: course && withoutReasons(course, hidings),
+    writings: writings.toReversed(),
     work: null,
-    kept: null,
+    kept: leftAt && submitted.toReversed(),
   };
-  if (leftAt !== null) {
-    const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt, leftAt };
-    const items = seen
-      .filter(({ kata, at }) => stay.katas.includes(kata) && isOfCohort(stay, { createdAt: at }))
-      .toReversed();
-    const kept = items.filter((item) => item.kind === 'submission');
-    return { ...about, attempts: [], kept, writings: items.filter((item) => item.kind !== 'submission') };
+  if (leftAt !== null) return { ...about, attempts: [] };
+  const around = await readAround(attempts);
+  if (!shares) {
+    // Every member shares that an attempt is open, and until when.
+    const nothing = { submissions: [], writings: [], hints: [], savedAt: null };
+    return { ...about, attempts: attempts.map((one) => ({ ...one, ...around(one.id), ...nothing })).toReversed() };
   }
-  const submitted = seen.filter((item) => item.kind === 'submission');
-  const [today, results] = await Promise.all([
-    readTodaysStages(katas, submitted),
-    readItemTries(asViewer(actor), submitted),
-  ]);
+  const [today, results] = await Promise.all([readTodaysStages(katas, submitted), readItemTries(viewer, submitted)]);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
-  const writings = seen.flatMap((item) => (item.kind === 'submission' || !reads ? [] : item));
-  const sheet = attempts
-    .map((attempt): SheetAttempt => ({
-      ...attempt,
-      ...around(attempt.id),
-      submissions: submissions.filter((submission) => submission.attempt.id === attempt.id),
-      writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
-    }))
-    .toReversed();
-  const rest = { ...about, writings: writings.toReversed() };
-  if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf) };
+  const sheet = attempts.toReversed().map((attempt): SheetAttempt => ({
+    ...attempt,
+    ...around(attempt.id),
+    submissions: submissions.filter((submission) => submission.attempt.id === attempt.id),
+    writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
+  }));
+  const isSeen = (kata: string): boolean => findHiding(hidings, kata) === undefined;
   const [allScores, { measured, ...stuck }] = await Promise.all([
     selectScores(place),
     selectStuck(place, whole, course, submissions, { katas, isSeen }),
   ]);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
   const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
-  const elsewhere = everywhere.flatMap((one) => (isShown(one) ? [] : one.startedAt)).toReversed();
-  return { ...rest, attempts: sheet, work: { standing: standingOf(work), stages, scores, elsewhere, ...stuck } };
+  const elsewhere = shared.elsewhere.toReversed();
+  return { ...about, attempts: sheet, work: { standing: standingOf(counted), stages, scores, elsewhere, ...stuck } };
 }
 
 function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: TodaysStages): SheetSubmission {
@@ -176,15 +157,6 @@ function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: T
   return { ...item, ...lesson, rules: result.rules, stage: index === null ? undefined : stages[index]!.title };
 }
 
-/** Reduces an attempt to what every learner shares: that it is open, and until when. */
-const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
-  ...attempt,
-  submissions: [],
-  writings: [],
-  hints: [],
-  savedAt: null,
-});
-
 /** It measures against only the assignments that `shown` names, or a secret exam's kata would stand out. */
 async function selectStuck(
   { id, cohort }: LearnerPlace,
@@ -193,7 +165,10 @@ async function selectStuck(
   tries: readonly SheetSubmission[],
   { katas, isSeen }: { katas: KnownKatas; isSeen: (kata: string) => boolean },
 ): Promise<Pick<Work, 'stuck' | 'trouble'> & { measured: Measured }> {
-  const [facts, titleIn] = await Promise.all([listLearnerFacts(cohort.id, [id], whole), readRuleTitles(katas)]);
+  const [facts, titleIn] = await Promise.all([
+    listLearnerFacts(asCohort(cohort.id), [id], whole),
+    readRuleTitles(katas),
+  ]);
   const named = new Set(shown?.grades.map(({ assignment }) => assignment));
   const assignments = whole.assignments.filter((one) => named.has(one.id));
   const activity = facts.get(id)!;

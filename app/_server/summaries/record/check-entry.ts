@@ -2,8 +2,9 @@
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import type { TextHashes } from '#domain/work/standing/learner-work.ts';
 import { zoneOffsetsMinutes } from '#domain/zone-offsets.ts';
-import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
+import type { RecordEntry, RecordWriting } from './snapshot.ts';
 
 export type EntryCheck =
   /** The work is unchanged and still counts. */

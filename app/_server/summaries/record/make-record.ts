@@ -2,17 +2,16 @@
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import { countInWords } from '#content/standing/count-in-words.ts';
-import { standard } from '#content/standing/standard.ts';
+import { standard, standingOf } from '#content/standing/standard.ts';
 import { now } from '#domain/clock.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { lockReviewers, readRecordedWork } from '#domain/work/standing/learner-work.ts';
 import { database } from '#server/database.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { selectStanding } from '#server/work/standing/work.ts';
-import { snapshotOf, writingsIn } from './snapshot.ts';
-import { selectTextHashes } from './text-hashes.ts';
+import { snapshotOf } from './snapshot.ts';
 
 export type RecordMade =
   | { kind: 'made'; token: string }
@@ -27,9 +26,9 @@ export const makeRecord = (learner: Caller): Promise<RecordMade> =>
   answerJson({ schema: z.undefined(), limit: 'records', act: issue }, learner, undefined);
 
 async function issue(learner: Actor): Promise<RecordMade> {
-  const reviewers = await listReviewers(database(), learner.id);
-  const standing = await selectStanding(learner);
-  const snapshot = snapshotOf(standing, await selectTextHashes(learner.id, writingsIn(standing)));
+  const reviewers = await lockReviewers(database(), learner.id);
+  const { work, hashes } = await readRecordedWork(unrestricted(database(), 'record'), learner.id);
+  const snapshot = snapshotOf(standingOf(work), hashes);
   return database().$transaction(async (transaction) => {
     await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for no key update`;
     const valid = await transaction.completionRecord.findFirst({
@@ -39,7 +38,7 @@ async function issue(learner: Actor): Promise<RecordMade> {
     if (valid !== null) return { kind: 'already-made', ...valid };
     if (snapshot === null)
       return refused(`You can create a record once you’ve met all ${countInWords(standard)} requirements.`);
-    if ((await listReviewers(transaction, learner.id)).length < reviewers.length)
+    if ((await lockReviewers(transaction, learner.id)) < reviewers)
       return refused('One of your reviews has just changed. Try again.');
     const { token } = await transaction.completionRecord.create({
       data: {
@@ -53,13 +52,6 @@ async function issue(learner: Actor): Promise<RecordMade> {
     return { kind: 'made', token };
   });
 }
-
-/** Waits for a reviewer's erasure, or holds it off, so that a new record cannot keep an erased name. */
-const listReviewers = (reading: Prisma.TransactionClient, learnerId: string): Promise<unknown[]> =>
-  reading.$queryRaw`
-    select id from "Account" where id in (
-      select "reviewerId" from "Review" join "Writing" w on w.id = "writingId" where w."accountId" = ${learnerId}::uuid)
-    for key share`;
 
 export type RecordWithdrawn = { kind: 'withdrawn' } | Refused;
 

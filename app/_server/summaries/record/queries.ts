@@ -1,11 +1,11 @@
 /** Completion record queries, for their owners and for anyone with the link. */
 import { now } from '#domain/clock.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { readRecordedWork } from '#domain/work/standing/learner-work.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { checkEntry, type EntryCheck } from './check-entry.ts';
 import { snapshotSchema, type RecordEntry } from './snapshot.ts';
-import { selectTextHashes } from './text-hashes.ts';
 
 export type { EntryCheck } from './check-entry.ts';
 export type { RecordEntry, RecordWriting } from './snapshot.ts';
@@ -47,11 +47,7 @@ export async function selectSharedRecord(token: string, address: string): Promis
   // Checking the owner also covers a record created just as they were removed, or from before removal withdrew records.
   if (row.withdrawnAt !== null || row.account.removedAt !== null) return { kind: 'withdrawn' };
   const { requirements } = snapshotSchema.parse(row.evidence);
-  const writings = requirements.flatMap(({ entries }) => entries.flatMap((entry) => writingOf(entry)?.id ?? []));
-  const [{ work }, hashes] = await Promise.all([
-    selectLearnerWork({ id: row.accountId }),
-    selectTextHashes(row.accountId, writings),
-  ]);
+  const { work, hashes } = await readRecordedWork(unrestricted(database(), 'record'), row.accountId);
   const checked = requirements.map((one) => ({
     ...one,
     entries: one.entries.map((entry) => ({ entry, check: checkEntry(entry, work, hashes) })),
@@ -60,8 +56,6 @@ export async function selectSharedRecord(token: string, address: string): Promis
   const { name, issuedAt } = row;
   return { kind: 'valid', record: { name, issuedAt, checkedAt: now(), holds, requirements: checked } };
 }
-
-const writingOf = (entry: RecordEntry) => (entry.kind === 'attempt' ? entry.argument : entry.writing);
 
 /** The learner's own valid record, or null. */
 export async function selectOwnRecord({ id }: { id: string }): Promise<{ token: string; issuedAt: Date } | null> {

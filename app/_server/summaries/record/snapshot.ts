@@ -4,6 +4,7 @@ import { sufficientEvidence } from '#content/standing/demands.ts';
 import type { AnalysisEvidence, AttemptEvidence, Evidence, Standing } from '#content/standing/standing.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { modes } from '#contract/attempt/attempt.ts';
+import type { TextHashes } from '#domain/work/standing/learner-work.ts';
 
 const mode = z.enum(modes);
 
@@ -59,9 +60,6 @@ export type Snapshot = z.infer<typeof snapshotSchema>;
 export type RecordEntry = z.infer<typeof entry>;
 export type RecordWriting = z.infer<typeof writing>;
 
-/** The text hash of every writing that counts, by id. */
-export type TextHashes = ReadonlyMap<string, string>;
-
 /** Returns null unless every requirement is met. Throws if a writing has no hash. */
 export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | null {
   if (standing.requirements.some(({ state }) => state !== 'met')) return null;
@@ -73,14 +71,6 @@ export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | n
     })),
   };
 }
-
-/** The ids of the writings whose hashes `snapshotOf` needs. */
-export const writingsIn = (standing: Standing): string[] =>
-  standing.requirements.flatMap((one) =>
-    sufficientEvidence(one).flatMap(
-      (evidence) => (evidence.kind === 'attempt' ? evidence.argument : evidence.writing)?.id ?? [],
-    ),
-  );
 
 function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
   switch (evidence.kind) {

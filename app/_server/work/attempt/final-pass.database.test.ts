@@ -10,7 +10,7 @@ import { database, databaseUrl } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectStanding } from '../standing/work.ts';
+import { selectStanding } from '../standing/testing/own-work.ts';
 import { end } from './requests.ts';
 
 withServerDatabase();

@@ -10,8 +10,8 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, kata, saved, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { selectLearnerWork } from '../standing/testing/own-work.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
-import { selectLearnerWork } from '../standing/work.ts';
 import { selectPracticeWork } from './queries.ts';
 
 withServerDatabase();
@@ -51,11 +51,11 @@ it('a page reads the work in all languages in one statement, and a list of attem
   expect(await count(() => listAttempts(asViewer(actor), { limit: 40 }))).toBe(3);
 });
 
-it('a page reads a learner’s cohorts in one statement and their work in one, or two with texts', async () => {
+it('a page reads a learner’s cohorts in one statement and their work in one, even with texts', async () => {
   const actor = await learnerAtWork();
   expect(await count(() => listOwnMemberships(actor.id))).toBe(1);
   expect(await count(() => selectLearnerWork(actor))).toBe(1);
   const graduate = await someActor();
   await completeAlone(graduate);
-  expect(await count(() => selectLearnerWork(graduate))).toBe(2);
+  expect(await count(() => selectLearnerWork(graduate))).toBe(1);
 });

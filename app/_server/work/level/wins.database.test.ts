@@ -3,6 +3,8 @@ import { catalogue, findKata } from '#content/catalogue.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { marksOf } from '#content/standing/marks.ts';
 import { withClock } from '#domain/clock.ts';
+import { readActivity } from '#domain/work/standing/activity.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
@@ -13,8 +15,7 @@ import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { ownLists } from '#server/summaries/own-data/lists.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { cohortOf, learnerIn } from '../review/testing/classroom.ts';
-import { readActivity } from '../standing/activity-rows.ts';
-import { selectStanding } from '../standing/work.ts';
+import { selectStanding } from '../standing/testing/own-work.ts';
 import { selectCohortWins } from './cohort-wins.ts';
 import { findLevel, listLevels } from './queries.ts';
 import { claim, startClock, withPass } from './testing/player.ts';
@@ -73,7 +74,7 @@ it('a win is in its owner’s download, and counts as activity', async () => {
   await withClock(wonAt, () => win(actor));
   const kept = { kata, level, moves: shortest, moveCount: par, wonAt, firstWonAt: wonAt };
   expect(await ownLists['wins']!(asViewer(actor))).toEqual([kept]);
-  expect(await readActivity([actor.id])).toMatchObject([{ activeMs: wonAt.getTime() }]);
+  expect(await readActivity(await readVersions(asViewer(actor)))).toMatchObject([{ activeMs: wonAt.getTime() }]);
 });
 
 it('instructors see each win at once, and only while its learner shares their work', async () => {

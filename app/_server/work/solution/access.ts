@@ -1,15 +1,15 @@
 /** Reads what the solutions' policy needs. The levels of Break it open with them, so they ask here too. */
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import { readOwnWork } from '#domain/work/standing/learner-work.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
-import { selectLearnerWork } from '../standing/work.ts';
 import { accessToSolutions, type SolutionAccess } from './policy.ts';
 
 /** Resolves to a function, so that one read serves several katas. */
 export async function selectSolutionAccess(account: { id: string }): Promise<(kata: string) => SolutionAccess> {
   const [work, places, hidings, leftStrictCohort] = await Promise.all([
-    selectLearnerWork(account),
+    readOwnWork(asViewer(account)),
     listOwnMemberships(account.id),
     listHidings(asViewer(account)),
     hasLeftStrictCohort(account.id),

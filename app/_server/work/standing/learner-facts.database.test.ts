@@ -1,9 +1,10 @@
 /** The site keeps learners' rows between requests. No change to them may go unseen. */
 import { expect, it } from 'vitest';
 import { minuteMs } from '#contract/time-units.ts';
+import { listLearnerFacts } from '#domain/work/standing/activity.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { listLearnerFacts } from './learner-facts.ts';
 import { bytes, now, violation } from './testing/random-history.ts';
 
 withServerDatabase();
@@ -22,7 +23,7 @@ async function learnerWith(verdicts: object[]) {
   const own = { accountId, kata, attemptId, language: 'typescript', source: bytes({}), state: 'done' } as const;
   const data = verdicts.map((verdict, index) => ({ ...own, verdict, createdAt: later(index) }));
   await database().submission.createMany({ data });
-  return { accountId, facts: async () => (await listLearnerFacts(cohort.id, [accountId])).get(accountId)! };
+  return { accountId, facts: async () => (await listLearnerFacts(asCohort(cohort.id), [accountId])).get(accountId)! };
 }
 
 it('the board reuses an unchanged learner’s work, and sees a regrade, an attempt’s end and a deletion', async () => {

@@ -6,17 +6,16 @@ import { nextStepOf } from '#content/standing/next-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import { now } from '#domain/clock.ts';
-import type { Hiding } from '#domain/work/access/hiding.ts';
 import { assignmentsOn } from '#domain/work/access/own-courses.ts';
+import { readOwnWork, type LearnerWork } from '#domain/work/standing/learner-work.ts';
 import { courseProgressOf, type CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
 import { studyPlanOf, type StudyPlan } from '#server/cohorts/assignment/study-plan.ts';
 import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { scoresOf } from './scores.ts';
-import { readWorkRows } from './work-rows.ts';
-import { learnerWorkOf, type LearnerWork } from './work.ts';
 
 /** The standing that one of a learner's cohorts counts. */
 export interface CohortStanding {
@@ -37,20 +36,16 @@ export interface Progress {
   at: Date;
 }
 
-/** Reads the actor's own progress. `at` decides which dates are still ahead. `hidings` are for `selectLearnerWork`. */
-export async function selectProgress(actor: Actor, at: Date = now(), hidings?: readonly Hiding[]): Promise<Progress> {
-  const [rows, known, courses] = await Promise.all([
-    readWorkRows(actor.id, null, { withWins: true }),
+/** Reads the actor's own progress. `at` decides which dates are still ahead. */
+export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
+  const [{ wins, ...read }, known, courses] = await Promise.all([
+    readOwnWork(asViewer(actor)),
     selectOwnKatas(actor),
     listOwnCourses(actor.id),
   ]);
   const katas = known
     .filter(({ slug, own }) => !own || own.access === 'open' || assignmentsOn(courses, slug).length > 0)
     .map((kata) => asOffered(actor, kata));
-  const read = withoutHeadlines(
-    await learnerWorkOf(actor.id, rows, hidings),
-    known.flatMap(({ slug, own }) => (own?.access === 'sat' ? slug : [])),
-  );
   // An own kata counts for a course, but never for a standing.
   const ours = katas.filter(({ own }) => !own);
   const cohorts = courses.map(({ cohort, enrolment }) => ({
@@ -59,17 +54,9 @@ export async function selectProgress(actor: Actor, at: Date = now(), hidings?: r
   }));
   const course = courseProgressOf(courses, read, at.getTime(), katas);
   const studyPlan = studyPlanOf(courses, course, read.work, katas);
-  const scores = scoresOf(rows.wins);
+  const scores = scoresOf(wins);
   return { read, scores, katas, standing: standingOf(read.work, ours), cohorts, course, studyPlan, at };
 }
-
-/** A headline says what a kata asks, which stays secret while others may still sit its exam. */
-const withoutHeadlines = ({ attempts, work }: LearnerWork, closed: readonly string[]): LearnerWork => ({
-  attempts,
-  work: work.map((item) =>
-    item.kind === 'submission' && closed.includes(item.kata) ? { ...item, headline: null } : item,
-  ),
-});
 
 /** The step that the home page would suggest. */
 export const selectNextStep = async (actor: Actor): Promise<NextBestStep> => nextStepOf(await selectProgress(actor));

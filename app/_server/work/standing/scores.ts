@@ -1,9 +1,7 @@
 /** Turns a learner's wins into a score on every current level of Break it. No level's id or program leaves it. */
 import { levelSets } from '#content/level-sets.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
-import type { Win } from '#prisma/generated/client.ts';
-
-export type WinRow = Pick<Win, 'kata' | 'level' | 'moveCount'>;
+import type { WinRow } from '#domain/work/standing/learner-work.ts';
 
 export const scoresOf = (wins: readonly WinRow[]): KataScores[] =>
   levelSets.map(({ kata, name, levels }) => ({

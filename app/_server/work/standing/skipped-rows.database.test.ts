@@ -22,8 +22,8 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { selectLearnerWork } from './testing/own-work.ts';
 import { bytes, now, someWriting } from './testing/random-history.ts';
-import { selectLearnerWork } from './work.ts';
 
 withServerDatabase();
 

@@ -14,7 +14,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '../attempt/requests.ts';
 import { start } from '../attempt/start.ts';
 import { submitJob } from '../submission/submit.ts';
-import { selectStanding } from './work.ts';
+import { selectStanding } from './testing/own-work.ts';
 
 withServerDatabase();
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
-import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { standingOf } from '#content/standing/standard.ts';
+import { findShippedRule } from '#content/testing/shipped-rule.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
@@ -11,7 +11,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectLearnerWork, selectStanding } from './work.ts';
+import { selectLearnerWork, selectStanding } from './testing/own-work.ts';
 
 withServerDatabase();
 
@@ -151,7 +151,7 @@ describe('a learner’s work', () => {
     expect((await selectLearnerWork(actor)).work).toMatchObject([
       { outcome: 'failed', headline: ruleHeadline, bonus: [] },
       { outcome: 'crashed', headline: 'TypeError: x' },
-      { outcome: 'queued', headline: null, suite: '', traceHash: '', bonus: [] },
+      { outcome: 'queued', headline: null, suite: null, traceHash: null, bonus: [] },
     ]);
   });
 

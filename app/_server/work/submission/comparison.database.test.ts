@@ -20,7 +20,7 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectLearnerWork } from '../standing/work.ts';
+import { selectLearnerWork } from '../standing/testing/own-work.ts';
 
 withServerDatabase();
 

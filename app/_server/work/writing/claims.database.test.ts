@@ -20,7 +20,7 @@ import { saved, started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '../attempt/requests.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
-import { selectStanding } from '../standing/work.ts';
+import { selectStanding } from '../standing/testing/own-work.ts';
 import { giveFeedback, selectFeedback } from './feedback.ts';
 import { selectOptionalWriting } from './queries.ts';
 import { receiveRevision } from './submit.ts';

@@ -13,7 +13,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { saveDraft } from '../draft/save.ts';
 import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
 import { earlierVersions, writtenBy } from '../review/testing/classroom.ts';
-import { selectLearnerWork } from '../standing/work.ts';
+import { selectLearnerWork } from '../standing/testing/own-work.ts';
 import { selectOptionalWriting } from './queries.ts';
 import { explanationSubject, selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 import { receiveExplanation } from './submit.ts';

@@ -12,8 +12,8 @@ import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
 import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/work/review/testing/classroom.ts';
+import { selectLearnerWork } from '#server/work/standing/testing/own-work.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
 import PassedPage from './page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));

@@ -7,7 +7,7 @@ import { gradesOf } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { courseWith, member, someAssignment } from '#content/testing/grade-in.ts';
 import { database } from '#server/database.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
+import { selectLearnerWork } from '#server/work/standing/testing/own-work.ts';
 
 const msOf = (wall: string | null): number | null => (wall === null ? null : Date.parse(`${wall}Z`));
 

@@ -1,6 +1,7 @@
 import { isSolved } from '#content/standing/family-steps.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import { selectLearnerWork } from '#server/work/standing/work.ts';
+import { readOwnWork } from '#domain/work/standing/learner-work.ts';
+import { asViewer } from '#server/readers.ts';
 
 /**
  * The kata to whose task a level leads: `from` if that names one of the family, and otherwise the level's own. Null if
@@ -8,6 +9,6 @@ import { selectLearnerWork } from '#server/work/standing/work.ts';
  */
 export async function selectTask(account: { id: string }, kata: string, from: unknown): Promise<string | null> {
   const task = publicKatas.all.find(({ slug, variantOf }) => slug === from && variantOf === kata)?.slug ?? kata;
-  const { work } = await selectLearnerWork(account);
+  const { work } = await readOwnWork(asViewer(account));
   return isSolved(work, task) ? null : task;
 }

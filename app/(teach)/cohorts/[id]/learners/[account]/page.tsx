@@ -2,8 +2,9 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
+import { selectLastExam } from '#domain/work/standing/learner-work.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
-import { selectOptionalLastExam } from '#server/summaries/gradebook/last-exam.ts';
+import { asViewer } from '#server/readers.ts';
 import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
@@ -29,7 +30,7 @@ export default async function LearnerPage({ params, searchParams }: LearnerPageP
   const [{ id: cohort, account }, given, actor] = await Promise.all([params, searchParams, requireTeacher()]);
   const place = await selectOptionalPlace(actor, cohort, account);
   if (place === null) {
-    const exam = await selectOptionalLastExam(actor, cohort, account);
+    const exam = await selectLastExam(asViewer(actor), cohort, account);
     return exam === null ? notFound() : redirect(`${roomAddress(cohort, exam)}/${account}`);
   }
   const query = readQuery(given);
