@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import type { Verdict } from '#contract/verdict/verdict.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
@@ -10,7 +10,7 @@ import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
-import { listOwnGrades } from '#server/work/standing/own-grades.ts';
+import { listOwnGrades } from '#server/work/standing/progress.ts';
 import WorkbenchPage from './[slug]/page.tsx';
 import PassedPage from './[slug]/passed/page.tsx';
 import AnalysisPage from './outage-postmortem/[incident]/page.tsx';

@@ -3,7 +3,7 @@ import { Grades } from '#app/(learn)/_course/grades.tsx';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { database } from '#server/database.ts';
-import { listOwnGrades } from '#server/work/standing/own-grades.ts';
+import { listOwnGrades } from '#server/work/standing/progress.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { requireActor } from '#server/requests/session/session.ts';

@@ -27,7 +27,7 @@ import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { listUnread } from '#server/work/conversation/unread.ts';
 import { ownClass } from '#server/work/exam/testing/own-class.ts';
 import { listPublications } from '#server/work/publication/queries.ts';
-import { selectStanding } from '#server/work/standing/testing/own-work.ts';
+import { selectLearnerWork, selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { backUp, erase } from './testing/erasing.ts';
 import { recordOf, someScene } from './testing/scene.ts';
@@ -55,7 +55,7 @@ async function classmatesViews({ classmate, colleague, cohortId, kept, operator 
     await selectOptionalWriting(classmate, kept.review.writingId),
     await selectOptionalAttempt(asViewer(classmate), kept.attemptId),
     await selectAttemptNews(asViewer(classmate), kept.attemptId),
-    (await readAround(classmate.id))(kept.attemptId),
+    (await readAround((await selectLearnerWork(classmate)).attempts))(kept.attemptId),
     await selectDiscussion(classmate, kept.submissionId),
     await listUnread(classmate.id),
     await ownLists['conversations']!(asViewer(classmate)),

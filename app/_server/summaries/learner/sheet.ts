@@ -1,6 +1,8 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
 import { takesLanguage, type Course } from '#content/course/course.ts';
 import { measure, type Measured } from '#content/course/measure.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { stagesIn, type StageNames } from '#content/kata-files/material.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
@@ -13,6 +15,7 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
+import { readMaterial } from '#domain/kata/read-material.ts';
 import { closingHidings, findHiding, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { listLearnerFacts } from '#domain/work/standing/activity.ts';
@@ -27,12 +30,12 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { selectScores } from '#server/work/level/wins.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import { selectCohortKatas, showsWorkOn } from '../board/cohort-katas.ts';
+import { stageIn } from '../board/learner-row.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
 import { listAbsences, type Absence } from './absences.ts';
 import { readAround, type Around } from './around.ts';
-import { readTodaysStages, stagesOf, type KataStage, type TodaysStages } from './stages.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
 export interface SheetSubmission extends SubmissionItem, Pick<Try, 'rules'> {
@@ -142,7 +145,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     selectStuck(place, whole, course, submissions, { katas, isSeen }),
   ]);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
-  const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
+  const stages = reachedStages(measured, today).filter(({ kata }) => isSeen(kata));
   const elsewhere = shared.elsewhere.toReversed();
   return { ...about, attempts: sheet, work: { standing: standingOf(counted), stages, scores, elsewhere, ...stuck } };
 }
@@ -199,3 +202,31 @@ const withoutReasons = (course: LearnerGrades, hidings: readonly Hiding[]): Lear
       : grade,
   ),
 });
+
+/** The stage that a learner has reached in a kata. `number` counts from 1. */
+export interface KataStage {
+  kata: string;
+  kataTitle: string;
+  title: string;
+  number: number;
+  of: number;
+}
+
+/** By slug, in the katas' order. */
+type TodaysStages = ReadonlyMap<string, { kata: Kata; stages: StageNames }>;
+
+/** For the katas in `submitted`, which is oldest first, in the words of the language that was last used for each. */
+async function readTodaysStages(katas: KnownKatas, submitted: readonly SubmissionItem[]): Promise<TodaysStages> {
+  const languages = new Map(submitted.map(({ kata, language }) => [kata, language]));
+  const read = async (kata: Kata) =>
+    [kata.slug, { kata, stages: stagesIn(await readMaterial(database(), kata), languages.get(kata.slug)) }] as const;
+  return new Map(await Promise.all(katas.all.filter(({ slug }) => languages.has(slug)).map(read)));
+}
+
+/** Without the katas that they have passed. */
+const reachedStages = (learner: Measured, today: TodaysStages): KataStage[] =>
+  [...today.values()].flatMap(({ kata: { slug, shortTitle }, stages }) => {
+    const index = stageIn(slug, learner, stages);
+    if (typeof index !== 'number') return [];
+    return { kata: slug, kataTitle: shortTitle, title: stages[index]!.title, number: index + 1, of: stages.length };
+  });

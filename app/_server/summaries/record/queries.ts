@@ -4,11 +4,7 @@ import { unrestricted } from '#domain/work/access/reader.ts';
 import { readRecordedWork } from '#domain/work/standing/learner-work.ts';
 import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
-import { checkEntry, type EntryCheck } from './check-entry.ts';
-import { snapshotSchema, type RecordEntry } from './snapshot.ts';
-
-export type { EntryCheck } from './check-entry.ts';
-export type { RecordEntry, RecordWriting } from './snapshot.ts';
+import { checkEntry, snapshotSchema, type EntryCheck, type RecordEntry } from './snapshot.ts';
 
 export interface CheckedRecord {
   name: string;

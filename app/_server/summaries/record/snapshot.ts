@@ -1,10 +1,16 @@
-/** What a completion record states as of its creation: the requirements, each with just enough evidence to meet it. */
+/**
+ * What a completion record states as of its creation: the requirements, each with just enough evidence to meet it. It
+ * also checks whether the stored work still supports that. Pure.
+ */
 import { z } from 'zod';
 import { sufficientEvidence } from '#content/standing/demands.ts';
+import { isGivenUp } from '#content/standing/evidence.ts';
 import type { AnalysisEvidence, AttemptEvidence, Evidence, Standing } from '#content/standing/standing.ts';
-import type { WritingItem } from '#content/standing/work.ts';
+import type { SubmissionItem, WorkItem, WritingItem } from '#content/standing/work.ts';
 import { modes } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { TextHashes } from '#domain/work/standing/learner-work.ts';
+import { zoneOffsetsMinutes } from '#domain/zone-offsets.ts';
 
 const mode = z.enum(modes);
 
@@ -67,19 +73,19 @@ export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | n
     requirements: standing.requirements.map((one) => ({
       number: one.requirement.number,
       sentence: one.requirement.sentence,
-      entries: sufficientEvidence(one).map((evidence) => entryOf(evidence, hashes)),
+      entries: sufficientEvidence(one).map((evidence) => recordEntry(evidence, hashes)),
     })),
   };
 }
 
-function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
+function recordEntry(evidence: Evidence, hashes: TextHashes): RecordEntry {
   switch (evidence.kind) {
     case 'attempt': {
       const { submission, argument } = evidence;
       return {
         kind: 'attempt',
         kata: submission.kata,
-        attempt: attemptOf(evidence),
+        attempt: recordAttempt(evidence),
         submission: submission.id,
         at: submission.at.toISOString(),
         usedMs: submission.usedMs,
@@ -88,22 +94,22 @@ function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
         ...(submission.part !== null && { part: submission.part }),
         suite: submission.suite!,
         traceHash: submission.traceHash!,
-        argument: argument && writingOf(argument, hashes),
+        argument: argument && recordWriting(argument, hashes),
       };
     }
     case 'analysis': {
       const { incident, usedMs } = evidence;
-      const about = { kata: evidence.writing.kata, incident, usedMs, attempt: attemptOf(evidence) };
-      return { kind: 'analysis', ...about, withinLimit: true, writing: writingOf(evidence.writing, hashes) };
+      const about = { kata: evidence.writing.kata, incident, usedMs, attempt: recordAttempt(evidence) };
+      return { kind: 'analysis', ...about, withinLimit: true, writing: recordWriting(evidence.writing, hashes) };
     }
     case 'explanation':
-      return { kind: 'explanation', kata: evidence.kata, writing: writingOf(evidence.writing!, hashes) };
+      return { kind: 'explanation', kata: evidence.kata, writing: recordWriting(evidence.writing!, hashes) };
   }
 }
 
-const attemptOf = ({ attempt: { id, number, mode } }: AttemptEvidence | AnalysisEvidence) => ({ id, number, mode });
+const recordAttempt = ({ attempt: { id, number, mode } }: AttemptEvidence | AnalysisEvidence) => ({ id, number, mode });
 
-function writingOf({ id, at, words, review }: WritingItem, hashes: TextHashes): RecordWriting {
+function recordWriting({ id, at, words, review }: WritingItem, hashes: TextHashes): RecordWriting {
   const hash = hashes.get(id);
   if (hash === undefined) throw new RangeError(`no hash for written work ${id}`);
   const accepted =
@@ -112,3 +118,55 @@ function writingOf({ id, at, words, review }: WritingItem, hashes: TextHashes): 
       : null;
   return { id, at: at.toISOString(), words, hash, accepted };
 }
+
+export type EntryCheck =
+  /** The work is unchanged and still counts. */
+  | 'holds'
+  /** The work exists but has changed: it was regraded, given up, or is no longer accepted. */
+  | 'differs'
+  | 'not-found';
+
+/** `work` is all of the learner's work, and `hashes` are their texts' current hashes. */
+export function checkEntry(entry: RecordEntry, work: readonly WorkItem[], hashes: TextHashes): EntryCheck {
+  switch (entry.kind) {
+    case 'attempt': {
+      const code = checkSubmission(entry, work);
+      return entry.argument === null ? code : worse(code, checkWriting(entry.argument, work, hashes));
+    }
+    case 'analysis':
+    case 'explanation':
+      return checkWriting(entry.writing, work, hashes);
+  }
+}
+
+function checkSubmission(entry: Extract<RecordEntry, { kind: 'attempt' }>, work: readonly WorkItem[]): EntryCheck {
+  const found = work.find((item): item is SubmissionItem => item.kind === 'submission' && item.id === entry.submission);
+  if (found === undefined) return 'not-found';
+  const holds =
+    found.outcome === 'passed' &&
+    // A record can be created while the attempt is still open.
+    !isGivenUp(found.attempt) &&
+    found.kata === entry.kata &&
+    found.attempt.id === entry.attempt.id &&
+    found.attempt.mode === entry.attempt.mode &&
+    isSameButForZone(found.at, new Date(entry.at)) &&
+    found.suite === entry.suite &&
+    found.traceHash === entry.traceHash;
+  return holds ? 'holds' : 'differs';
+}
+
+const isSameButForZone = (one: Date, other: Date): boolean =>
+  zoneOffsetsMinutes.includes((one.getTime() - other.getTime()) / minuteMs);
+
+function checkWriting(writing: RecordWriting, work: readonly WorkItem[], hashes: TextHashes): EntryCheck {
+  const found = work.find((item): item is WritingItem => item.kind !== 'submission' && item.id === writing.id);
+  if (found === undefined) return 'not-found';
+  return isStillAccepted(writing, found) && hashes.get(writing.id) === writing.hash ? 'holds' : 'differs';
+}
+
+/** If an instructor takes back their acceptance, the writer's own cannot support a record that names the instructor. */
+const isStillAccepted = ({ accepted }: RecordWriting, { review }: WritingItem): boolean =>
+  accepted === null || (review.kind === 'accepted' && (accepted.by === null || review.by.kind === 'instructor'));
+
+const worse = (one: EntryCheck, other: EntryCheck): EntryCheck =>
+  one === 'not-found' || other === 'not-found' ? 'not-found' : one === 'differs' ? one : other;

@@ -9,9 +9,11 @@ import { now } from '#domain/clock.ts';
 import { assignmentsOn } from '#domain/work/access/own-courses.ts';
 import { readOwnWork, type LearnerWork } from '#domain/work/standing/learner-work.ts';
 import { courseProgressOf, type CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
+import { isWorthShowing, ownGradesOf, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { studyPlanOf, type StudyPlan } from '#server/cohorts/assignment/study-plan.ts';
 import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
+import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -60,3 +62,12 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
 
 /** The step that the home page would suggest. */
 export const selectNextStep = async (actor: Actor): Promise<NextBestStep> => nextStepOf(await selectProgress(actor));
+
+/** For a kata's pages: one per assignment that gives it points. Unless a cohort sets it, this reads only memberships. */
+export async function listOwnGrades(learner: Actor, kata: string): Promise<OwnGrade[]> {
+  const courses = await listOwnCourses(learner.id);
+  if (assignmentsOn(courses, kata).length === 0) return [];
+  const [work, known] = await Promise.all([readOwnWork(asViewer(learner), kata), selectKata(learner, kata)]);
+  const grades = ownGradesOf(courses, work, now().getTime(), known ? [known] : []);
+  return grades.filter((grade) => grade.kata === kata && isWorthShowing(grade));
+}

@@ -2,7 +2,7 @@
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import type { EntryCheck, RecordEntry, RecordWriting } from '#server/summaries/record/queries.ts';
+import type { EntryCheck, RecordEntry, RecordWriting } from '#server/summaries/record/snapshot.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { isUnchecked } from './plain-words.ts';

@@ -2,7 +2,7 @@
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { standard } from '#content/standing/standard.ts';
-import type { RecordEntry } from '#server/summaries/record/queries.ts';
+import type { RecordEntry } from '#server/summaries/record/snapshot.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
 /** Describes the requirement that a record stored under this number. Undefined if the standard no longer has it. */

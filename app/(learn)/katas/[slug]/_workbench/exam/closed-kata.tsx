@@ -3,7 +3,7 @@ import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
 import { Grades } from '#app/(learn)/_course/grades.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listOwnGrades } from '#server/work/standing/own-grades.ts';
+import { listOwnGrades } from '#server/work/standing/progress.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';

@@ -11,7 +11,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { selectKataTexts, type SeenTexts } from '#server/work/attempt/queries.ts';
 import { selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
-import { listOwnGrades } from '#server/work/standing/own-grades.ts';
+import { listOwnGrades } from '#server/work/standing/progress.ts';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown, selectShownIn, type Shown } from './select-shown.ts';

@@ -1,6 +1,6 @@
 /** The stage that a learner has reached in each kata that they are still building. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import type { KataStage } from '#server/summaries/learner/stages.ts';
+import type { KataStage } from '#server/summaries/learner/sheet.ts';
 
 export function StagesPanel({ stages }: { stages: readonly KataStage[] }) {
   if (stages.length === 0) return null;

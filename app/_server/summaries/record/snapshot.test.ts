@@ -12,8 +12,7 @@ import {
   selfAssessed,
   submission,
 } from '#content/testing/work-items.ts';
-import { checkEntry } from './check-entry.ts';
-import { snapshotOf } from './snapshot.ts';
+import { checkEntry, snapshotOf } from './snapshot.ts';
 
 const fast = submission(attempt('logical-clocks', 'timed'), { usedMs: 1 });
 const remembered = submission(attempt('logical-clocks', 'from-memory'), { part: 'Process' });
