@@ -4,11 +4,11 @@
  */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
+import { checkNumber, selectWait } from '#domain/work/exam/seats.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
+import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listOffers, selectOptionalTrial } from '#server/work/exam/offer.ts';
-import { selectWait } from '#server/work/seat/queries.ts';
-import { checkNumberOf } from '#server/work/seat/waiting.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';
 import { StartPage } from './_start/start-page.tsx';
 import { WaitingPanel } from './waiting-panel.tsx';
@@ -31,7 +31,7 @@ export default async function ExamPage({ searchParams }: ExamPageProps) {
     return offers.length > 0 ? <StartPage actor={actor} offers={offers} /> : redirect('/');
   }
   if (seat.isHere) redirect(`/katas/${seat.kata}`);
-  const { cohort, waiting } = await selectWait(seat);
+  const { cohort, waiting } = await selectWait(asViewer(actor), seat.attempt);
   return (
     <StatePage>
       <h1 className="text-20 tracking-normal">An instructor must admit this browser</h1>
@@ -41,9 +41,7 @@ export default async function ExamPage({ searchParams }: ExamPageProps) {
       </p>
       <WaitingPanel kata={seat.kata} cohort={cohort} rendered={waiting}>
         <p className="text-13 text-ink-2">Check number</p>
-        <p className="text-[3rem] leading-tight font-semibold tracking-wider tabular-nums">
-          {checkNumberOf(sessionId!)}
-        </p>
+        <p className="text-[3rem] leading-tight font-semibold tracking-wider tabular-nums">{checkNumber(sessionId!)}</p>
         <p className="wrap-anywhere text-ink-2">
           <bdi className="font-medium text-ink">{name}</bdi> · {await selectKataTitle(actor, seat.kata)}
         </p>

@@ -154,7 +154,7 @@ export const serverActions = {
   'gradebook/checkArchiving': doneBy(managers),
   'gradebook/checkGradebook': doneBy(managers),
 
-  // A learner starts a sitting, and a manager a trial: exam/admission.ts. During an exam, it only leads there.
+  // A learner starts a sitting, and a manager a trial: exam/start-exam.ts. During an exam, it only leads there.
   'exam/postExamStart': despiteExam(doneBy(['owner', 'classmate', ...managers])),
 
   // Other dates, and an exam's room: selectManagedCohort (cohort/managed.ts).

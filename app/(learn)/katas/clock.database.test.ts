@@ -6,7 +6,7 @@ import { addMinutes } from '#domain/work/attempt/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { reopen } from '#server/summaries/room/reopen.ts';
+import { reopen } from '#server/summaries/room/more-time.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';

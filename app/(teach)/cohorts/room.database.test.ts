@@ -4,6 +4,7 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { readStages } from '#content/kata-files/read-stages.ts';
 import { withClock } from '#domain/clock.ts';
+import { checkNumber } from '#domain/work/exam/seats.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -13,7 +14,6 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
-import { checkNumberOf } from '#server/work/seat/waiting.ts';
 import RoomPage, { generateMetadata } from './[id]/exams/[assignment]/page.tsx';
 import CohortPage from './[id]/page.tsx';
 
@@ -60,7 +60,7 @@ it('the room lists everybody, with those who need the instructor first', async (
   const lines = page.each('li').filter((line) => !/^Gradebook|as CSV$/.test(line));
   expect(lines.slice(0, 6)).toEqual(['1 Waiting', '1 Silent', '1 Writing', '2 Not started', '0 Absent', '2 Done']);
   expect(lines.slice(6)).toEqual([
-    `Check number ${checkNumberOf(spare)} Ben Unknown browser First browser silent since 10:12 Admit`,
+    `Check number ${checkNumber(spare)} Ben Unknown browser First browser silent since 10:12 Admit`,
     'Ben Silent since 10:12 · No stage judged yet 10:00 left Grant minutes',
     `Ada Stage 2 of ${stages.length}: ${stages[1]!.title} 10:00 left Grant minutes`,
     'Ed Joined during the window (10:03) · 15 min of extra time Other dates',

@@ -6,11 +6,11 @@ import { usualLanguage } from '#app/(learn)/katas/[slug]/_workbench/props/start-
 import { saysExam } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { selectLastLanguage } from '#domain/work/attempt/detail.ts';
+import { currentNotice } from '#domain/work/access/own-courses.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { noticeOf } from '#server/work/announcement/heard-cohorts.ts';
 import { selectDueMark } from '#server/work/exam/due.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
@@ -54,7 +54,7 @@ async function Start({ actor, offer, leads }: { actor: Actor; offer: ExamOffer; 
   const { cohort, kata, languages, title } = offer;
   const last = await selectLastLanguage(asViewer(actor), { slug: kata?.slug ?? '', languages });
   const membership = (await listOwnCohorts(actor.id)).find(({ id }) => id === cohort.id);
-  const notice = membership && noticeOf(membership);
+  const notice = membership && currentNotice(membership);
   const Heading = leads ? 'h1' : 'h2';
   return (
     <div className={leads ? undefined : 'mt-10'}>

@@ -3,6 +3,7 @@ import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { examOf, knowsKata, type OwnExam } from '#content/course/exam.ts';
 import { remembered } from '#content/course/remembered.ts';
+import type { Notice } from '#contract/teaching/announcements.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
 import { courseColumns, courseOfRow, type CourseRow } from '#domain/course/read-course.ts';
@@ -15,6 +16,9 @@ export interface StoredNotice {
   notice: string | null;
   noticeAt: Date | null;
 }
+
+export const currentNotice = ({ notice, noticeAt }: StoredNotice): Notice | null =>
+  notice === null || noticeAt === null ? null : { text: notice, at: noticeAt.getTime() };
 
 export interface OwnMembership extends CourseRow, EnrolmentRow, StoredNotice {
   /** The cohort's id. */

@@ -1,9 +1,9 @@
 /** The home page: the next step, a row per family of katas, and the standard beside them. */
 import { isSuccess } from '#content/standing/family-steps.ts';
+import { currentNotice } from '#domain/work/access/own-courses.ts';
 import { selectOptionalQuestion } from '#server/cohorts/cohort/agreement.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { noticeOf } from '#server/work/announcement/heard-cohorts.ts';
 import { listUnread } from '#server/work/conversation/unread.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
@@ -72,7 +72,7 @@ export async function Home() {
 /** The notices of the learner's open cohorts. */
 async function Notices({ account }: { account: string }) {
   const posted = (await listOwnCohorts(account)).flatMap((cohort) => {
-    const notice = noticeOf(cohort);
+    const notice = currentNotice(cohort);
     return notice ? <NoticeLine key={cohort.id} from={cohort.name} notice={notice} /> : [];
   });
   return (

@@ -6,7 +6,7 @@ import { selectFirstSteps } from '#server/summaries/board/first-steps.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { readCohortCourse, selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
-import { listRoomSummaries } from '#server/summaries/room/summaries.ts';
+import { listRoomSummaries } from '#server/summaries/room/select-room.ts';
 import { listSentCourses } from '#server/summaries/sent-grades/queries.ts';
 import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
 import { countWaitingIn, requireTeacher } from '#server/work/review/teaching.ts';

@@ -3,7 +3,7 @@ import { saysExam } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
-import type { RoomSummary } from '#server/summaries/room/summaries.ts';
+import type { RoomSummary } from '#server/summaries/room/select-room.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { phaseOf, zoneClock } from './zone-clock.ts';

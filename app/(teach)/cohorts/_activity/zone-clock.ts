@@ -1,6 +1,6 @@
 /** An exam's times in its cohort's zone, which the hall's own clock shows. The same on the server and in the browser. */
 import { timeOf, wallWords } from '#contract/text/wall-time.ts';
-import type { RoomWindow } from '#server/summaries/room/room-row.ts';
+import type { RoomWindow } from '#server/summaries/room/select-room.ts';
 import { spanWords } from '../_windows/holders.ts';
 
 export interface ZoneClock {

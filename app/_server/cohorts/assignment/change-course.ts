@@ -4,20 +4,14 @@ import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { readEnrolments } from '#domain/work/access/enrolments.ts';
+import type { CourseChange } from '#domain/work/exam/extend-clocks.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { asCohort } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
-import {
-  asUnconfirmed,
-  readChanges,
-  requireConfirmation,
-  scoringOf,
-  type CourseChange,
-  type Unconfirmed,
-} from './preview.ts';
+import { asUnconfirmed, readChanges, requireConfirmation, scoringOf, type Unconfirmed } from './preview.ts';
 
 export interface Changing {
   transaction: Prisma.TransactionClient;

@@ -4,6 +4,7 @@ import { findAssignment } from '#content/course/course.ts';
 import { confirmationSchema } from '#contract/teaching/point-changes.ts';
 import { ranOutWords } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
+import { extendClocks, type CourseChange } from '#domain/work/exam/extend-clocks.ts';
 import { readUses } from '#domain/work/exam/sittings.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { asCohort } from '#server/readers.ts';
@@ -11,8 +12,7 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { overtakenByCourse } from '../other-dates/overtaken.ts';
 import { changeCourse, type Changing } from './change-course.ts';
-import { extendClocks } from './extend-clocks.ts';
-import type { CourseChange, Unconfirmed } from './preview.ts';
+import type { Unconfirmed } from './preview.ts';
 import { readEditable, type EditableCourse } from './select-course.ts';
 
 export const editSchema = z.object({ cohort: z.uuid(missing.cohort), confirmation: confirmationSchema });

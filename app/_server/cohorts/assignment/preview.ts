@@ -1,13 +1,13 @@
 /** What a change to a course does to its learners' points, and whether the instructor has seen that. */
 import { hash } from 'node:crypto';
 import type { Course } from '#content/course/course.ts';
-import type { Enrolment } from '#content/course/enrolment.ts';
 import type { Preview } from '#contract/teaching/point-changes.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
 import { pointChanges, type PointChange } from '#domain/grade/point-changes.ts';
+import type { CourseChange } from '#domain/work/exam/extend-clocks.ts';
 import { readGradesUnder } from '#domain/work/standing/grades.ts';
 import { asCohort } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
@@ -17,14 +17,6 @@ import { refused, type Refused } from '#server/refusal.ts';
  * work, and its dialog says so.
  */
 const leewayMs = minuteMs;
-
-export interface CourseChange {
-  cohort: string;
-  before: Course;
-  after: Course;
-  /** The learners' enrolments before it, because it may change their other dates. */
-  former: ReadonlyMap<string, Enrolment>;
-}
 
 /** Nothing was stored. The same save goes through if it carries the preview's `confirmation`. */
 export type Unconfirmed = Refused & { preview: Preview };

@@ -5,7 +5,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { reopen } from '#server/summaries/room/reopen.ts';
+import { reopen } from '#server/summaries/room/more-time.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, inBrowser, storeSitting } from '#server/testing/exam.ts';
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';

@@ -1,5 +1,8 @@
 /** Whose pages go first in a rush: those of learners who sit an exam, and of that cohort's instructors. */
 import DataLoader from 'dataloader';
+import { sitsExam } from '#domain/work/access/session.ts';
+import { hasRunningSitting } from '#domain/work/exam/seats.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { sessionIn, tokenIn } from '#server/requests/session/session-cookie.ts';
 
@@ -7,11 +10,9 @@ const loader = new DataLoader(selectInExam, { cache: false, batchScheduleFn: (se
 
 async function selectInExam(accounts: readonly string[]): Promise<boolean[]> {
   const rows = await database().$select<{ id: string }[]>`
-    with running as not materialized (select * from "Attempt" where sitting is not null and "endedAt" is null)
-    select id from unnest(${accounts}::uuid[]) as asked (id)
-    where exists (select from running where "accountId" = asked.id) or exists (
-      select from "Membership" m join running on "examCohortId" = m."cohortId"
-      where m."accountId" = asked.id and role = 'instructor' and "leftAt" is null)`;
+    select id from "Account" where id = any(${accounts}::uuid[]) and (${sitsExam} or exists (
+      select from "Membership" m where m."accountId" = "Account".id and role = 'instructor' and "leftAt" is null
+        and ${hasRunningSitting(Prisma.sql`m."cohortId"`)}))`;
   const found = new Set(rows.map(({ id }) => id));
   return accounts.map((id) => found.has(id));
 }

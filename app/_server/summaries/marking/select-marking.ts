@@ -13,10 +13,10 @@ import { listSittings } from '#domain/work/exam/sittings.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
 import { lastToShow } from '#domain/work/submission/list.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#domain/work/submission/submission.ts';
+import { selectOptionalExam, type ManagedExam } from '#server/cohorts/assignment/select-exam.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectOptionalExam, type ManagedExam } from '../room/select-exam.ts';
 
 interface Examinee {
   id: string;

@@ -1,9 +1,7 @@
 'use server';
 /** The server actions of an exam's room. */
 import { currentCaller } from '#server/requests/session/session.ts';
-import { grantToMany, type ExamGrant } from './grant-many.ts';
-import type { MoreTime, TimeGiven } from './more-time.ts';
-import { reopen } from './reopen.ts';
+import { grantToMany, reopen, type ExamGrant, type MoreTime, type TimeGiven } from './more-time.ts';
 
 /** Adds minutes to running sittings. */
 export async function grantExamMinutes(input: ExamGrant): Promise<TimeGiven> {

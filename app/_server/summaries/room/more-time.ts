@@ -1,16 +1,27 @@
-/** What granting minutes and reopening share. Both name their attempts, so they reach only those that the page showed. */
+/** Requests to grant minutes and to reopen. Both name their attempts, so they reach only those that the page showed. */
 import { z } from 'zod';
+import { isolated } from '#content/words/visible-text.ts';
 import { assignmentKeySchema } from '#contract/teaching/assignment-key.ts';
-import { grouped } from '#contract/text/counted.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import { withAnd } from '#contract/text/lists.ts';
+import { now } from '#domain/clock.ts';
+import { denied } from '#domain/decision.ts';
+import { grantToSittings, only, reopenSitting, type GrantedSitting } from '#domain/work/exam/more-time.ts';
+import { listSittings } from '#domain/work/exam/sittings.ts';
+import { eachWhenFree } from '#prisma/give-way.ts';
+import { tryHoldingCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
-import { missing, type Refused } from '#server/refusal.ts';
+import { asCohort } from '#server/readers.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
+import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import type { Caller } from '#server/requests/session/caller.ts';
 import { minutesSchema } from '#server/work/attempt/grant.ts';
 
 /** About as many as fit in a request (contract/access/body-limits.ts). */
 const attemptsMax = 20_000;
 
-export const moreTimeSchema = assignmentKeySchema.extend({
+const moreTimeSchema = assignmentKeySchema.extend({
   attempts: z
     .array(z.uuid(missing.attempt))
     .min(1, 'Choose at least one learner.')
@@ -21,9 +32,79 @@ export type MoreTime = z.infer<typeof moreTimeSchema>;
 
 export type TimeGiven = { kind: 'done'; message: string } | Refused;
 
-export const findCohort = {
+const findCohort = {
   subject: (actor: Actor, { cohort }: MoreTime): Promise<ManagedCohort | null> => selectManagedCohort(actor, cohort),
   orSay: missing.cohort,
 };
 
-export const archivedWords = 'This cohort is archived.';
+const archivedWords = 'This cohort is archived.';
+
+/** A request that repeats its `key` grants nothing more. */
+const examGrantSchema = moreTimeSchema.extend({ key: z.uuid() });
+export type ExamGrant = z.infer<typeof examGrantSchema>;
+
+export const grantToMany = (caller: Caller, given: unknown): Promise<TimeGiven> =>
+  answerJson({ schema: examGrantSchema, find: findCohort, limit: 'grants', act: grantNow }, caller, given);
+
+async function grantNow(actor: Actor, given: ExamGrant, { archived }: ManagedCohort): Promise<TimeGiven> {
+  if (archived) return refused(archivedWords);
+  const { cohort, attempts, minutes, key } = given;
+  const addition = { minutes, by: actor.id, at: now(), cohort, key };
+  const { running, added, after } = await grantToSittings(asCohort(cohort), given, addition);
+  const granted = only('granted', after).length;
+  const busy = only('running', after);
+  if (granted + busy.length === 0) return refused('They’re no longer writing. To give them more time, choose Reopen.');
+  const wasRunning = new Set(running.map(({ id }) => id));
+  const overtaken = only('ended', after).filter(({ id }) => wasRunning.has(id));
+  if (added + busy.length + overtaken.length === 0)
+    return { kind: 'done', message: 'Your first request had already granted the minutes.' };
+
+  const ended = new Set(attempts).size - granted - busy.length - overtaken.length;
+  const sentences = [
+    granted > 0 && `Granted ${counted(minutes, 'minute')} to ${counted(granted, 'learner')}.`,
+    ended > 0 && `${counted(ended, 'attempt')} had already ended.`,
+    overtaken.length > 0 &&
+      `The exam ended for ${named(overtaken)} just before. To give them more time, choose Reopen.`,
+    busy.length > 0 && `The minutes haven’t reached ${named(busy)}. Try again in this dialog: nobody gets them twice.`,
+  ];
+  const message = sentences.filter(Boolean).join(' ');
+  // A refusal keeps the dialog open, and with it the key.
+  return busy.length > 0 ? refused(message) : { kind: 'done', message };
+}
+
+const namesMax = 10;
+
+function named(sittings: readonly GrantedSitting[]): string {
+  const names = sittings.slice(0, namesMax).map(({ name }) => isolated(name));
+  const others = sittings.length > namesMax ? [counted(sittings.length - namesMax, 'other')] : [];
+  return withAnd([...names, ...others]);
+}
+
+const reasonsMax = 3;
+const busyWords = 'Their attempt is busy. Try again in a moment.';
+
+export const reopen = (caller: Caller, given: unknown): Promise<TimeGiven> =>
+  answerJson({ schema: moreTimeSchema, find: findCohort, limit: 'grants', act: reopenEach }, caller, given);
+
+/** Each learner gets a transaction and a full clock of their own. Repeating an interrupted request does the rest. */
+async function reopenEach(actor: Actor, input: MoreTime): Promise<TimeGiven> {
+  const { cohort, assignment, attempts, minutes } = input;
+  const sittings = await listSittings(asCohort(cohort), { assignment, attempts });
+  if (sittings.length === 0) return refused(missing.attempt);
+  const inOrder = sittings.toSorted((one, other) => one.id.localeCompare(other.id));
+  const denials: { name: string; message: string }[] = [];
+  const busy = await eachWhenFree(inOrder, async (sitting) => {
+    const decision = await tryHoldingCohort(cohort, 'course', async (transaction, isOpen) =>
+      isOpen ? reopenSitting(transaction, actor.id, sitting, input) : denied(archivedWords),
+    );
+    if (decision?.kind !== 'allowed')
+      denials.push({ name: sitting.name, message: decision?.message ?? missing.attempt });
+  });
+  denials.unshift(...busy.map(({ name }) => ({ name, message: busyWords })));
+  if (attempts.length === 1 && denials[0]) return refused(denials[0].message);
+  const reasons = denials.map(({ name, message }) => `${isolated(name)}: ${message}`);
+  const skipped = reasons.length === 0 ? [] : [`Skipped ${reasons.length}.`, ...reasons.slice(0, reasonsMax)];
+  if (reasons.length === sittings.length) return refused(skipped.join(' '));
+  const reopened = `Reopened ${counted(sittings.length - reasons.length, 'attempt')} for ${counted(minutes, 'minute')}.`;
+  return { kind: 'done', message: [reopened, ...skipped].join(' ') };
+}

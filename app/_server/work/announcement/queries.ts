@@ -1,11 +1,11 @@
 /** What a cohort's instructors have written, for their own pages. */
 import type { Notice } from '#contract/teaching/announcements.ts';
+import { currentNotice } from '#domain/work/access/own-courses.ts';
 import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
-import { noticeOf } from './heard-cohorts.ts';
 
 export async function selectOptionalNotice({ id }: ManagedCohort): Promise<Notice | null> {
-  return noticeOf(
+  return currentNotice(
     await database().cohort.findUniqueOrThrow({ where: { id }, select: { notice: true, noticeAt: true } }),
   );
 }

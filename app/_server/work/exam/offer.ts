@@ -1,18 +1,17 @@
 /** The exams that the start page offers: a learner's own, or a manager's trial. */
-import { examModeOf, findAssignment, takesLanguage, type Assignment } from '#content/course/course.ts';
+import { examModeOf, takesLanguage, type Assignment } from '#content/course/course.ts';
 import { earnsByStages, knowsKata } from '#content/course/exam.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/course/read-course.ts';
-import { isUuid } from '#domain/uuid.ts';
 import { dateIn, isStartable, ownExams, type DateAt } from '#domain/work/access/own-courses.ts';
+import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
+import { selectOptionalExam } from '#server/cohorts/assignment/select-exam.ts';
 import { listOwnCourses, listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
-import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
-import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
+import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { asksForRoomCode } from './room-code.ts';
 
@@ -46,9 +45,14 @@ export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
   return Promise.all(
     due.map(async ({ course, assignment, state, extraMinutes, closesMs }) => {
       const cohort = { id: course.enrolment.cohortId, name: course.cohort };
-      const terms = await termsOf(learner, cohort, assignment, knowsKata(assignment, course, course.enrolment, nowMs));
+      const basics = await offerBasics(
+        learner,
+        cohort,
+        assignment,
+        knowsKata(assignment, course, course.enrolment, nowMs),
+      );
       const kind = 'number' in state && state.number > 1 ? 'resit' : 'exam';
-      return { ...terms, kind, extraMinutes, closes: dateIn(course, closesMs) };
+      return { ...basics, kind, extraMinutes, closes: dateIn(course, closesMs) };
     }),
   );
 }
@@ -57,27 +61,27 @@ export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
 export async function selectOptionalTrial(
   actor: Actor,
   cohortId: unknown,
-  id: unknown,
+  assignment: unknown,
   hasBegun = false,
 ): Promise<ExamOffer | null> {
-  if (typeof cohortId !== 'string' || !isUuid(cohortId) || typeof id !== 'string') return null;
-  const role = (await listOwnMemberships(actor.id)).find((one) => one.id === cohortId.toLowerCase())?.role ?? null;
-  if (role === 'learner' || mayManageCohort(actor, role).kind === 'denied') return null;
-  const cohort = await database().cohort.findFirst({
-    where: { id: cohortId, archivedAt: null },
-    select: { id: true, name: true },
-  });
-  if (cohort === null) return null;
-  const assignment = findAssignment(await readCourse(database(), cohort.id), id);
-  if (!assignment?.supervised) return null;
-  const terms = await termsOf(actor, cohort, assignment, hasBegun || assignment.examNamed);
-  return { ...terms, kind: 'trial', extraMinutes: 0, closes: null };
+  if (typeof cohortId !== 'string' || typeof assignment !== 'string') return null;
+  const id = cohortId.toLowerCase();
+  if ((await listOwnMemberships(actor.id)).some((one) => one.id === id && one.role === 'learner')) return null;
+  const found = await selectOptionalExam(actor, id, assignment);
+  if (found === null) return null;
+  const basics = await offerBasics(
+    actor,
+    { id, name: found.cohort.name },
+    found.exam,
+    hasBegun || found.exam.examNamed,
+  );
+  return { ...basics, kind: 'trial', extraMinutes: 0, closes: null };
 }
 
 /** The exam that one of the actor's trials tried, with its kata. Null if they can no longer try it. */
 export async function selectOptionalTried(actor: Actor, attempt: string): Promise<ExamOffer | null> {
-  const row = await database().attempt.findFirst({ where: { id: attempt, accountId: actor.id, sitting: null } });
-  return row && selectOptionalTrial(actor, row.examCohortId, row.assignment, true);
+  const row = await selectOwnAttempt(asViewer(actor), attempt);
+  return row?.sitting === null ? selectOptionalTrial(actor, row.examCohortId, row.assignment, true) : null;
 }
 
 /** The languages in which an exam may be started. Those of one of our katas would give it away while it is secret. */
@@ -86,7 +90,7 @@ export const startLanguages = (assignment: Assignment, isNamed: boolean): readon
     ? examLanguages(assignment.definition, assignment)
     : languages.filter((one) => takesLanguage(assignment, one));
 
-const termsOf = async (actor: Actor, cohort: ExamOffer['cohort'], assignment: Assignment, isNamed: boolean) => ({
+const offerBasics = async (actor: Actor, cohort: ExamOffer['cohort'], assignment: Assignment, isNamed: boolean) => ({
   cohort,
   title: assignment.title,
   kata: isNamed ? assignment.definition : null,

@@ -1,27 +1,34 @@
 /** Starts a learner's sitting of an exam, or a manager's trial of it. Two concurrent starts create one attempt. */
-import type { ExamStarted } from '#contract/exam/start.ts';
 import { z } from 'zod';
 import { findAssignment } from '#content/course/course.ts';
+import { examDeadlineMs } from '#content/course/exam.ts';
+import type { ExamStarted } from '#contract/exam/start.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
+import type { HotRequest } from '#contract/site/hot-route.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { mayBeginKata } from '#domain/kata/policy.ts';
+import { mayPractise, zonedWords } from '#domain/work/access/kata-locks.ts';
+import { listMemberships, ownCourses, ownExams, type OwnMembership } from '#domain/work/access/own-courses.ts';
+import { lockNewest, takeExamTurn } from '#domain/work/attempt/open.ts';
+import { isSameTrial, openExam, type Admission, type Starting } from '#domain/work/exam/start.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
+import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
+import { asViewer } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
+import { json, turnAwayAsJson } from '#server/requests/request/answers.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
+import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import type { Caller } from '#server/requests/session/caller.ts';
-import { lockNewest, takeExamTurn } from '#domain/work/attempt/open.ts';
+import { callerOf, isActor, type Caller } from '#server/requests/session/caller.ts';
+import type { Session } from '#server/requests/session/session-token.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
 import { begunPath, mayStartIn, type StartPosted } from '../attempt/start.ts';
 import { startLanguages } from './offer.ts';
-import { isSameTrial, openExam } from './open-exam.ts';
 import { roomCodeRefusal } from './room-code.ts';
-import { readAdmission } from './admission.ts';
-import { listMemberships } from '#domain/work/access/own-courses.ts';
-import { asViewer } from '#server/readers.ts';
 
 const examStartSchema = z.object({
   cohort: z.uuid().toLowerCase(),
@@ -63,8 +70,8 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
   const running = await takeExamTurn(transaction, actor.id);
   if (running !== null) return resume(transaction, actor, running, input);
   const memberships = await listMemberships(asViewer(actor, transaction));
-  const starting = { actor, memberships, cohort: input.cohort, title: input.title, at: now() };
-  const admission = await readAdmission(transaction, starting);
+  const starting = { actor, memberships, cohort: input.cohort, at: now() };
+  const admission = await readAdmission(transaction, starting, input.title);
   if (admission.kind === 'refused') return admission;
 
   const { assignment } = admission;
@@ -79,6 +86,51 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
   const newest = await lockNewest(transaction, actor.id, assignment.kata);
   if (newest !== null && isSameTrial(newest, starting, admission)) return { kind: 'already-open', attempt: newest };
   return { kind: 'started', attempt: await openExam(transaction, starting, admission, newest) };
+}
+
+const noExam = refused('This cohort has no such exam. Reload the page.');
+
+/** An operator who learns in the cohort sits the exam like any other learner. */
+async function readAdmission(
+  transaction: Prisma.TransactionClient,
+  { actor, memberships, cohort, at }: Starting & { actor: Actor },
+  title: string,
+): Promise<Admission | Refused> {
+  const membership = memberships.find(({ id }) => id === cohort);
+  if (membership?.role === 'learner') return admitLearner(membership, title, at.getTime());
+  if (mayManageCohort(actor, membership?.role ?? null).kind === 'denied') return refused(missing.cohort);
+
+  const { assignments } = await readCourse(transaction, cohort);
+  const assignment = assignments.find((one) => one.supervised && one.title === title);
+  if (assignment === undefined) return noExam;
+  // They may be a learner elsewhere, and a trial is practice.
+  const decision = mayPractise(ownCourses(memberships), assignment.kata, at.getTime());
+  if (decision.kind === 'denied') return refused(decision.message);
+  const deadlineMs = at.getTime() + assignment.examMinutes! * minuteMs;
+  return { kind: 'admitted', assignment, sitting: null, deadlineMs, closesMs: Infinity };
+}
+
+function admitLearner(membership: OwnMembership, title: string, nowMs: number): Admission | Refused {
+  const exam = ownExams(ownCourses([membership]), nowMs).find(({ assignment }) => assignment.title === title);
+  if (exam === undefined) return noExam;
+  const { zone } = exam.course;
+  switch (exam.state.kind) {
+    case 'due':
+      return {
+        kind: 'admitted',
+        assignment: exam.assignment,
+        sitting: exam.state.number,
+        deadlineMs: examDeadlineMs(exam, nowMs),
+        closesMs: exam.closesMs,
+      };
+    case 'upcoming':
+      return refused(`This exam doesn’t open until ${zonedWords(exam.opensMs, zone, nowMs)}.`);
+    case 'missed':
+      return refused('This exam has closed. If you missed it, ask your instructor for another window.');
+    case 'running':
+    case 'sat':
+      return refused('You’ve already sat this exam. Only your instructor can allow a resit.');
+  }
 }
 
 async function resume(
@@ -103,4 +155,13 @@ export async function startExamByForm(actor: Caller, data: FormData): Promise<St
     kind: 'open',
     path: answer.kind === 'elsewhere' ? '/exam' : begunPath({ ...answer.attempt, incident: null }, language),
   };
+}
+
+/** Answers POST /api/exam/start with an `ExamStarted`. */
+export async function answerExamStart(session: Session | null, request: HotRequest): Promise<Response> {
+  if (!isSameOrigin(request)) return json(403, refused('An exam can only be started from this site.'));
+  const given: unknown = await request.json().catch(() => undefined);
+  // A second click, or a second browser, must be led to the exam that has just begun, so any session may ask.
+  const caller = await callerOf(session, 'open');
+  return isActor(caller) ? json(200, await startExam(caller, given)) : turnAwayAsJson(caller);
 }

@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { silentAfterMs, waitingForMs } from '#contract/exam/presence.ts';
+import { checkNumber, listWaitingBrowsers } from '#domain/work/exam/seats.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused } from '#server/refusal.ts';
 import { siteNews } from '#server/requests/event-stream/news.ts';
 import { limits } from '#server/requests/limit/limits.ts';
@@ -12,9 +14,7 @@ import type { Session } from '#server/requests/session/session-token.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser, storeSitting } from '#server/testing/exam.ts';
 import { listening } from '#server/testing/streams.ts';
-import { admit } from './admit.ts';
-import { answerPresence } from './presence.ts';
-import { checkNumberOf, listWaiting } from './waiting.ts';
+import { admit, answerPresence } from './requests.ts';
 
 withServerDatabase();
 
@@ -57,10 +57,12 @@ test('the exam’s session writes, another waits with the clock and the notice, 
     deadlineAt: examMinute(30).getTime(),
     notice: { text: 'Read stage 2.', at: Date.now() },
   });
-  expect(await listWaiting([attempt])).toMatchObject([{ session: second.id, checkNumber: checkNumberOf(second.id) }]);
+  expect(await listWaitingBrowsers(asCohort(cohort))).toMatchObject([
+    { session: second.id, checkNumber: checkNumber(second.id) },
+  ]);
   await database().attempt.update({ where: { id: attempt }, data: { endedAt: new Date(), end: 'handed_in' } });
   for (const session of [first, second]) expect(await report(session)).toEqual({ kind: 'no-exam' });
-  expect(await listWaiting([attempt])).toEqual([]);
+  expect(await listWaitingBrowsers(asCohort(cohort))).toEqual([]);
 });
 
 test('the site notes no report from another site, an ended session or an account over its limit', async () => {
@@ -110,7 +112,7 @@ test('a double click on Admit moves the exam, ends the first session and is logg
   expect(await report(second)).toEqual({ kind: 'writing' });
   expect(await report(first)).toEqual({ kind: 'moved' });
   expect(await inBrowser(learner)).toBeNull();
-  expect(await listWaiting([attempt])).toEqual([]);
+  expect(await listWaitingBrowsers(asCohort(cohort))).toEqual([]);
   expect(await database().change.findMany({ where: { cohortId: cohort } })).toMatchObject([
     { kind: 'browser-admitted', detail: { kata: examKata, attempt } },
   ]);

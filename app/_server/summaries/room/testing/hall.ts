@@ -6,8 +6,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { examKata as assignment, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { someClass } from '#server/work/announcement/testing/class.ts';
-import { grantToMany } from '../grant-many.ts';
-import { reopen } from '../reopen.ts';
+import { grantToMany, reopen } from '../more-time.ts';
 
 export const ranOut = { endedAt: examMinute(30), end: 'expired' } as const;
 export const finished = { endedAt: examMinute(5), end: 'handed_in' } as const;

@@ -1,7 +1,7 @@
 /** Sorts the room's learners into groups, with those who need an instructor first. Pure. */
 import { searchFor } from '#app/(teach)/cohorts/_board/board-view.ts';
 import { listsSection } from '#contract/roster/sections.ts';
-import type { Done, RoomRow, Writing } from '#server/summaries/room/room-row.ts';
+import type { Done, RoomRow, Writing } from '#server/summaries/room/select-room.ts';
 
 export const groups = ['silent', 'writing', 'not-started', 'absent', 'done'] as const;
 export type Group = (typeof groups)[number];

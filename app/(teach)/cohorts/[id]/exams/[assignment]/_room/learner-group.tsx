@@ -1,12 +1,11 @@
 'use client';
 /** One group of the room's learners. Rows come and go, so each button only opens a dialog that names its learner. */
 import { TimeLeft } from '#app/(teach)/cohorts/_activity/time-left.tsx';
+import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { useFirst } from '#app/(teach)/cohorts/_panel/use-first.tsx';
-import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { RoomRow } from '#server/summaries/room/room-row.ts';
-import type { Room } from '#server/summaries/room/select-room.ts';
+import type { Room, RoomRow } from '#server/summaries/room/select-room.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { canReopen, groupTitles, isWriting, type Group } from './groups.ts';

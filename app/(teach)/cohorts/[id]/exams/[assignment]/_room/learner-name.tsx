@@ -1,5 +1,5 @@
 import { visibleText } from '#content/words/visible-text.ts';
-import type { RoomRow } from '#server/summaries/room/room-row.ts';
+import type { RoomRow } from '#server/summaries/room/select-room.ts';
 
 /** An address tells namesakes apart. */
 export const nameOf = ({ name, email }: RoomRow): string => visibleText(email === null ? name : `${name} (${email})`);

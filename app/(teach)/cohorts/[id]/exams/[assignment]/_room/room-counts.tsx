@@ -1,5 +1,5 @@
 /** How many learners each group has. Each figure leads to its list. */
-import type { RoomRow } from '#server/summaries/room/room-row.ts';
+import type { RoomRow } from '#server/summaries/room/select-room.ts';
 import { groupOf, groups, groupTitles } from './groups.ts';
 
 export function RoomCounts({ rows, waiting }: { rows: readonly RoomRow[]; waiting: number }) {

@@ -1,8 +1,7 @@
 /** What the room says about one learner. Pure. */
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { RoomRow } from '#server/summaries/room/room-row.ts';
-import type { Room } from '#server/summaries/room/select-room.ts';
+import type { Room, RoomRow } from '#server/summaries/room/select-room.ts';
 
 export function stateWords(row: RoomRow, stages: Room['stages'], clock: ZoneClock): string {
   const { place, window, sittings, minutesAdded, grade } = row;

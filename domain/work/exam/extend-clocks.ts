@@ -1,9 +1,9 @@
 /**
  * Recomputes the running clocks of an exam that has got more minutes or a later close, so that a correction treats
- * everybody alike, whenever they started. No clock gets shorter. Checks no policy.
+ * everybody alike, whenever they started. No clock gets shorter.
  */
 import { randomUUID } from 'node:crypto';
-import { findAssignment, type Assignment } from '#content/course/course.ts';
+import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { examDeadlineMs, examOf } from '#content/course/exam.ts';
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
@@ -11,10 +11,17 @@ import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { tellAll } from '#domain/queue.ts';
-import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { asCohort } from '#server/readers.ts';
-import type { CourseChange } from './preview.ts';
+import { readEnrolments } from '../access/enrolments.ts';
+import { cohortReader } from '../access/reader.ts';
+
+export interface CourseChange {
+  cohort: string;
+  before: Course;
+  after: Course;
+  /** The learners' enrolments before it, because it may change their other dates. */
+  former: ReadonlyMap<string, Enrolment>;
+}
 
 const include = {
   grants: true,
@@ -51,7 +58,7 @@ export async function extendClocks(
   const reopened = await transaction.$queryRaw<{ id: string }[]>`
     select detail->>'attempt' as id from "Change" where "cohortId" = ${change.cohort}::uuid and kind = 'exam-reopened'`;
   const reopenedIds = new Set(reopened.map(({ id }) => id));
-  const clocks = sittings.map((one) => clockOf(one, corrections.get(one.id)!, reopenedIds.has(one.id)));
+  const clocks = sittings.map((one) => correctedClock(one, corrections.get(one.id)!, reopenedIds.has(one.id)));
 
   await transaction.$executeRaw`
     with clock as (
@@ -87,7 +94,7 @@ async function readCorrections(
   const corrections = new Map<string, Correction>();
   const writing = [...former.keys()].filter((id) => former.get(id)!.sittings.some(({ endedMs }) => endedMs === null));
   if (writing.length === 0) return corrections;
-  for (const [id, learner] of await readEnrolments(asCohort(cohort, transaction), after.zone, writing)) {
+  for (const [id, learner] of await readEnrolments(cohortReader(transaction, cohort), after.zone, writing)) {
     const sitting = learner.sittings.find(({ endedMs }) => endedMs === null);
     const [old, assignment] = [before, after].map((course) => sitting && findAssignment(course, sitting.assignment));
     if (!sitting || !old?.supervised || !assignment?.supervised) continue;
@@ -100,8 +107,8 @@ async function readCorrections(
   return corrections;
 }
 
-/** The times that work/exam/open-exam.ts would give the sitting today, with the minutes that were granted live. */
-function clockOf(sitting: Sitting, { from, to }: Correction, isReopened: boolean) {
+/** The times that `openExam` would give the sitting today, with the minutes that were granted live. */
+function correctedClock(sitting: Sitting, { from, to }: Correction, isReopened: boolean) {
   const startMs = sitting.startedAt.getTime();
   const oldMs = sitting.deadlineAt!.getTime();
   // Extra time is a grant that is dated at the start.
@@ -122,8 +129,7 @@ function clockOf(sitting: Sitting, { from, to }: Correction, isReopened: boolean
 
   // If the standard's clock ends before the exam's, the kata's own limit or a reopening has stopped it.
   const standardMs = sitting.standardDeadlineAt!.getTime();
-  const usualMs =
-    standardMs < oldMs ? standardMs : startMs + usualMinutesOf(sitting, to.assignment) * minuteMs + liveMs;
+  const usualMs = standardMs < oldMs ? standardMs : startMs + usualMinutes(sitting, to.assignment) * minuteMs + liveMs;
   return {
     id: sitting.id,
     limitSeconds: minutes * 60,
@@ -138,7 +144,7 @@ function clockOf(sitting: Sitting, { from, to }: Correction, isReopened: boolean
 }
 
 /** How long an ordinary attempt would last, with the largest extra time among the learner's cohorts. */
-function usualMinutesOf({ account }: Sitting, { definition }: Assignment): number {
+function usualMinutes({ account }: Sitting, { definition }: Assignment): number {
   const { limitMinutes } = definition;
   const extras = account.memberships.map(({ extraPercent: percent, extraMinutes: minutes }) =>
     extraMinutesOf({ percent, minutes }, limitMinutes),

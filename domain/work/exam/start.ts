@@ -1,15 +1,32 @@
 /** Writes an exam's attempt, in place of any attempt that was open at its kata. */
-import { examModeOf } from '#content/course/course.ts';
+import { examModeOf, type Assignment } from '#content/course/course.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf, inTime } from '#domain/attempt/state.ts';
-import { tell } from '#domain/queue.ts';
-import { submitRest } from '#domain/work/attempt/end.ts';
-import { createAttempt, findExtraMinutes } from '#domain/work/attempt/open.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import type { Admission, Starting } from './admission.ts';
+import type { OwnMembership } from '../access/own-courses.ts';
+import { endAttempt, submitRest } from '../attempt/end.ts';
+import { createAttempt, findExtraMinutes } from '../attempt/open.ts';
 
 type Transaction = Prisma.TransactionClient;
+
+export interface Starting {
+  actor: { id: string; sessionId?: string };
+  memberships: readonly OwnMembership[];
+  /** The id of an open cohort. */
+  cohort: string;
+  at: Date;
+}
+
+export interface Admission {
+  kind: 'admitted';
+  assignment: Assignment;
+  /** Null for a trial. */
+  sitting: number | null;
+  deadlineMs: number;
+  /** The learner's own close. A trial has none, and so infinity. */
+  closesMs: number;
+}
 
 /** Call it under `takeExamTurn` and `lockNewest`. */
 export async function openExam(
@@ -49,15 +66,11 @@ export async function openExam(
  */
 export async function makeWay(transaction: Transaction, open: Attempt, at: Date): Promise<void> {
   const { id, deadlineAt } = open;
-  if (deadlineAt === null) {
-    await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'abandoned' } });
-  } else {
-    const end = inTime(open, at) ? 'handed_in' : 'expired';
-    const endedAt = end === 'expired' ? deadlineAt : at;
-    await submitRest(transaction, open, { by: 'deadline', at: endedAt, upTo: closesAt(deadlineAt)! });
-    await transaction.attempt.update({ where: { id }, data: { endedAt, end } });
-  }
-  await tell(transaction, { kind: 'attempt', id });
+  if (deadlineAt === null) return endAttempt(transaction, id, 'abandoned', at);
+  const end = inTime(open, at) ? 'handed_in' : 'expired';
+  const endedAt = end === 'expired' ? deadlineAt : at;
+  await submitRest(transaction, open, { by: 'deadline', at: endedAt, upTo: closesAt(deadlineAt)! });
+  await endAttempt(transaction, id, end, endedAt);
 }
 
 /** Whether a second click has found the trial that the first began. After a change to the exam, a new one begins. */

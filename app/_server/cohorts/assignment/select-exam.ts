@@ -1,9 +1,9 @@
 /** Finds the exam that a room or a marking page is about. */
 import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import { readCourse } from '#domain/course/read-course.ts';
-import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 
 export interface ManagedExam {
   cohort: ManagedCohort;
