@@ -6,7 +6,7 @@ import { listsSection } from '#contract/roster/sections.ts';
 import type { WindowKey } from '#contract/teaching/other-window.ts';
 import { counted } from '#contract/text/counted.ts';
 import { timeOf, wallWords } from '#contract/text/wall-time.ts';
-import type { SectionHolder } from '#server/cohorts/other-dates/read-holders.ts';
+import type { SectionHolder } from '#server/cohorts/other-dates/holders.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 

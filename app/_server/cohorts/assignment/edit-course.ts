@@ -10,7 +10,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { overtakenByCourse } from '../other-dates/overtaken.ts';
+import { overtakenByCourse } from '../other-dates/holders.ts';
 import { changeCourse, type Changing } from './change-course.ts';
 import type { Unconfirmed } from './preview.ts';
 import { readEditable, type EditableCourse } from './select-course.ts';

@@ -11,14 +11,26 @@ import type { PointChange } from '#domain/grade/point-changes.ts';
 import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import { extendClocks } from '#domain/work/exam/extend-clocks.ts';
 import type { OtherWindow } from '#prisma/generated/client.ts';
-import { readChanges, requireConfirmation, scoringOf, type Unconfirmed } from '#server/cohorts/assignment/preview.ts';
+import {
+  asUnconfirmed,
+  readChanges,
+  requireConfirmation,
+  scoringOf,
+  type Unconfirmed,
+} from '#server/cohorts/assignment/preview.ts';
+import { refusalToLead, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import {
+  overtakenBySection,
+  readLearnerHolders,
+  readSectionHolders,
+  type LearnerHolder,
+  type SectionHolder,
+} from '#server/cohorts/other-dates/holders.ts';
 import { extensionsAmong, faultIn } from '#server/cohorts/other-dates/other-dates.ts';
-import { overtakenBySection } from '#server/cohorts/other-dates/overtaken.ts';
-import { readLearnerHolders } from '#server/cohorts/other-dates/read-holders.ts';
 import { asCohort } from '#server/readers.ts';
-import { refused, type Refused } from '#server/refusal.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { holdWindow, type Held } from './hold-window.ts';
+import { holdAssignment, type HeldAssignment } from '../adjustment/hold-grades.ts';
 
 /** `moved` says whose points rose, whose clocks were extended, or whose own dates a section's overtook. */
 export type WindowChanged = { kind: 'done'; moved?: string | undefined } | Refused | Unconfirmed;
@@ -62,14 +74,61 @@ export const removeWindow = (actor: Actor, key: WindowKey): Promise<WindowChange
     return replace(actor, held, null, { kind: 'window-removed', detail: { kata, title, section } });
   });
 
+/** A section or a learner. A section has no sittings, so its window is always for the first. */
+interface Holder extends SectionHolder, Pick<LearnerHolder, 'sittings' | 'isWriting'> {
+  section: string | null;
+  accountId: string | null;
+}
+
+interface Held extends HeldAssignment {
+  cohortId: string;
+  holder: Holder;
+  confirmation: string | undefined;
+}
+
+/** Runs `change` while nobody can start an exam, change the course or archive its cohort. */
+async function holdWindow<Answer>(
+  actor: Actor,
+  key: WindowKey,
+  change: (held: Held) => Promise<Answer | Refused>,
+): Promise<Answer | Refused | Unconfirmed> {
+  const { cohort: cohortId, confirmation } = key;
+  if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort);
+  // A section's dates are part of the course.
+  const refusal = 'section' in key.for ? await refusalToLead(actor, cohortId) : null;
+  if (refusal !== null) return refusal;
+  return holdAssignment<Answer | Refused>(key, async (held) => {
+    const holder = await findHolder(held, key);
+    if (!holder) return refused(`This ${'account' in key.for ? 'learner' : 'section'} isn’t in the cohort.`);
+    if (holder.accountId === actor.id) return refused('You can’t change your own dates.');
+    if (holder.isWriting)
+      return refused(`${holder.name} is sitting this exam now. Grant them minutes, or wait until it ends.`);
+    return change({ ...held, cohortId, holder, confirmation });
+  }).catch(asUnconfirmed);
+}
+
+async function findHolder(
+  { transaction, assignment }: HeldAssignment,
+  { cohort, for: whom }: WindowKey,
+): Promise<Holder | undefined> {
+  const reader = asCohort(cohort, transaction);
+  if ('account' in whom) {
+    const [learner] = await readLearnerHolders(reader, assignment, [whom.account]);
+    return learner && { ...learner, section: null, accountId: learner.id };
+  }
+  const section = (await readSectionHolders(reader, assignment)).find(({ name }) => name === whom.section);
+  return section && { ...section, section: section.name, accountId: null, sittings: 0, isWriting: false };
+}
+
 type NewDates = Omit<OtherWindow, 'id' | 'cohortId' | 'assignment' | 'section' | 'accountId'>;
 
 async function replace(actor: Actor, held: Held, dates: NewDates | null, change: ChangeOf): Promise<WindowChanged> {
   const { transaction, cohortId, course, assignment, holder, confirmation } = held;
   const { section, accountId } = holder;
   const among = accountId ? [accountId] : undefined;
-  const former = await readEnrolments(asCohort(cohortId, transaction), course.zone, among);
-  const readOvertakable = async () => (section === null ? [] : readLearnerHolders(transaction, cohortId, assignment));
+  const cohort = asCohort(cohortId, transaction);
+  const former = await readEnrolments(cohort, course.zone, among);
+  const readOvertakable = async () => (section === null ? [] : readLearnerHolders(cohort, assignment));
   const learners = await readOvertakable();
 
   const where = { cohortId, assignment: assignment.id, section, accountId };

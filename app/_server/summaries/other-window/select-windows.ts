@@ -6,15 +6,16 @@ import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
-import { dateNamesOf, firstDates } from '#server/cohorts/other-dates/other-dates.ts';
 import {
   readLearnerHolders,
   readSectionHolders,
   type LearnerHolder,
   type SectionHolder,
-} from '#server/cohorts/other-dates/read-holders.ts';
+} from '#server/cohorts/other-dates/holders.ts';
+import { dateNamesOf, firstDates } from '#server/cohorts/other-dates/other-dates.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { archived, notSet } from '../adjustment/hold-grades.ts';
@@ -43,8 +44,8 @@ export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<W
   const assignment = findAssignment(course, key.assignment);
   if (assignment === undefined) return notSet;
   const [sections, learners, sectionOf] = await Promise.all([
-    cohort.leads ? readSectionHolders(database(), cohort.id, assignment) : null,
-    readLearnerHolders(database(), cohort.id, assignment),
+    cohort.leads ? readSectionHolders(asCohort(cohort.id), assignment) : null,
+    readLearnerHolders(asCohort(cohort.id), assignment),
     readSections(cohort.id),
   ]);
   return {

@@ -9,8 +9,8 @@ import { readMigrationSql } from '#prisma/migration-files.ts';
 import { releasedDatabase } from '#prisma/testing/released-database.ts';
 import { query } from '#prisma/testing/tables.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
+import { readLearnerHolders, readSectionHolders } from '#server/cohorts/other-dates/holders.ts';
 import { extensionsAmong } from '#server/cohorts/other-dates/other-dates.ts';
-import { readLearnerHolders, readSectionHolders } from '#server/cohorts/other-dates/read-holders.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -79,8 +79,8 @@ it('the upgrade finds the same extensions as a save would, and changes no grade'
   const kinds = new Set<string>();
   for (const id of cohorts) {
     const assignment = findAssignment(await readCourse(database(), id), raft)!;
-    const sections = await readSectionHolders(database(), id, assignment);
-    for (const holder of [...sections, ...(await readLearnerHolders(database(), id, assignment))]) {
+    const sections = await readSectionHolders(asCohort(id), assignment);
+    for (const holder of [...sections, ...(await readLearnerHolders(asCohort(id), assignment))]) {
       if (holder.window === null) continue;
       const section = 'id' in holder ? null : holder.name;
       const saved = extensionsAmong(holder.window, assignment, { ...holder, window: null, section });
