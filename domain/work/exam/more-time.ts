@@ -9,7 +9,7 @@ import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { tell } from '#domain/queue.ts';
-import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { inRounds } from '#prisma/give-way.ts';
 import type { CohortReader } from '../access/reader.ts';
 import { isSittingIn } from '../access/sharing.ts';
@@ -24,19 +24,16 @@ interface Chosen {
   attempts: readonly string[];
 }
 
-export interface GrantedSitting {
-  id: string;
-  name: string;
-  /** `granted` means by a request with this key. */
-  state: 'granted' | 'running' | 'ended';
+interface GrantOutcome {
+  /** How many sittings got the minutes from this request, and how many have them from any with its key. */
+  added: number;
+  granted: number;
+  /** The names of the learners whose attempts stayed locked, and of those whose exam ended during the request. */
+  busy: readonly string[];
+  overtaken: readonly string[];
 }
 
-interface GrantOutcome {
-  /** Those that were running, and lacked the minutes, when the request came. */
-  running: readonly GrantedSitting[];
-  added: number;
-  after: readonly GrantedSitting[];
-}
+type Listed = { id: string; name: string; state: 'granted' | 'running' | 'ended' };
 
 /**
  * Everyone whose attempt is free gets the minutes at once, and each of the others as soon as theirs is. The window's
@@ -44,7 +41,7 @@ interface GrantOutcome {
  */
 export async function grantToSittings(cohort: CohortReader, chosen: Chosen, addition: Addition): Promise<GrantOutcome> {
   const { by, key } = addition;
-  const list = (attempts: readonly string[]): Promise<GrantedSitting[]> => cohort.select`
+  const list = (attempts: readonly string[]): Promise<Listed[]> => cohort.select`
     select a.id, name,
       case when exists (select from "Grant" where id = ${grantId(key, Prisma.sql`a.id`)}) then 'granted'
         when "endedAt" is null then 'running' else 'ended' end as state
@@ -59,10 +56,14 @@ export async function grantToSittings(cohort: CohortReader, chosen: Chosen, addi
     added += await addMinutes(cohort.database, lockingFree(by, cohort.id, attempts), addition);
     return only('running', await list(attempts));
   });
-  return { running, added, after: await list(chosen.attempts) };
+  const after = await list(chosen.attempts);
+  const wasRunning = new Set(running.map(({ id }) => id));
+  const overtaken = only('ended', after).flatMap(({ id, name }) => (wasRunning.has(id) ? name : []));
+  const busy = only('running', after).map(({ name }) => name);
+  return { added, granted: only('granted', after).length, busy, overtaken };
 }
 
-export const only = (wanted: GrantedSitting['state'], sittings: readonly GrantedSitting[]): GrantedSitting[] =>
+const only = (wanted: Listed['state'], sittings: readonly Listed[]): Listed[] =>
   sittings.filter(({ state }) => state === wanted);
 
 /** Also locks the rows that the log points at, because its foreign keys would otherwise wait for them. */
@@ -88,17 +89,22 @@ export async function reopenSitting(
   const newest = await lockNewest(transaction, accountId, kata);
   const sitting = newest?.id === id ? newest : await lockAttempt(transaction, accountId, id);
   if (sitting === null || newest === null) return null;
-  const resits = { examCohortId: cohort, accountId, assignment, sitting: { gt: sitting.sitting! } };
   const exam = findAssignment(await readCourse(transaction, cohort), assignment);
-  const facts = {
-    isExam: exam?.supervised ?? false,
-    hasResat: (await transaction.attempt.count({ where: resits })) > 0,
-    sitsAnother: running !== null && running.id !== id,
-    isAlone: attempts.length === 1,
-  };
+  const resits = { examCohortId: cohort, accountId, assignment, sitting: { gt: sitting.sitting! } };
+  const hasResat = (await transaction.attempt.count({ where: resits })) > 0;
   const at = now();
-  const decision = mayReopen(by, sitting, facts, at);
-  if (decision.kind === 'denied') return decision;
+  const state = attemptState(sitting, at);
+  const endedMs = (sitting.endedAt ?? sitting.deadlineAt!).getTime();
+
+  if (accountId === by) return denied('You can’t reopen your own exam.');
+  if (!exam?.supervised) return denied('This assignment is no longer an exam.');
+  if (state.kind === 'open') return denied('They’re already writing.');
+  if (hasResat) return denied('They have started a resit since.');
+  if (running !== null && running.id !== id) return denied('They’re sitting another exam now.');
+  if (!isRecent(endedMs, at.getTime()))
+    return denied(`Their attempt ended over ${reopenHoursMax} hours ago. Allow a resit instead.`);
+  if (state.kind === 'ended' && state.end !== 'expired' && attempts.length > 1)
+    return denied('They chose to finish, so reopen their attempt by itself.');
 
   // This may be the sitting itself, if no worker has got to it. Its timely draft must not depend on that race.
   if (newest.endedAt === null) await makeWay(transaction, newest, at);
@@ -110,37 +116,13 @@ export async function reopenSitting(
       end: null,
       deadlineAt: new Date(at.getTime() + minutes * minuteMs),
       // An ordinary attempt cannot be reopened, so the standard's clock stays stopped where the sitting ended.
-      standardDeadlineAt: new Date(Math.min(endedMs(sitting), sitting.standardDeadlineAt?.getTime() ?? Infinity)),
+      standardDeadlineAt: new Date(Math.min(endedMs, sitting.standardDeadlineAt?.getTime() ?? Infinity)),
       // This clock starts now, even if the learner never saw the task.
       leewayMs: null,
     },
   });
-  const detail = { kata, title: exam!.title, attempt: id, minutes };
+  const detail = { kata, title: exam.title, attempt: id, minutes };
   await keepChange(transaction, { kind: 'exam-reopened', detail, by, cohort, about: accountId });
   await tell(transaction, { kind: 'attempt', id });
-  return decision;
+  return allowed;
 }
-
-interface ReopeningFacts {
-  /** Whether the course still has the exam. */
-  isExam: boolean;
-  hasResat: boolean;
-  sitsAnother: boolean;
-  /** Whether the request names no other attempt. */
-  isAlone: boolean;
-}
-
-function mayReopen(by: string, sitting: Attempt, facts: ReopeningFacts, at: Date): Decision {
-  const state = attemptState(sitting, at);
-  if (sitting.accountId === by) return denied('You can’t reopen your own exam.');
-  if (!facts.isExam) return denied('This assignment is no longer an exam.');
-  if (state.kind === 'open') return denied('They’re already writing.');
-  if (facts.hasResat) return denied('They have started a resit since.');
-  if (facts.sitsAnother) return denied('They’re sitting another exam now.');
-  if (!isRecent(endedMs(sitting), at.getTime()))
-    return denied(`Their attempt ended over ${reopenHoursMax} hours ago. Allow a resit instead.`);
-  const isFinished = state.kind === 'ended' && state.end !== 'expired';
-  return isFinished && !facts.isAlone ? denied('They chose to finish, so reopen their attempt by itself.') : allowed;
-}
-
-const endedMs = ({ endedAt, deadlineAt }: Attempt): number => (endedAt ?? deadlineAt!).getTime();

@@ -1,4 +1,5 @@
 /** Writes an exam's attempt, in place of any attempt that was open at its kata. */
+import { isDeepStrictEqual } from 'node:util';
 import { examModeOf, type Assignment } from '#content/course/course.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
@@ -6,9 +7,7 @@ import { deadlineOf, inTime } from '#domain/attempt/state.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import type { OwnMembership } from '../access/own-courses.ts';
 import { endAttempt, submitRest } from '../attempt/end.ts';
-import { createAttempt, findExtraMinutes } from '../attempt/open.ts';
-
-type Transaction = Prisma.TransactionClient;
+import { createAttempt, findExtraMinutes, lockNewest } from '../attempt/open.ts';
 
 export interface Starting {
   actor: { id: string; sessionId?: string };
@@ -28,43 +27,53 @@ export interface Admission {
   closesMs: number;
 }
 
-/** Call it under `takeExamTurn` and `lockNewest`. */
+/** Call it under `takeExamTurn`. A second click on a trial finds the first one's attempt. */
 export async function openExam(
-  transaction: Transaction,
+  transaction: Prisma.TransactionClient,
   { actor, memberships, cohort, at }: Starting,
   { assignment, sitting, deadlineMs, closesMs }: Admission,
-  newest: Attempt | null,
-): Promise<Attempt> {
+): Promise<{ kind: 'started' | 'already-open'; attempt: Attempt }> {
   const kata = assignment.definition;
   const minutes = assignment.examMinutes!;
-  if (newest?.endedAt === null) await makeWay(transaction, newest, at);
+  const rules = {
+    examCohortId: cohort,
+    assignment: assignment.id,
+    mode: storedMode(examModeOf(assignment)),
+    limitSeconds: minutes * 60,
+    hintsOff: !assignment.examHints,
+  };
+  const newest = await lockNewest(transaction, actor.id, kata.slug);
+  if (newest?.endedAt === null) {
+    // After a change to the exam, a new trial begins.
+    const isSameTrial =
+      sitting === null && inTime(newest, at) && isDeepStrictEqual({ ...newest }, { ...newest, ...rules });
+    if (isSameTrial) return { kind: 'already-open', attempt: newest };
+    await makeWay(transaction, newest, at);
+  }
   const usualExtra = await findExtraMinutes(transaction, memberships, kata.limitMinutes);
   const usualDeadlineAt = deadlineOf(at, kata.limitMinutes * 60, [usualExtra?.minutes ?? 0])!;
   const inCohort = memberships.filter(({ id }) => id === cohort);
   const row = {
+    ...rules,
     accountId: actor.id,
     kata: kata.slug,
-    mode: storedMode(examModeOf(assignment)),
     number: (newest?.number ?? 0) + 1,
     startedAt: at,
-    limitSeconds: minutes * 60,
     deadlineAt: new Date(deadlineMs),
     standardDeadlineAt: new Date(Math.min(deadlineMs, usualDeadlineAt.getTime())),
     leewayMs: Math.min(closesMs - deadlineMs, deadlineMs - at.getTime()),
-    examCohortId: cohort,
-    assignment: assignment.id,
     sitting,
     sessionId: sitting === null ? null : actor.sessionId,
-    hintsOff: !assignment.examHints,
   };
-  return createAttempt(transaction, row, await findExtraMinutes(transaction, inCohort, minutes));
+  const extra = await findExtraMinutes(transaction, inCohort, minutes);
+  return { kind: 'started', attempt: await createAttempt(transaction, row, extra) };
 }
 
 /**
  * Nothing counts in a timed attempt that was given up, so one ends as if its time had run out: its last draft is
  * submitted, with any argument that a pass needs. Practice keeps its pass however it ends.
  */
-export async function makeWay(transaction: Transaction, open: Attempt, at: Date): Promise<void> {
+export async function makeWay(transaction: Prisma.TransactionClient, open: Attempt, at: Date): Promise<void> {
   const { id, deadlineAt } = open;
   if (deadlineAt === null) return endAttempt(transaction, id, 'abandoned', at);
   const end = inTime(open, at) ? 'handed_in' : 'expired';
@@ -72,14 +81,3 @@ export async function makeWay(transaction: Transaction, open: Attempt, at: Date)
   await submitRest(transaction, open, { by: 'deadline', at: endedAt, upTo: closesAt(deadlineAt)! });
   await endAttempt(transaction, id, end, endedAt);
 }
-
-/** Whether a second click has found the trial that the first began. After a change to the exam, a new one begins. */
-export const isSameTrial = (attempt: Attempt, { cohort, at }: Starting, { assignment, sitting }: Admission): boolean =>
-  sitting === null &&
-  attempt.examCohortId === cohort &&
-  attempt.assignment === assignment.id &&
-  attempt.endedAt === null &&
-  inTime(attempt, at) &&
-  attempt.mode === storedMode(examModeOf(assignment)) &&
-  attempt.limitSeconds === assignment.examMinutes! * 60 &&
-  attempt.hintsOff === !assignment.examHints;

@@ -6,7 +6,7 @@ import { counted, grouped } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import { now } from '#domain/clock.ts';
 import { denied } from '#domain/decision.ts';
-import { grantToSittings, only, reopenSitting, type GrantedSitting } from '#domain/work/exam/more-time.ts';
+import { grantToSittings, reopenSitting } from '#domain/work/exam/more-time.ts';
 import { listSittings } from '#domain/work/exam/sittings.ts';
 import { eachWhenFree } from '#prisma/give-way.ts';
 import { tryHoldingCohort } from '#server/cohorts/cohort/hold-cohort.ts';
@@ -50,12 +50,8 @@ async function grantNow(actor: Actor, given: ExamGrant, { archived }: ManagedCoh
   if (archived) return refused(archivedWords);
   const { cohort, attempts, minutes, key } = given;
   const addition = { minutes, by: actor.id, at: now(), cohort, key };
-  const { running, added, after } = await grantToSittings(asCohort(cohort), given, addition);
-  const granted = only('granted', after).length;
-  const busy = only('running', after);
+  const { added, granted, busy, overtaken } = await grantToSittings(asCohort(cohort), given, addition);
   if (granted + busy.length === 0) return refused('They’re no longer writing. To give them more time, choose Reopen.');
-  const wasRunning = new Set(running.map(({ id }) => id));
-  const overtaken = only('ended', after).filter(({ id }) => wasRunning.has(id));
   if (added + busy.length + overtaken.length === 0)
     return { kind: 'done', message: 'Your first request had already granted the minutes.' };
 
@@ -74,10 +70,9 @@ async function grantNow(actor: Actor, given: ExamGrant, { archived }: ManagedCoh
 
 const namesMax = 10;
 
-function named(sittings: readonly GrantedSitting[]): string {
-  const names = sittings.slice(0, namesMax).map(({ name }) => isolated(name));
-  const others = sittings.length > namesMax ? [counted(sittings.length - namesMax, 'other')] : [];
-  return withAnd([...names, ...others]);
+function named(names: readonly string[]): string {
+  const others = names.length > namesMax ? [counted(names.length - namesMax, 'other')] : [];
+  return withAnd([...names.slice(0, namesMax).map(isolated), ...others]);
 }
 
 const reasonsMax = 3;

@@ -1,12 +1,12 @@
 /** The exams that the start page offers: a learner's own, or a manager's trial. */
 import { examModeOf, takesLanguage, type Assignment } from '#content/course/course.ts';
-import { earnsByStages, knowsKata } from '#content/course/exam.ts';
+import { earnsByStages } from '#content/course/exam.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
-import { dateIn, isStartable, ownExams, type DateAt } from '#domain/work/access/own-courses.ts';
+import { dateIn, isKnown, isStartable, ownExams, type DateAt } from '#domain/work/access/own-courses.ts';
 import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { selectOptionalExam } from '#server/cohorts/assignment/select-exam.ts';
 import { listOwnCourses, listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
@@ -40,17 +40,11 @@ export interface ExamOffer {
 /** The exams that the learner may start now. The one that closes first comes first. */
 export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
   const courses = await listOwnCourses(learner.id);
-  const nowMs = now().getTime();
-  const due = ownExams(courses, nowMs).filter(isStartable);
+  const due = ownExams(courses, now().getTime()).filter(isStartable);
   return Promise.all(
     due.map(async ({ course, assignment, state, extraMinutes, closesMs }) => {
       const cohort = { id: course.enrolment.cohortId, name: course.cohort };
-      const basics = await offerBasics(
-        learner,
-        cohort,
-        assignment,
-        knowsKata(assignment, course, course.enrolment, nowMs),
-      );
+      const basics = await offerBasics(learner, cohort, assignment, isKnown({ course, assignment }));
       const kind = 'number' in state && state.number > 1 ? 'resit' : 'exam';
       return { ...basics, kind, extraMinutes, closes: dateIn(course, closesMs) };
     }),
@@ -69,12 +63,8 @@ export async function selectOptionalTrial(
   if ((await listOwnMemberships(actor.id)).some((one) => one.id === id && one.role === 'learner')) return null;
   const found = await selectOptionalExam(actor, id, assignment);
   if (found === null) return null;
-  const basics = await offerBasics(
-    actor,
-    { id, name: found.cohort.name },
-    found.exam,
-    hasBegun || found.exam.examNamed,
-  );
+  const { cohort, exam } = found;
+  const basics = await offerBasics(actor, { id, name: cohort.name }, exam, hasBegun || exam.examNamed);
   return { ...basics, kind: 'trial', extraMinutes: 0, closes: null };
 }
 

@@ -12,8 +12,8 @@ import { readCourse } from '#domain/course/read-course.ts';
 import { mayBeginKata } from '#domain/kata/policy.ts';
 import { mayPractise, zonedWords } from '#domain/work/access/kata-locks.ts';
 import { listMemberships, ownCourses, ownExams, type OwnMembership } from '#domain/work/access/own-courses.ts';
-import { lockNewest, takeExamTurn } from '#domain/work/attempt/open.ts';
-import { isSameTrial, openExam, type Admission, type Starting } from '#domain/work/exam/start.ts';
+import { takeExamTurn } from '#domain/work/attempt/open.ts';
+import { openExam, type Admission, type Starting } from '#domain/work/exam/start.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
@@ -81,11 +81,7 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
   const decision = input.language && mayUseLanguage(languages, input.language);
   if (decision?.kind === 'denied') return refused(decision.message);
   const refusal = await roomCodeRefusal(transaction, { ...input, accountId: actor.id, assignment: assignment.id });
-  if (refusal !== null) return refusal;
-
-  const newest = await lockNewest(transaction, actor.id, assignment.kata);
-  if (newest !== null && isSameTrial(newest, starting, admission)) return { kind: 'already-open', attempt: newest };
-  return { kind: 'started', attempt: await openExam(transaction, starting, admission, newest) };
+  return refusal ?? openExam(transaction, starting, admission);
 }
 
 const noExam = refused('This cohort has no such exam. Reload the page.');
