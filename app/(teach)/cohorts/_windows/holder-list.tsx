@@ -2,7 +2,7 @@
 /** The sections, and the learners who have dates of their own. A search finds the others. */
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { grouped } from '#contract/text/counted.ts';
-import type { Windows } from '#server/summaries/other-window/select-windows.ts';
+import type { Windows } from '#server/summaries/other-window/windows.ts';
 import { Field } from '#ui/controls/field.tsx';
 import { searchFor } from '../_board/board-view.ts';
 import { datesInEffect, datesWords, endsBefore, hasMoved, hasUnusedWindow, type Holder } from './holders.ts';

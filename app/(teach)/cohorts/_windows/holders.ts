@@ -7,7 +7,7 @@ import type { WindowKey } from '#contract/teaching/other-window.ts';
 import { counted } from '#contract/text/counted.ts';
 import { timeOf, wallWords } from '#contract/text/wall-time.ts';
 import type { SectionHolder } from '#server/cohorts/other-dates/holders.ts';
-import type { Windows } from '#server/summaries/other-window/select-windows.ts';
+import type { Windows } from '#server/summaries/other-window/windows.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
 export interface Holder extends SectionHolder {

@@ -1,7 +1,7 @@
 /** What the form for other dates starts with. Pure. */
 import type { WallDates } from '#content/course/course.ts';
 import { arrivalMinutes, closeAfter } from '#contract/teaching/window-length.ts';
-import type { Windows } from '#server/summaries/other-window/select-windows.ts';
+import type { Windows } from '#server/summaries/other-window/windows.ts';
 import { hasUnusedWindow, type Holder } from './holders.ts';
 
 /** An exam's are from now, for long enough, but never open a window early or close one early. */

@@ -9,7 +9,7 @@ import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { removeOtherWindow, setOtherWindow } from '#server/summaries/other-window/actions.ts';
-import type { Windows } from '#server/summaries/other-window/select-windows.ts';
+import type { Windows } from '#server/summaries/other-window/windows.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Field } from '#ui/controls/field.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';

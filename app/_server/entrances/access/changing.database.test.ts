@@ -10,7 +10,7 @@ import { selectOptionalCohortIncidents } from '#server/cohorts/incident/select-c
 import { database } from '#server/database.ts';
 import { mayAskForErasure } from '#server/people/erasure/requests.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
-import { setWindow } from '#server/summaries/other-window/change-window.ts';
+import { setWindow } from '#server/summaries/other-window/windows.ts';
 import { listOperatorNames } from '#server/summaries/own-data/download.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { writeNotice } from '#server/work/announcement/announce.ts';

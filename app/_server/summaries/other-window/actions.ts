@@ -3,8 +3,7 @@
 import { assignmentKeySchema } from '#contract/teaching/assignment-key.ts';
 import { newWindowSchema, windowKeySchema } from '#contract/teaching/other-window.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
-import { removeWindow, setWindow } from './change-window.ts';
-import { selectWindows } from './select-windows.ts';
+import { removeWindow, selectWindows, setWindow } from './windows.ts';
 
 /** Changes nothing. */
 export const loadWindows = scriptAction({ schema: assignmentKeySchema, act: selectWindows });

@@ -10,8 +10,7 @@ import { asCohort } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { storeSitting } from '#server/testing/exam.ts';
 import { pass, raft, someTerm } from '../gradebook/testing/term.ts';
-import { setWindow } from './change-window.ts';
-import { selectWindows, type Windows } from './select-windows.ts';
+import { selectWindows, setWindow, type Windows } from './windows.ts';
 
 withServerDatabase();
 

@@ -118,8 +118,12 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
     listUnjoined(cohortId),
   ]);
   const stages = stagesIn(material, assignment.languages[0]);
-  const findGrade = (account: string) => graded.learners.get(account)?.grades.find(isOfExam);
-  const rows = roomRows(learners, { assignment, stages, sections, findGrade, nowMs });
+  const namesakes = Map.groupBy(learners, ({ name }) => name);
+  const rows = learners.map((one): RoomRow => {
+    const grade = graded.learners.get(one.id)?.grades.find(isOfExam);
+    const email = namesakes.get(one.name)!.length > 1 ? one.email : null;
+    return { ...roomRow(one, { assignment, stages, grade, nowMs }), email, section: sections.get(one.id) ?? null };
+  });
   const writers = new Map(rows.flatMap((row) => (row.place.kind === 'writing' ? [[row.place.attempt, row]] : [])));
   return {
     cohort,
@@ -127,7 +131,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
     window: { opensMs: assignment.opensMs!, closesMs: assignment.closesMs! },
     zone: course.zone,
     stages: stages.map(({ title }) => title),
-    rows,
+    rows: rows.toSorted((one, other) => byName.compare(one.name, other.name) || one.id.localeCompare(other.id)),
     waiters: waiting.flatMap((one) => (writers.has(one.attempt) ? { ...one, learner: writers.get(one.attempt)! } : [])),
     unjoined,
     nowMs,
@@ -149,40 +153,25 @@ async function listUnjoined(cohortId: string): Promise<Room['unjoined']> {
   return invitations.map(({ name, email, section }) => ({ name: name || email, section: section || null }));
 }
 
-interface RoomFacts {
-  assignment: Assignment;
-  stages: readonly { id: string }[];
-  sections: ReadonlyMap<string, string>;
-  findGrade: (account: string) => Grade | undefined;
-  nowMs: number;
-}
+type RowFacts = { assignment: Assignment; stages: readonly { id: string }[]; grade: Grade | undefined; nowMs: number };
 
-function roomRows(learners: readonly ExamLearner[], facts: RoomFacts): RoomRow[] {
-  const namesakes = Map.groupBy(learners, ({ name }) => name);
-  return learners
-    .map((one) => ({ ...roomRow(one, facts), email: namesakes.get(one.name)!.length > 1 ? one.email : null }))
-    .toSorted((one, other) => byName.compare(one.name, other.name) || one.id.localeCompare(other.id));
-}
-
-function roomRow(learner: ExamLearner, facts: RoomFacts): Omit<RoomRow, 'email'> {
+function roomRow(learner: ExamLearner, facts: RowFacts): Omit<RoomRow, 'email' | 'section'> {
   const { id, name, enrolment, verdict } = learner;
-  const { assignment, nowMs } = facts;
+  const { assignment, stages, grade, nowMs } = facts;
   const exam = examOf(assignment, enrolment, nowMs);
   const place = roomPlace(exam, learner, nowMs);
   const window = otherExamWindow(assignment, enrolment);
-  const grade = place.kind === 'done' ? facts.findGrade(id) : undefined;
   return {
     id,
     name,
-    section: facts.sections.get(id) ?? null,
     place,
     sittings: enrolment.sittings.findLast((one) => one.assignment === assignment.id)?.number ?? 0,
     hasLeft: enrolment.leftMs !== null,
     arrival: lateArrival(learner, exam),
     window: window ? { opensMs: window.opensMs!, closesMs: window.closesMs! } : null,
     minutesAdded: 'attempt' in place ? learner.minutesGranted : exam.extraMinutes,
-    stage: verdict && (verdict.outcome === 'passed' ? 'passed' : stageAt(tryIn(verdict), facts.stages)),
-    grade: grade ? briefly(grade) : null,
+    stage: verdict && (verdict.outcome === 'passed' ? 'passed' : stageAt(tryIn(verdict), stages)),
+    grade: grade && place.kind === 'done' ? briefly(grade) : null,
   };
 }
 

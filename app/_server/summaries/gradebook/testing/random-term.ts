@@ -13,7 +13,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { undo } from '#server/summaries/adjustment/undo.ts';
-import { removeWindow, setWindow, type WindowChanged } from '#server/summaries/other-window/change-window.ts';
+import { removeWindow, setWindow, type WindowChanged } from '#server/summaries/other-window/windows.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';

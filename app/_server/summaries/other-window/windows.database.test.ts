@@ -15,8 +15,7 @@ import { asCohort, asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as assignment, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { pass, raft, someTerm } from '../gradebook/testing/term.ts';
-import { removeWindow, setWindow } from './change-window.ts';
-import { selectWindows, type Windows } from './select-windows.ts';
+import { removeWindow, selectWindows, setWindow, type Windows } from './windows.ts';
 
 withServerDatabase();
 

@@ -1,12 +1,16 @@
-/** Sets and removes an assignment's other dates. Each request is safe to repeat. */
+/** Shows, sets and removes an assignment's other dates. Each request is safe to repeat. */
 import { isDeepStrictEqual } from 'node:util';
+import { findAssignment, type WallDates } from '#content/course/course.ts';
 import { settled } from '#content/course/other-dates.ts';
+import type { DateName } from '#content/course/terms.ts';
+import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { NewWindow, WindowKey } from '#contract/teaching/other-window.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { PointChange } from '#domain/grade/point-changes.ts';
 import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import { extendClocks } from '#domain/work/exam/extend-clocks.ts';
@@ -26,11 +30,55 @@ import {
   type LearnerHolder,
   type SectionHolder,
 } from '#server/cohorts/other-dates/holders.ts';
-import { extensionsAmong, faultIn } from '#server/cohorts/other-dates/other-dates.ts';
+import { dateNamesOf, extensionsAmong, faultIn, firstDates } from '#server/cohorts/other-dates/other-dates.ts';
+import { readSections } from '#server/cohorts/roster/sections.ts';
+import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { holdAssignment, type HeldAssignment } from '../adjustment/hold-grades.ts';
+import { archived, holdAssignment, notSet, type HeldAssignment } from '../adjustment/hold-grades.ts';
+
+/** What the dialog shows. */
+export interface Windows {
+  kind: 'found';
+  title: string;
+  /** An exam's duration. Null for homework. */
+  minutes: number | null;
+  /** The dates that can differ. */
+  names: readonly DateName[];
+  zone: string;
+  /** Wall-clock times in that zone. */
+  today: string;
+  usual: WallDates;
+  /** Null for an assistant, who may set only a learner's dates. */
+  sections: readonly SectionHolder[] | null;
+  learners: readonly (LearnerHolder & { section: string | null })[];
+}
+
+export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<Windows | Refused> {
+  const cohort = await selectManagedCohort(actor, key.cohort);
+  if (cohort === null) return refused(missing.cohort);
+  if (cohort.archived) return archived;
+  const course = await readCourse(database(), cohort.id);
+  const assignment = findAssignment(course, key.assignment);
+  if (assignment === undefined) return notSet;
+  const [sections, learners, sectionOf] = await Promise.all([
+    cohort.leads ? readSectionHolders(asCohort(cohort.id), assignment) : null,
+    readLearnerHolders(asCohort(cohort.id), assignment),
+    readSections(cohort.id),
+  ]);
+  return {
+    kind: 'found',
+    title: assignment.title,
+    minutes: assignment.examMinutes,
+    names: dateNamesOf(assignment),
+    zone: course.zone,
+    today: wallAt(now().getTime(), course.zone),
+    usual: firstDates([assignment]),
+    sections,
+    learners: learners.map((learner) => ({ ...learner, section: sectionOf.get(learner.id) ?? null })),
+  };
+}
 
 /** `moved` says whose points rose, whose clocks were extended, or whose own dates a section's overtook. */
 export type WindowChanged = { kind: 'done'; moved?: string | undefined } | Refused | Unconfirmed;
