@@ -23,11 +23,8 @@ const isFormerStarter = (source: string): boolean =>
   formerStarters.has(createHash('sha256').update(source).digest('hex').slice(0, 16));
 
 /** Whether Python differs from its starter in indentation. Only an author's own starter can have a bug there. */
-export const isReindented = (
-  texts: KataTexts,
-  code: { language: Language; source: string },
-  starter: string,
-): boolean => texts.hasOwnStarters && code.language === 'python' && indentsOtherwise(code.source, starter);
+export const isReindented = (texts: KataTexts, language: Language, source: string, starter: string): boolean =>
+  texts.hasOwnStarters === true && language === 'python' && indentsOtherwise(source, starter);
 
 export const isResit = ({ sitting }: Pick<Attempt, 'sitting'>): boolean => sitting !== null && sitting > 1;
 
@@ -44,6 +41,5 @@ export async function starterTest(
   const starter = untouched(modeOf(attempt.mode), texts)[language] ?? '';
   const isSame = isResit(attempt) ? addsNoCode : addsNothing;
   return (source) =>
-    (isSame(source, starter, language) && !isReindented(texts, { language, source }, starter)) ||
-    isFormerStarter(source);
+    (isSame(source, starter, language) && !isReindented(texts, language, source, starter)) || isFormerStarter(source);
 }

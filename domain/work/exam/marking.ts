@@ -7,8 +7,12 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { isReindented, untouched } from '#domain/attempt/untouched.ts';
 import { readAttemptTexts } from '#domain/kata/read-material.ts';
 import type { Attempt, Submission } from '#prisma/generated/client.ts';
+import type { Hiding } from '../access/hiding.ts';
 import type { CohortReader, Seen, Viewer } from '../access/reader.ts';
 import { isSittingIn } from '../access/sharing.ts';
+import { visibilityOfAttempt } from '../access/visibility.ts';
+import { lastToShow } from '../submission/list.ts';
+import { selectOptionalSubmission, type SubmissionDetail } from '../submission/submission.ts';
 
 export interface SittingTally {
   id: string;
@@ -30,22 +34,37 @@ export async function selectSittingTally(cohort: CohortReader, id: string): Prom
   return tally;
 }
 
-/** Newest first. */
-export const listOutcomes = (
-  viewer: Viewer,
-  { id }: Seen<Attempt>,
-): Promise<Pick<Submission, 'id' | 'createdAt' | 'outcome'>[]> => viewer.select`
-  select id, "createdAt", outcome from "Submission" where "attemptId" = ${id}::uuid order by "createdAt" desc, id desc`;
+type LastCode =
+  | { kind: 'submitted'; submission: SubmissionDetail }
+  | { kind: 'none' }
+  /** The instructor's own attempt hides the kata's work from them. */
+  | { kind: 'hidden'; by: Hiding };
+
+export interface SittingCode {
+  code: LastCode;
+  unsubmitted: Unsubmitted[];
+}
+
+export async function selectSittingCode(viewer: Viewer, id: string): Promise<SittingCode> {
+  const seen = await visibilityOfAttempt(viewer, id);
+  if (seen.kind !== 'shown') return { code: seen.kind === 'hidden' ? seen : { kind: 'none' }, unsubmitted: [] };
+  const submissions = await viewer.select<Pick<Submission, 'id' | 'createdAt' | 'outcome'>[]>`
+    select id, "createdAt", outcome from "Submission" where "attemptId" = ${id}::uuid order by "createdAt" desc, id desc`;
+  const last = lastToShow(submissions);
+  const submission = last && (await selectOptionalSubmission(viewer, last.id));
+  const unsubmitted = await listUnsubmitted(viewer, seen.work);
+  return { code: submission ? { kind: 'submitted', submission } : { kind: 'none' }, unsubmitted };
+}
 
 /** Code that a sitting saved in time, but that never went to the judge. */
-export interface Unsubmitted {
+interface Unsubmitted {
   revision: number;
   language: Language;
   source: string;
 }
 
 /** Each language's last timely draft, newest first, unless it is the starter or was submitted. */
-export async function listUnsubmitted({ database }: Viewer, attempt: Seen<Attempt>): Promise<Unsubmitted[]> {
+async function listUnsubmitted({ database }: Viewer, attempt: Seen<Attempt>): Promise<Unsubmitted[]> {
   const { id, mode, deadlineAt } = attempt;
   const rows = await database.$queryRaw<(Omit<Unsubmitted, 'source'> & { source: Uint8Array })[]>`
     select * from (
@@ -59,8 +78,8 @@ export async function listUnsubmitted({ database }: Viewer, attempt: Seen<Attemp
   const starters = untouched(modeOf(mode), texts);
   return rows
     .map((row) => ({ ...row, source: decodeText(row.source) }))
-    .filter((code) => {
-      const starter = starters[code.language] ?? '';
-      return !addsNothing(code.source, starter) || isReindented(texts, code, starter);
+    .filter(({ language, source }) => {
+      const starter = starters[language] ?? '';
+      return !addsNothing(source, starter) || isReindented(texts, language, source, starter);
     });
 }

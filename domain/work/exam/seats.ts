@@ -110,7 +110,8 @@ export async function moveSeat(
   by: string,
 ): Promise<void> {
   const { id, accountId, kata } = attempt;
-  const [first, cohortId] = [attempt.sessionId!, attempt.examCohortId!];
+  const first = attempt.sessionId!;
+  const cohortId = attempt.examCohortId!;
   await transaction.attempt.update({ where: { id }, data: { sessionId: session } });
   await transaction.examBrowser.deleteMany({ where: { attemptId: id, sessionId: first } });
   const endedAt = now();

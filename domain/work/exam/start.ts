@@ -73,11 +73,11 @@ export async function openExam(
  * Nothing counts in a timed attempt that was given up, so one ends as if its time had run out: its last draft is
  * submitted, with any argument that a pass needs. Practice keeps its pass however it ends.
  */
-export async function makeWay(transaction: Prisma.TransactionClient, open: Attempt, at: Date): Promise<void> {
+export async function makeWay(transaction: Prisma.TransactionClient, open: Attempt, at: Date): Promise<Attempt> {
   const { id, deadlineAt } = open;
   if (deadlineAt === null) return endAttempt(transaction, id, 'abandoned', at);
   const end = inTime(open, at) ? 'handed_in' : 'expired';
   const endedAt = end === 'expired' ? deadlineAt : at;
   await submitRest(transaction, open, { by: 'deadline', at: endedAt, upTo: closesAt(deadlineAt)! });
-  await endAttempt(transaction, id, end, endedAt);
+  return endAttempt(transaction, id, end, endedAt);
 }

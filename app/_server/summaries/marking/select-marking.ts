@@ -1,18 +1,13 @@
 /** One learner's exam as an instructor marks it: the grade, the last code and its verdict, and who comes next. */
 import type { Grade } from '#content/course/grade.ts';
-import type { Hiding } from '#domain/work/access/hiding.ts';
-import { visibilityOfAttempt } from '#domain/work/access/visibility.ts';
 import {
-  listOutcomes,
-  listUnsubmitted,
+  selectSittingCode,
   selectSittingTally,
+  type SittingCode,
   type SittingTally,
-  type Unsubmitted,
 } from '#domain/work/exam/marking.ts';
 import { listSittings } from '#domain/work/exam/sittings.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
-import { lastToShow } from '#domain/work/submission/list.ts';
-import { selectOptionalSubmission, type SubmissionDetail } from '#domain/work/submission/submission.ts';
 import { selectOptionalExam, type ManagedExam } from '#server/cohorts/assignment/select-exam.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
@@ -31,18 +26,10 @@ export interface MarkingPlace extends ManagedExam {
   examinees: Examinee[];
 }
 
-type LastCode =
-  | { kind: 'submitted'; submission: SubmissionDetail }
-  | { kind: 'none' }
-  /** The instructor's own attempt hides the kata's work from them. */
-  | { kind: 'hidden'; by: Hiding };
-
-export interface Marking {
+export interface Marking extends SittingCode {
   grade: Grade;
   /** The learner's latest sitting. An earlier one may still give the grade. */
   attempt: SittingTally;
-  code: LastCode;
-  unsubmitted: Unsubmitted[];
 }
 
 /** Null unless the actor manages the open cohort, and the learner has started this exam of its course. */
@@ -70,15 +57,5 @@ export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): 
     selectSittingTally(asCohort(cohort.id), learner.attempt),
   ]);
   const grade = learners.get(learner.id)?.grades.find((one) => one.assignment === exam.id);
-  return attempt && grade?.exam ? { grade, attempt, ...(await selectCode(actor, attempt.id)) } : null;
-}
-
-async function selectCode(actor: Actor, attempt: string): Promise<Pick<Marking, 'code' | 'unsubmitted'>> {
-  const viewer = asViewer(actor);
-  const seen = await visibilityOfAttempt(viewer, attempt);
-  if (seen.kind !== 'shown') return { code: seen.kind === 'hidden' ? seen : { kind: 'none' }, unsubmitted: [] };
-  const last = lastToShow(await listOutcomes(viewer, seen.work));
-  const submission = last && (await selectOptionalSubmission(asViewer(actor), last.id));
-  const unsubmitted = await listUnsubmitted(viewer, seen.work);
-  return { code: submission ? { kind: 'submitted', submission } : { kind: 'none' }, unsubmitted };
+  return attempt && grade?.exam ? { grade, attempt, ...(await selectSittingCode(asViewer(actor), attempt.id)) } : null;
 }
