@@ -7,19 +7,16 @@
  * It uses a temporary installation without a site. It is not a test, because other load on the machine changes the
  * result.
  */
-import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { runCommand } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
-import { jobQueue } from '#contract/job/queue.ts';
-import { encodeText } from '#contract/text/codec.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { ensureGenerated } from '../build/products.ts';
 import { root } from '../build/root.ts';
 import { withMeasuredSite } from '../server/installation/measured-site.ts';
-import { type Queue, withQueue } from './turns/queue.ts';
+import { abandon, isDone, submit, withQueue, type Queue } from './turns/queue.ts';
 
 const log = (line: string): void => console.error(line);
 
@@ -29,47 +26,18 @@ const rounds = 5;
 /** Each takes the judge five seconds. */
 const loops = 12;
 
-let sources = 0;
-/** Submits each of these as a new account, and returns the ids. Every source is unique. */
-async function submit({ database, boss }: Queue, texts: readonly string[]): Promise<string[]> {
-  // Imported late: it needs the generated client.
-  const { tell } = await import('#domain/queue.ts');
-  const account = { id: randomUUID(), email: `${randomUUID()}@example.test`, name: 'Somebody', passwordHash: '' };
-  const { id: accountId } = await database.account.create({ data: account });
-  const attempt = { accountId, kata, mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' } as const;
-  const { id: attemptId } = await database.attempt.create({ data: attempt });
-  const ids: string[] = [];
-  for (const text of texts) {
-    const source = encodeText(`${text}\n// ${(sources += 1)}`);
-    const { id } = await database.submission.create({
-      data: { accountId, attemptId, kata, language: 'typescript', source },
-    });
-    await boss.send(jobQueue, { kind: 'submission', id }, { id });
-    await tell(database, { kind: 'submission', id });
-    ids.push(id);
-  }
-  return ids;
-}
-
-const isDone = async ({ database }: Queue, id: string): Promise<boolean> =>
-  (await database.submission.findUniqueOrThrow({ where: { id }, select: { state: true } })).state === 'done';
-
 /** Milliseconds from submission to verdict. */
 async function measureVerdict(queue: Queue): Promise<number> {
   const startedAt = performance.now();
-  const [id] = await submit(queue, [solution]);
+  const [id] = await submit(queue, kata, [solution]);
   while (!(await isDone(queue, id!))) await pause(10);
   return Math.round(performance.now() - startedAt);
 }
 
 async function measureFlooded(queue: Queue): Promise<number> {
-  const flood = await submit(queue, Array<string>(loops).fill(`${solution}\nwhile (true);`));
+  const flood = await submit(queue, kata, Array<string>(loops).fill(`${solution}\nwhile (true);`));
   const ms = await measureVerdict(queue);
-  // Running jobs end by themselves.
-  const ofFlood = { id: { in: flood } };
-  await queue.database.submission.updateMany({ where: { ...ofFlood, state: 'queued' }, data: { state: 'done' } });
-  await queue.boss.deleteQueuedJobs(jobQueue);
-  while ((await queue.database.submission.count({ where: { ...ofFlood, state: 'running' } })) > 0) await pause(100);
+  await abandon(queue, flood);
   return ms;
 }
 

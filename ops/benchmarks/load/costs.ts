@@ -3,7 +3,7 @@
  * in batches of one kind.
  */
 import type { HabitStep } from './people/habits.ts';
-import { endExam, setExam } from './exam.ts';
+import { setExam } from './exam.ts';
 import { openSignIn } from './people/arrive.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OperatorError } from '#contract/command/failure.ts';
@@ -15,6 +15,7 @@ import { createLedger } from './people/ledger.ts';
 import { chooseFailing } from './people/programs.ts';
 import { openWorkbench, type Workbench } from './people/workbench.ts';
 import type { TouredSite } from './tours.ts';
+import { endExam } from './rows.ts';
 
 export const requestKinds = ['save', 'page', 'first-visit', 'exam-start', 'run', 'submission'] as const;
 export type RequestKind = (typeof requestKinds)[number];

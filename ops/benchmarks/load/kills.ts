@@ -5,6 +5,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Role } from './cpu-time.ts';
 import { openMeter } from './meter.ts';
+import { countJudgingWorkers } from './rows.ts';
 import type { RunningSite } from './running-site.ts';
 
 const victims = ['postgres', 'worker', 'site'] as const;
@@ -66,8 +67,7 @@ export async function killSecond(
 /** An idle worker's death would prove little. A tiny class may never occupy both, so this gives up after 10 s. */
 async function untilBothJudge({ database }: RunningSite): Promise<boolean> {
   for (let tries = 0; tries < 100; tries += 1) {
-    const workers = await database.submission.groupBy({ by: ['workerId'], where: { state: 'running' } });
-    if (workers.length > 1) return true;
+    if ((await countJudgingWorkers(database)) > 1) return true;
     await sleep(100);
   }
   return false;

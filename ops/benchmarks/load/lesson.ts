@@ -3,7 +3,7 @@ import { meterPhases, meterUntil, type Phases, type Span, spreadsOf, type Waits 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { randomOf } from '#grader/sim/random.ts';
 import type { CpuTime } from './cpu-time.ts';
-import { countUnsubmitted, type ExamFigures, readExam, setExam } from './exam.ts';
+import { setExam } from './exam.ts';
 import { type Class, gather, signIn } from './gather.ts';
 import { type Kill, killInTurn, killSecond } from './kills.ts';
 import type { Options } from './options.ts';
@@ -13,7 +13,7 @@ import { lastSaveMs, sitDown, work } from './people/learner.ts';
 import { createLedger, type Ledger } from './people/ledger.ts';
 import { type Faults, findFaults, type Judging, type Spread, spreadOf, sumJudging } from './people/tally.ts';
 import { pause } from './people/visit.ts';
-import { readStored, recordWrites } from './rows.ts';
+import { countUnsubmitted, readExam, readStored, recordWrites, type ExamFigures } from './rows.ts';
 import type { TouredSite } from './tours.ts';
 
 export interface LessonFigures extends Phases {

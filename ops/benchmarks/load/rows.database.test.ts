@@ -9,10 +9,9 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
-import { countUnsubmitted } from './exam.ts';
 import { digestOf } from './people/ledger.ts';
 import { findFaults, sumJudging } from './people/tally.ts';
-import { enrol, readStored, recordWrites } from './rows.ts';
+import { countUnsubmitted, enrol, readStored, recordWrites } from './rows.ts';
 
 withServerDatabase();
 beforeAll(() => recordWrites(database()));

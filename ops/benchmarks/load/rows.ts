@@ -1,5 +1,6 @@
 /** The benchmark's own use of the database: the class before the lesson, and its rows after it. */
 import { randomUUID } from 'node:crypto';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { DraftEntry, Stored } from './people/tally.ts';
@@ -101,4 +102,46 @@ export async function readStored(database: PrismaClient, accounts: readonly stri
   if (jobs.some(({ outcome, finished }) => outcome !== null && finished === 0))
     throw new Error('A job has a result that the benchmark did not see being written.');
   return { drafts, draftWrites, jobs };
+}
+
+export const countJudgingWorkers = async (database: PrismaClient): Promise<number> =>
+  (await database.submission.groupBy({ by: ['workerId'], where: { state: 'running' } })).length;
+
+export interface ExamFigures {
+  /** Learners who started it. */
+  sittings: number;
+  submittedByDeadline: number;
+  /** From the deadline until the database had the last verdict. Null if one never came, or there is none. */
+  lastVerdictMs: number | null;
+}
+
+/** Ends the sittings at once, and submits nothing. */
+export const endExam = (database: PrismaClient, { id }: Cohort): Promise<unknown> =>
+  database.attempt.updateMany({ where: { examCohortId: id }, data: { endedAt: new Date(), end: 'expired' } });
+
+export async function readExam(database: PrismaClient, { id }: Cohort, deadlineMs: number): Promise<ExamFigures> {
+  const sitting = { examCohortId: id, deadlineAt: new Date(deadlineMs) };
+  const submissions = await database.submission.findMany({
+    where: { attempt: sitting },
+    select: { by: true, judgedAt: true },
+  });
+  const lastMs = Math.max(...submissions.map(({ judgedAt }) => judgedAt?.getTime() ?? Infinity));
+  return {
+    sittings: await database.attempt.count({ where: sitting }),
+    submittedByDeadline: submissions.filter(({ by }) => by === 'deadline').length,
+    lastVerdictMs: Number.isFinite(lastMs) ? lastMs - deadlineMs : null,
+  };
+}
+
+/** Counts the sittings whose last timely draft is in none of their submissions. */
+export async function countUnsubmitted(database: PrismaClient, { id }: Cohort): Promise<number> {
+  const rows = await database.$queryRaw<unknown[]>`
+    select sitting.id from "Attempt" as sitting,
+      lateral (
+        select source from "Draft"
+        where "attemptId" = sitting.id and "savedAt" <= sitting."deadlineAt" + ${graceMs}::int * interval '1 ms'
+        order by revision desc limit 1) as draft
+    where "examCohortId" = ${id}::uuid
+      and not exists (select from "Submission" where "attemptId" = sitting.id and source = draft.source)`;
+  return rows.length;
 }

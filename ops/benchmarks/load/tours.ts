@@ -1,11 +1,11 @@
 /** Finds out what browsers fetch from a site. `executablePath` is Chromium's, if the machine has one. */
 import { chromium, type Page } from '@playwright/test';
 import { sessionCookie } from '#ops/server/installation/measured-site.ts';
-import { candidateOf, endExam, setExam } from './exam.ts';
+import { candidateOf, setExam } from './exam.ts';
 import type { Options } from './options.ts';
 import { recordExamTour, recordTour } from './people/record-tour.ts';
 import { bareExamTour, bareTour, type Tour } from './people/tour.ts';
-import { enrol } from './rows.ts';
+import { endExam, enrol } from './rows.ts';
 import type { RunningSite } from './running-site.ts';
 
 export interface TouredSite extends RunningSite {

@@ -93,3 +93,34 @@ export async function changeAllWork(database: PrismaClient): Promise<void> {
   await database.$executeRaw`update "Attempt" set number = number`;
   await database.$executeRaw`vacuum "Attempt"`;
 }
+
+/** A value for each parameter in a page's address. It picks the learner and the rule with the most to show. */
+export async function pickExamples(database: PrismaClient, cohortId: string): Promise<Record<string, string>> {
+  const [busiest] = await database.submission.groupBy({
+    by: ['accountId'],
+    where: { account: { memberships: { some: { cohortId, sharesSince: { not: null } } } } },
+    _count: true,
+    orderBy: { _count: { accountId: 'desc' } },
+    take: 1,
+  });
+  const [rule] = await database.$queryRaw<{ kata: string; rule: string }[]>`
+    select kata, rule from "Submission", string_to_table("brokenRules", ',') as rule
+    group by kata, rule order by count(*) desc, rule limit 1`;
+  const first = { orderBy: { id: 'asc' }, select: { id: true } } as const;
+  const analysis = await database.writing.findFirstOrThrow({
+    where: { kind: 'analysis', complete: true, reviews: { none: {} } },
+    ...first,
+  });
+  const asked = await database.submission.findFirstOrThrow({
+    where: { conversations: { some: { waitingSince: { not: null } } } },
+    ...first,
+  });
+  return {
+    ID: cohortId,
+    ACCOUNT: busiest!.accountId,
+    KATA: rule!.kata,
+    RULE: rule!.rule,
+    WRITING: analysis.id,
+    SUBMISSION: asked.id,
+  };
+}

@@ -3,9 +3,9 @@
  * that the browser leaves to the server fails the benchmark.
  */
 import { join } from 'node:path';
-import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { root } from '#ops/build/root.ts';
+import { openAttempt } from './rows.ts';
 import { summaryOf, timeKey, type WaitFigures } from './time-key.ts';
 import type { Visit } from './visit.ts';
 
@@ -19,15 +19,12 @@ const solutions = {
 const runs = 7;
 const restMs = 500;
 
-export async function measureRuns({ site, context, accountId }: Visit): Promise<WaitFigures[]> {
+export async function measureRuns(visit: Visit): Promise<WaitFigures[]> {
+  const { site, context } = visit;
   const figures: WaitFigures[] = [];
   for (const [kata, file] of Object.entries(solutions)) {
     const source = await readFile(join(root, `content/katas/${kata}/solutions/${file}`));
-    const now = new Date();
-    const drafts = { create: { revision: 1, tab: randomUUID(), language: 'typescript', source, savedAt: now } };
-    await site.database.attempt.create({
-      data: { accountId, kata, mode: 'practice', number: 1, startedAt: now, contentHash: '', drafts },
-    });
+    await openAttempt(visit, kata, source);
     const page = await context.newPage();
     await page.goto(`${site.url}/katas/${kata}`, { waitUntil: 'commit' });
     await page.waitForFunction(() => document.querySelector('[data-editor=ready]'), null, { timeout: 120_000 });

@@ -2,6 +2,7 @@
 import type { CDPSession, Page } from '@playwright/test';
 import { countWork, type Held, holdKey, type StepWork } from './hold-key.ts';
 import { longVerdict } from './long-trace.ts';
+import { addJudged, openAttempt } from './rows.ts';
 import type { Visit } from './visit.ts';
 
 export interface StepFigures {
@@ -42,16 +43,13 @@ export async function measureSteps(visit: Visit): Promise<StepFigures[]> {
 }
 
 /** Returns a function that prepares a page for a submission that fails after a given number of events. */
-async function startAttempt({ site: { url, database }, context, accountId }: Visit) {
+async function startAttempt(visit: Visit) {
   const kata = 'logical-clocks';
-  const attempt = { accountId, kata, mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' } as const;
-  const { id: attemptId } = await database.attempt.create({ data: attempt });
+  const attemptId = await openAttempt(visit, kata);
   return async (events: number) => {
-    const verdict = longVerdict(events);
-    const { id } = await database.submission.create({
-      data: { accountId, attemptId, kata, language: 'typescript', source: new Uint8Array(), state: 'done', verdict },
-    });
-    return { page: await context.newPage(), address: `${url}/submissions/${id}/executions/merge-takes-maximum?at=0` };
+    const id = await addJudged(visit, { attemptId, kata }, longVerdict(events));
+    const address = `${visit.site.url}/submissions/${id}/executions/merge-takes-maximum?at=0`;
+    return { page: await visit.context.newPage(), address };
   };
 }
 

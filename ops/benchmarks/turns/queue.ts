@@ -1,7 +1,10 @@
 /** Sends jobs without a site. */
+import { randomUUID } from 'node:crypto';
+import { setTimeout as pause } from 'node:timers/promises';
 import { PgBoss } from 'pg-boss';
 import { jobQueue } from '#contract/job/queue.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { encodeText } from '#contract/text/codec.ts';
 import type { Database } from '#prisma/client.ts';
 
 export interface Queue {
@@ -46,4 +49,37 @@ export async function sendBurst({ database, boss }: Queue, burst: Burst): Promis
     returning id`;
   const jobs = submissions.map(({ id }) => ({ id, data: { kind: 'submission', id } }));
   await boss.insert(jobQueue, jobs);
+}
+
+let sources = 0;
+/** Submits each of these as a new account, and returns the ids. Every source is unique. */
+export async function submit({ database, boss }: Queue, kata: string, texts: readonly string[]): Promise<string[]> {
+  // Imported late: it needs the generated client.
+  const { tell } = await import('#domain/queue.ts');
+  const account = { id: randomUUID(), email: `${randomUUID()}@example.test`, name: 'Somebody', passwordHash: '' };
+  const { id: accountId } = await database.account.create({ data: account });
+  const attempt = { accountId, kata, mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' } as const;
+  const { id: attemptId } = await database.attempt.create({ data: attempt });
+  const ids: string[] = [];
+  for (const text of texts) {
+    const source = encodeText(`${text}\n// ${(sources += 1)}`);
+    const { id } = await database.submission.create({
+      data: { accountId, attemptId, kata, language: 'typescript', source },
+    });
+    await boss.send(jobQueue, { kind: 'submission', id }, { id });
+    await tell(database, { kind: 'submission', id });
+    ids.push(id);
+  }
+  return ids;
+}
+
+export const isDone = async ({ database }: Queue, id: string): Promise<boolean> =>
+  (await database.submission.findUniqueOrThrow({ where: { id }, select: { state: true } })).state === 'done';
+
+/** Empties the queue, and waits for those of the submissions that are being judged, which end by themselves. */
+export async function abandon({ database, boss }: Queue, ids: string[]): Promise<void> {
+  const id = { in: ids };
+  await database.submission.updateMany({ where: { id, state: 'queued' }, data: { state: 'done' } });
+  await boss.deleteQueuedJobs(jobQueue);
+  while ((await database.submission.count({ where: { id, state: 'running' } })) > 0) await pause(100);
 }
