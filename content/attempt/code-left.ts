@@ -2,7 +2,7 @@
 import { isUnfinished } from '#contract/verdict/stages.ts';
 
 /** A verdict or a run's report. */
-interface Result {
+export interface Result {
   kind: string;
   unfinished?: true | undefined;
   violations?: readonly { message: string }[];

@@ -10,14 +10,15 @@ import { wellFormedJson } from '#contract/text/sanitise.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { replayOrderSchema } from '#contract/verdict/replay.ts';
-import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
-import { verdictSchema } from '#contract/verdict/verdict.ts';
+import { runOutcomeSchema, type RunReport } from '#contract/verdict/run-report.ts';
+import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { fallBack, type Trial } from '#domain/work/judging/fall-back.ts';
 import type { Finished, JobInput, JobStore } from '#domain/work/judging/job-store.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ownJudgeFor } from '../katas/own-judge.ts';
 import { backoff } from '../outage/backoff.ts';
-import { fallBack } from './fall-back.ts';
 import { playAgain } from './play-again.ts';
 
 export interface JobRunner {
@@ -53,11 +54,14 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
         ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
         maxRetryTime: databaseAwayMs,
       });
+    const worker = unrestricted(database, 'worker');
+    const trial: Trial = (kind, earlier) =>
+      billed<Verdict | RunReport>(() => judge[kind]({ ...request, source: earlier }));
     // Before the verdict, so that the grade never looks final in between, and a worker's death loses nothing.
-    const searchMs = judged ? await patiently(() => fallBack(judged, { database, judge })) : 0;
+    const searchMs = judged ? await patiently(() => fallBack(worker, judged, trial)) : 0;
     const written = await patiently(() => store.finish(finished, cpuMs + searchMs));
     // The attempt may have ended while the verdict was being written.
-    if (judged) await patiently(() => fallBack(judged, { database, judge }));
+    if (judged) await patiently(() => fallBack(worker, judged, trial));
     const outcome = finished.kind === 'submission' ? finished.verdict : finished.report;
     // An own kata's instructors are told instead, because the operator cannot mend it.
     if (written && outcome.kind === 'internal-error' && !isOwnKata(kata))

@@ -47,26 +47,27 @@ export interface DraftRow {
   savedAt: Date;
 }
 
-export interface Rows {
-  accounts: Prisma.AccountCreateManyInput[];
-  cohorts: Prisma.CohortCreateManyInput[];
-  assignments: Prisma.AssignmentCreateManyInput[];
-  memberships: Prisma.MembershipCreateManyInput[];
-  adjustments: Prisma.AdjustmentCreateManyInput[];
-  otherWindows: Prisma.OtherWindowCreateManyInput[];
-  changes: Prisma.ChangeCreateManyInput[];
-  attempts: AttemptRow[];
-  grants: Prisma.GrantCreateManyInput[];
-  drafts: DraftRow[];
-  hintUses: Prisma.HintUseCreateManyInput[];
-  submissions: SubmissionRow[];
-  writings: Prisma.WritingCreateManyInput[];
-  reviews: Prisma.ReviewCreateManyInput[];
-  spottings: Prisma.SpottingCreateManyInput[];
-  wins: Prisma.WinCreateManyInput[];
-  conversations: Prisma.ConversationCreateManyInput[];
-  comments: Prisma.CommentCreateManyInput[];
-}
+export const noRows = () => ({
+  accounts: [] as Prisma.AccountCreateManyInput[],
+  cohorts: [] as Prisma.CohortCreateManyInput[],
+  assignments: [] as Prisma.AssignmentCreateManyInput[],
+  memberships: [] as Prisma.MembershipCreateManyInput[],
+  adjustments: [] as Prisma.AdjustmentCreateManyInput[],
+  otherWindows: [] as Prisma.OtherWindowCreateManyInput[],
+  changes: [] as Prisma.ChangeCreateManyInput[],
+  attempts: [] as AttemptRow[],
+  grants: [] as Prisma.GrantCreateManyInput[],
+  drafts: [] as DraftRow[],
+  hintUses: [] as Prisma.HintUseCreateManyInput[],
+  submissions: [] as SubmissionRow[],
+  writings: [] as Prisma.WritingCreateManyInput[],
+  reviews: [] as Prisma.ReviewCreateManyInput[],
+  spottings: [] as Prisma.SpottingCreateManyInput[],
+  wins: [] as Prisma.WinCreateManyInput[],
+  conversations: [] as Prisma.ConversationCreateManyInput[],
+  comments: [] as Prisma.CommentCreateManyInput[],
+});
+export type Rows = ReturnType<typeof noRows>;
 
 /** A statement takes at most 32,767 values. */
 const rowsAtOnce = 2000;

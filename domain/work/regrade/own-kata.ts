@@ -26,7 +26,7 @@ const failures = (slug: string): Prisma.Sql => Prisma.sql`
 export const regradeMark = (task: string, { kind, version }: Verdict): string =>
   kind === 'internal-error' ? `task ${task}` : `version ${version}`;
 
-export interface FailureLeft {
+interface FailureLeft {
   id: string;
   language: Language;
   version: number;

@@ -1,8 +1,8 @@
 /** An attempt at analysing an incident. */
 import { findKata } from '#content/catalogue.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { idAt } from './id-at.ts';
 import type { DemoStep } from './learner.ts';
-import { idAt } from './rows.ts';
 import { analyses } from './texts.ts';
 import { submitText } from './writing.ts';
 

@@ -8,8 +8,8 @@ import { minuteMs } from '#contract/time-units.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf } from '#domain/attempt/state.ts';
 import type { Program } from '#domain/work/demo/write-term.ts';
+import { idAt } from './id-at.ts';
 import type { Learner } from './learner.ts';
-import { idAt } from './rows.ts';
 
 export interface Try {
   program: Program;

@@ -11,8 +11,8 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import { analyse } from './analysis.ts';
 import type { Exception } from './course.ts';
 import type { DrillStory, ExamStory } from './exam.ts';
+import { idAt } from './id-at.ts';
 import type { DemoStep } from './learner.ts';
-import { idAt } from './rows.ts';
 import { solve } from './solving.ts';
 import { explanations } from './texts.ts';
 import {

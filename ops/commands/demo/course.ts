@@ -4,8 +4,8 @@ import { minuteMs } from '#contract/time-units.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import type { Rows } from '#domain/work/demo/write-term.ts';
 import { dayBefore } from './calendar.ts';
+import { idAt } from './id-at.ts';
 import type { Learner } from './learner.ts';
-import { idAt } from './rows.ts';
 
 const dateOf = (now: Date, daysAgo: number, time: string): string =>
   `${ownWall(dayBefore(now, daysAgo).getTime()).slice(0, 10)}T${time}`;

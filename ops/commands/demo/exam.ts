@@ -9,8 +9,8 @@ import { examApproach } from './approaches.ts';
 import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import { dayBefore } from './calendar.ts';
 import { logChange, wallsOf, type Days } from './course.ts';
+import { idAt } from './id-at.ts';
 import type { Learner } from './learner.ts';
-import { idAt } from './rows.ts';
 import { inOrder, someMistakes } from './solving.ts';
 
 export type ExamStory = 'absent' | 'extra-time' | 'dead-laptop' | 'resit';

@@ -4,17 +4,17 @@
  */
 import type { Language } from '#contract/language/languages.ts';
 import { dayMs } from '#contract/time-units.ts';
-import type { Rows } from '#domain/work/demo/write-term.ts';
+import { noRows, type Rows } from '#domain/work/demo/write-term.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import { examApproach } from './approaches.ts';
 import { dayBefore, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';
 import { homeworkOf, makeException } from './course.ts';
 import { drill, drillAndExamsOf, sitExam } from './exam.ts';
+import { idAt } from './id-at.ts';
 import type { Learner } from './learner.ts';
 import { instructorEmail, nameOf } from './names.ts';
 import type { Approach } from './programs.ts';
-import { idAt, noRows } from './rows.ts';
 
 export interface TermOptions {
   learners: number;

@@ -3,8 +3,8 @@ import type { Prose } from '#contract/attempt/draft.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { parseText, type WritingKind, encodeWriting } from '#domain/writing/texts.ts';
+import { idAt } from './id-at.ts';
 import type { Learner } from './learner.ts';
-import { idAt } from './rows.ts';
 import type { Texts } from './texts.ts';
 
 interface About {

@@ -1,27 +1,4 @@
-/** A term as database rows. */
-import type { Rows } from '#domain/work/demo/write-term.ts';
 import type { Random } from '#grader/sim/random.ts';
-
-export const noRows = (): Rows => ({
-  accounts: [],
-  cohorts: [],
-  assignments: [],
-  memberships: [],
-  adjustments: [],
-  otherWindows: [],
-  changes: [],
-  attempts: [],
-  grants: [],
-  drafts: [],
-  hintUses: [],
-  submissions: [],
-  writings: [],
-  reviews: [],
-  spottings: [],
-  wins: [],
-  conversations: [],
-  comments: [],
-});
 
 /** A version 7 UUID, as Prisma makes them, which sorts by time. */
 export function idAt(random: Random, at: Date): string {
