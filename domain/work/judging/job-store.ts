@@ -51,7 +51,8 @@ export type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint
  * in overtime when it was sent, if there was one.
  */
 function attemptColumn(kind: Kind, name: 'mode' | 'contract'): Prisma.Sql {
-  const [row, column] = [tables[kind], Prisma.raw(name)];
+  const row = tables[kind];
+  const column = Prisma.raw(name);
   if (kind === 'submission') return Prisma.sql`select ${column} from "Attempt" where id = ${row}."attemptId"`;
   const sentAt = kind === 'run' ? Prisma.sql`${row}."createdAt"` : Prisma.sql`now()`;
   return Prisma.sql`

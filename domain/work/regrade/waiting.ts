@@ -105,7 +105,8 @@ export async function readGraded({ database }: Unrestricted, waiting: readonly W
     const enrolments = await readEnrolments(reader, course.zone, ids);
     const work = await readWork(await readVersions(reader, ids), [{ course, enrolments }]);
     for (const learner of learners) {
-      const [enrolment, own] = [enrolments.get(learner.id), work.get(learner.id)];
+      const enrolment = enrolments.get(learner.id);
+      const own = work.get(learner.id);
       if (enrolment && own) graded.push({ cohort, learner, course, enrolment, work: own });
     }
   }
