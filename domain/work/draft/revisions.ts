@@ -10,7 +10,6 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
 import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
-import type { Reading } from '#domain/bulk-sql.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { Prisma, type Attempt, type Draft } from '#prisma/generated/client.ts';
@@ -66,7 +65,7 @@ async function mergeInto(
 
 /** Compares `next` with the two revisions before it. `unsavedMs` is what to store if it replaces `last`. */
 export async function planMerge(
-  reading: Reading,
+  transaction: Transaction,
   attempt: AttemptFacts,
   last: Revision,
   before: Revision | undefined,
@@ -74,7 +73,7 @@ export async function planMerge(
 ): Promise<{ replacesIf(times: Times): boolean; unsavedMs: number }> {
   const older = decodeText(last.source);
   const newer = decodeText(next.source);
-  const oldest = before ? decodeText(before.source) : await textAtStart(reading, attempt, last.language);
+  const oldest = before ? decodeText(before.source) : await textAtStart(transaction, attempt, last.language);
   const saved = { ...next, ...measured(next), atOnce: mayHaveArrivedAtOnce(older, { ...next, text: newer }) };
   const atOnce = mayHaveArrivedAtOnce(oldest, { ...last, text: older });
   const replaced = { ...last, ...measured(last), atOnce, unsavedMs: last.unsavedMs ?? 0 };
@@ -91,11 +90,11 @@ const measured = (draft: Revision | NewDraft): Pick<Saved, 'bytes' | 'fits'> => 
 });
 
 /** The text that the first draft is compared with. */
-async function textAtStart(reading: Reading, attempt: AttemptFacts, language: string | null): Promise<string> {
-  const kata = await readKata(reading, attempt);
+async function textAtStart(transaction: Transaction, attempt: AttemptFacts, language: string | null): Promise<string> {
+  const kata = await readKata(transaction, attempt);
   // Attempts outlive the catalogue, so a kata may be gone from it.
   if (kata === undefined) return '';
-  const { texts } = await readMaterial(reading, kata);
+  const { texts } = await readMaterial(transaction, kata);
   const starters: Partial<Record<string, string>> = untouched(modeOf(attempt.mode), texts);
   return starters[language ?? ''] ?? '';
 }
