@@ -66,7 +66,8 @@ function onePass(work: Work, kata: string): Progress {
 function twoPasses(work: Work, kata: string): Progress {
   const evidence = attemptsOf(work, kata);
   const passes = thatCount(evidence);
-  const [whole, remembered] = [passes.filter(isWhole), passes.filter(isFromMemory)];
+  const whole = passes.filter(isWhole);
+  const remembered = passes.filter(isFromMemory);
   const firstMs = (some: readonly AttemptEvidence[]): number => Math.min(...some.map(passedMs));
   const submittedMs = Math.max(firstMs(whole), firstMs(remembered), secondEarliest(passes.map(passedMs)));
   const isMet = submittedMs < Infinity;
@@ -129,7 +130,8 @@ function passWithArgument(work: Work, kata: string): Progress {
 
 function twoAnalyses(work: Work, kata: string): Progress {
   const evidence = analysesOf(work, kata);
-  const [accepted, waiting] = [thatCount(evidence).length, thatWait(evidence).length];
+  const accepted = thatCount(evidence).length;
+  const waiting = thatWait(evidence).length;
   const inTime = evidence
     .filter(({ counting: one }) => one.kind !== 'does-not-count' || ['returned', 'same-incident'].includes(one.why))
     .flatMap(({ attempt, incident }) =>

@@ -6,7 +6,6 @@ import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { homeworkOf, outsideOf, type Scopes } from '#content/course/scope.ts';
-import { earnedStages } from '#content/course/shares.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import {

@@ -63,7 +63,8 @@ export const stageColumns = sql`s.outline->'stages' as "stageIds", s.progress->'
 
 export function submissionItem(row: SubmissionRow, attempt: AttemptItem): SubmissionItem {
   const { id, language, outcome, part, pastedPercent } = row;
-  const [at, kata] = [new Date(row.atMs), attempt.kata];
+  const { kata } = attempt;
+  const at = new Date(row.atMs);
   const item = {
     kind: 'submission',
     id,

@@ -36,7 +36,7 @@ interface Row extends TryColumns {
  * The conditions of content/course/scope.ts, for the submission `s` in the attempt `a`. The query must supply the
  * learner's "opensMs" and "closesMs".
  */
-export const couldEarnHomework = (cohort: CohortReader, { languages }: Assignment): Prisma.Sql => Prisma.sql`
+const couldEarnHomework = (cohort: CohortReader, { languages }: Assignment): Prisma.Sql => Prisma.sql`
   s.outcome <> 'internal-error' and a.mode <> 'practice'
   and (${languages.length === 0} or s.language = any(${[...languages]}::text[]))
   and (a.sitting is null or a."examCohortId" is distinct from ${cohort.id}::uuid)

@@ -1,5 +1,5 @@
 /** The files in which a cohort's managers download its gradebook. */
-import { refused, type Refused } from '#server/refusal.ts';
+import type { Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
 import { formats } from '../export/formats.ts';
