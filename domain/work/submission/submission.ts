@@ -80,13 +80,14 @@ export async function readSubmission(
 export async function readSourceAndVerdict(
   viewer: Viewer,
   { id, attempt }: Seen<SubmissionHead>,
-): Promise<{ source: string; verdict: Verdict | null }> {
+): Promise<{ language: Language; source: string; verdict: Verdict | null }> {
   const row = await viewer.database.submission.findUniqueOrThrow({
     where: { id },
-    select: { source: true, verdict: true },
+    select: { language: true, source: true, verdict: true },
   });
   const verdict = verdictSchema.safeParse(row.verdict).data ?? null;
-  return { source: decodeText(row.source), verdict: withShownSteps(verdict, attempt) };
+  const language = languageSchema.parse(row.language);
+  return { language, source: decodeText(row.source), verdict: withShownSteps(verdict, attempt) };
 }
 
 /** Just enough for a page's title. */

@@ -18,6 +18,7 @@ import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { closingHidings, findHiding, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
+import type { Viewer } from '#domain/work/access/reader.ts';
 import { listLearnerFacts } from '#domain/work/standing/activity.ts';
 import { readSharedWork, type ExamAttempt } from '#domain/work/standing/learner-work.ts';
 import { readItemTries } from '#domain/work/standing/tries.ts';
@@ -142,7 +143,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const isSeen = (kata: string): boolean => findHiding(hidings, kata) === undefined;
   const [allScores, { measured, ...stuck }] = await Promise.all([
     selectScores(place),
-    selectStuck(place, whole, course, submissions, { katas, isSeen }),
+    selectStuck(viewer, place, whole, course, submissions, { katas, isSeen }),
   ]);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
   const stages = reachedStages(measured, today).filter(({ kata }) => isSeen(kata));
@@ -162,6 +163,7 @@ function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: T
 
 /** It measures against only the assignments that `shown` names, or a secret exam's kata would stand out. */
 async function selectStuck(
+  viewer: Viewer,
   { id, cohort }: LearnerPlace,
   whole: Course,
   shown: LearnerGrades | null,
@@ -189,7 +191,7 @@ async function selectStuck(
   return {
     measured,
     stuck: stuck.map((reason) => stuckWords(reason, katas.titleOf, quoted(titleOf))),
-    trouble: failed && (await selectTrouble(failed, titleOf)),
+    trouble: failed && (await selectTrouble(viewer, failed, titleOf)),
   };
 }
 

@@ -2,10 +2,11 @@
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Stuck } from '#content/trouble/stuck.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { decodeText } from '#contract/text/codec.ts';
 import { asLesson } from '#contract/verdict/steps.ts';
-import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
-import { database } from '#server/database.ts';
+import type { Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
+import type { Viewer } from '#domain/work/access/reader.ts';
+import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { readSourceAndVerdict } from '#domain/work/submission/submission.ts';
 import type { TitleOfRule } from '#server/work/submission/rule-titles.ts';
 
 export interface FailedTry {
@@ -54,17 +55,13 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
   return null;
 }
 
-/** Adds the try's source and trace. Returns null if its verdict can no longer be parsed. */
-export async function selectTrouble(failed: FailedTry, titleOf: TitleOfRule): Promise<Trouble | null> {
-  const row = await database().submission.findUniqueOrThrow({
-    where: { id: failed.submission },
-    select: { language: true, source: true, verdict: true, steps: true },
-  });
-  const verdict = verdictSchema.safeParse(row.verdict).data;
-  if (verdict === undefined) return null;
+/** Adds the try's source and trace. Null if the viewer may not see them, or the verdict can no longer be parsed. */
+export async function selectTrouble(viewer: Viewer, failed: FailedTry, titleOf: TitleOfRule): Promise<Trouble | null> {
+  const visibility = await visibilityOfSubmission(viewer, failed.submission);
+  if (visibility.kind !== 'shown') return null;
+  const { verdict, ...code } = await readSourceAndVerdict(viewer, visibility.work);
   const ruleTitle = failed.rule && titleOf(failed.kata, failed.rule);
-  const code = { language: row.language as Language, source: decodeText(row.source) };
-  return { ...failed, ruleTitle, ...code, ...whatWentWrong(row.steps ? asLesson(verdict) : verdict, failed.rule) };
+  return verdict && { ...failed, ruleTitle, ...code, ...whatWentWrong(asLesson(verdict), failed.rule) };
 }
 
 function whatWentWrong(verdict: Verdict, rule: string | null): Pick<Trouble, 'line' | 'shown'> {
