@@ -29,6 +29,19 @@ const replayable: Rules = {
   'typescript/require-array-sort-compare': ['error', { ignoreStringArrays: true }],
 };
 
+const tests = ['**/*.test.{ts,tsx}', '**/testing/**', 'e2e/**'];
+
+/** What may name the tables of domain/work from outside. */
+const besideWork = [
+  'domain/erasure/**',
+  // Upgrades, and the planner's statistics.
+  'prisma/upgrade/**',
+  'ops/server/installation/finish-upgrade.ts',
+  'prisma/queue/statistics.ts',
+  // Like tests, benchmarks count rows for themselves, and some run against an earlier commit.
+  'ops/benchmarks/**',
+];
+
 export default {
   // TypeScript's own errors are reported too, from the program that the rules need anyway.
   options: { typeAware: true, typeCheck: true },
@@ -127,6 +140,16 @@ export default {
       // A suite's static checks run outside the isolate and replay nothing.
       excludeFiles: ['**/*.test.ts', '**/testing/**', 'content/katas/*/suite/static/**'],
       rules: replayable,
+    },
+    {
+      files: ['**/*.{ts,tsx}'],
+      excludeFiles: ['domain/work/**', ...tests, ...besideWork],
+      rules: errors('dojo/work-tables'),
+    },
+    {
+      files: ['domain/work/**'],
+      excludeFiles: ['domain/work/access/**', ...tests],
+      rules: errors('dojo/work-readers'),
     },
     { files: ['prisma/queue/**', 'ops/checks/lint-rules.ts'], rules: { 'dojo/queue-tables': 'off' } },
     { files: ['ops/**/*.ts'], excludeFiles: ['**/*.test.ts', '**/testing/**'], rules: errors('dojo/one-flag-parser') },

@@ -41,6 +41,28 @@ const queueTables = refusing({
     'Only prisma/queue may name pg-boss’s schema. Use pg-boss’s API, or add the statement there with its reason.',
 });
 
+const workModels = '/^(attempt|submission|writing)s?$/';
+const prismaMethod = '/^(find(Unique|First|Many)|(create|update|delete)(Many|$)|(count|aggregate|groupBy|upsert)$)/';
+const prismaArgument = '/^(where|select|include|orderBy|data)$/';
+const workTable = '/"(Attempt|Submission|Writing)"/';
+const askTheModule = 'Only domain/work reads and writes attempts, submissions and writings. Add the query there.';
+
+const workTables = refusing({
+  [`Literal[value=${workTable}], TemplateElement[value.raw=${workTable}]`]: askTheModule,
+  [`MemberExpression[object.property.name=${workModels}][property.name=${prismaMethod}]`]: askTheModule,
+  // A relation, as in `where: { attempt: { accountId } }` or `include: { submissions: true }`.
+  [`:matches(Property[key.name=${prismaArgument}], VariableDeclarator[id.name=${prismaArgument}])
+    Property[key.name=${workModels}]`]: askTheModule,
+  'TSAsExpression TSTypeReference[typeName.name="Seen"]': 'Only domain/work decides what a reader has seen.',
+});
+
+const workReaders = refusing({
+  'TSTypeReference[typeName.name=/^(Reading|Database|PrismaClient)$/]':
+    'A read takes a reader (domain/work/access/reader.ts), and a write takes a transaction.',
+  'Identifier[name=/^(sharesSince|gradesStaySince)$/], TemplateElement[value.raw=/sharesSince|gradesStaySince/]':
+    'Take the condition for consent from domain/work/access/sharing.ts.',
+});
+
 const useTheParser = 'Read flags with contract/command/flags.ts.';
 const oneFlagParser = refusing({
   'ImportSpecifier[imported.name="parseArgs"], MemberExpression[property.name="parseArgs"]': useTheParser,
@@ -54,6 +76,8 @@ export default {
     'no-packing': noPacking,
     'shared-time-units': sharedTimeUnits,
     'queue-tables': queueTables,
+    'work-tables': workTables,
+    'work-readers': workReaders,
     'one-flag-parser': oneFlagParser,
   },
 };
