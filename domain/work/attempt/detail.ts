@@ -23,7 +23,7 @@ import { readMaterial } from '#domain/kata/read-material.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { findHiding, maySeeOldWork } from '../access/hiding.ts';
 import { listMemberships } from '../access/own-courses.ts';
-import { listHidings, selectDueExam } from '../access/read-hidings.ts';
+import { listHidings } from '../access/read-hidings.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
 import { visibilityOfAttempt } from '../access/visibility.ts';
 import { listOwnAttempts } from './own-attempts.ts';
@@ -90,9 +90,10 @@ export async function selectOptionalAttempt(viewer: Viewer, id: string): Promise
 /** Answers the viewer's start or end of their own attempt, with the `row` that was read under its lock. */
 export async function selectLockedAttempt(viewer: Viewer, row: Attempt): Promise<AttemptDetail> {
   const detail = await readDetail(viewer, row);
-  // The end of an exam on an own kata closes its work, and anyone may repeat the request.
-  const isClosed = row.endedAt !== null && row.contract !== null && (await selectDueExam(viewer, row.kata));
-  return isClosed ? { ...detail, draft: null, work: { ...detail.work, sources: {} } } : detail;
+  // Anyone may repeat the request to end an attempt, even after a hiding has closed its work.
+  const hidings = row.endedAt === null ? [] : await listHidings(viewer);
+  const isHidden = maySeeOldWork(hidings, { kata: row.kata, attempt: row.id }).kind === 'denied';
+  return isHidden ? { ...detail, draft: null, work: { ...detail.work, sources: {}, prose: null } } : detail;
 }
 
 async function readDetail(viewer: Viewer, row: Attempt): Promise<AttemptDetail> {

@@ -203,3 +203,11 @@ describe('an open page’s news', () => {
     expect(serverNow).toBeLessThanOrEqual(Date.now());
   });
 });
+
+it('a learner who ends an old attempt again gets its draft only once they no longer work from memory', async () => {
+  const past = await beginningAgain();
+  const endAgain = async () => JSON.stringify(await end(past.actor, { attempt: past.old.id, as: 'handed-in' }));
+  expect(await endAgain()).not.toContain('remembered');
+  await close(past);
+  expect(await endAgain()).toContain('remembered');
+});
