@@ -135,7 +135,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   'GET /api/drafts/leisure/[kind]/[of]': api(['owner']),
   'PUT /api/drafts/leisure/[kind]/[of]': api(['owner']),
 
-  // Only the learner gets the notes on the rules that they broke: announcement/instructor-notes.ts.
+  // Only the learner gets the notes on the rules that they broke: domain/work/submission/state.ts.
   'GET /api/submissions/[id]/notes': api(['owner']),
 
   // Instructors always see prose, and the operator sees it if work is shared: visibilityOfWriting in domain/work.

@@ -14,7 +14,7 @@ import { inTime } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
+import type { Attempt, Draft } from '#prisma/generated/client.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
 import { attemptSummary, selectOpeningSources, type AttemptSummary } from '../attempt/detail.ts';
 import { listSubmissions } from '../submission/list.ts';
@@ -66,40 +66,31 @@ const pageDrafts = 200;
 const pageBytes = 2 * 1024 * 1024;
 const submissionsMax = 1000;
 
+/** Counts the lines that changed from one source to the next. */
+type Measure = (before: string, after: string) => { added: number; removed: number };
+
 interface Paging {
   /** The kata, if the viewer knows of it. */
   definition: Kata | undefined;
-  /** Without it, no source is read and no draft shows a change. */
+  /** Without it, no draft shows a change. */
   measure?: Measure;
   before?: Date;
   drafts?: number;
 }
 
 /** An attempt's events, covering the last `drafts` drafts before `before`. */
-export async function readTimeline(
-  viewer: Viewer,
-  row: Seen<Attempt>,
-  { definition, measure, before, drafts: most = pageDrafts }: Paging,
-): Promise<Timeline> {
-  const { database } = viewer;
+export async function readTimeline(viewer: Viewer, row: Seen<Attempt>, paging: Paging): Promise<Timeline> {
+  const { definition, measure, before } = paging;
   const { id: attemptId, accountId: owner } = row;
-  const limit = await countFittingDrafts(viewer, attemptId, before, most);
-  const [found, submissions, writings, hintUses, grants] = await Promise.all([
-    database.draft.findMany({
-      where: { attemptId, ...(before && { savedAt: { lt: before } }) },
-      orderBy: { revision: 'desc' },
-      take: limit + 1,
-      omit: { source: true },
-    }),
+  const [drafts, submissions, writings, hintUses, grants] = await Promise.all([
+    readPageOfDrafts(viewer, row, paging),
     listSubmissions(viewer, { owner, attempt: attemptId, limit: submissionsMax }),
     listWritings(viewer, { owner, attemptId }),
-    database.hintUse.findMany({ where: { attemptId } }),
-    database.grant.findMany({ where: { attemptId }, include: { grantedBy: { select: { name: true } } } }),
+    viewer.database.hintUse.findMany({ where: { attemptId } }),
+    viewer.database.grant.findMany({ where: { attemptId }, include: { grantedBy: { select: { name: true } } } }),
   ]);
-  const drafts = found.slice(0, limit).reverse();
-  const revisions = drafts.map(({ revision }) => revision);
-  const changes = measure && (await measureDrafts(viewer, row, revisions, measure));
-  const earlier = found.length > limit ? drafts[0]!.savedAt : null;
+  const changes = measure && (await measureDrafts(viewer, row, drafts, measure));
+  const earlier = drafts[0]?.hasOlder ? drafts[0].savedAt : null;
   const summary = attemptSummary(row, now());
   const { startedAt, deadlineAt, state } = summary;
   const pass = submissions.findLast(({ outcome }) => outcome === 'passed');
@@ -113,17 +104,14 @@ export async function readTimeline(
       minutes,
       by: nameOrErased(grantedBy),
     })),
-    ...drafts.map(({ revision, language, savedAt, prose }): TimelineEvent => {
-      const change = changes?.get(revision) ?? { added: 0, removed: 0 };
-      return {
-        kind: 'draft',
-        at: savedAt,
-        revision,
-        language: definition?.languages.find((known) => known === language) ?? null,
-        ...change,
-        words: countProseWords(prose),
-      };
-    }),
+    ...drafts.map(({ revision, language, savedAt, prose }, index): TimelineEvent => ({
+      kind: 'draft',
+      at: savedAt,
+      revision,
+      language: definition?.languages.find((known) => known === language) ?? null,
+      ...(changes?.[index] ?? { added: 0, removed: 0 }),
+      words: countProseWords(prose),
+    })),
     ...submissions.toReversed().map((submission, index): TimelineEvent => {
       const at = submission.createdAt;
       // How the code arrived is for instructors only.
@@ -156,13 +144,39 @@ export async function readTimeline(
   };
 }
 
-/** How many of the last `most` drafts before `before` fit into `pageBytes`. One draft always does. */
-async function countFittingDrafts({ database }: Viewer, attemptId: string, before: Date | undefined, most: number) {
-  const rows = await database.$queryRaw<{ bytes: bigint }[]>`
-    select sum(octet_length(source) + coalesce(octet_length(prose), 0)) over (order by revision desc) as bytes
-    from "Draft" where "attemptId" = ${attemptId}::uuid and "savedAt" < coalesce(${before ?? null}::timestamptz, 'infinity')
-    order by revision desc limit ${most}`;
-  return Math.max(1, rows.filter(({ bytes }) => bytes <= pageBytes).length);
+type PagedDraft = Pick<Draft, 'revision' | 'language' | 'savedAt' | 'source' | 'prose'> & {
+  hasOlder: boolean;
+  /** For the page's first draft in each language: the source of the one before it. */
+  sourceBefore: Uint8Array | null;
+};
+
+/** Oldest first. As many drafts as fit into `pageBytes`, and at least one. */
+const readPageOfDrafts = (viewer: Viewer, { id }: Attempt, { before, drafts = pageDrafts }: Paging) =>
+  viewer.select<PagedDraft[]>`
+    select revision, language, "savedAt", source, prose, "hasOlder",
+      case when revision = min(revision) over (partition by language) then (
+        select source from "Draft"
+        where "attemptId" = ${id}::uuid and language is not distinct from page.language and revision < page.revision
+        order by revision desc limit 1) end as "sourceBefore"
+    from (
+      select *, row_number() over newest as place, lead(revision) over newest is not null as "hasOlder",
+        sum(octet_length(source) + coalesce(octet_length(prose), 0)) over newest as bytes
+      from "Draft" where "attemptId" = ${id}::uuid and "savedAt" < coalesce(${before ?? null}::timestamptz, 'infinity')
+      window newest as (order by revision desc) order by revision desc limit ${drafts}) as page
+    where bytes <= ${pageBytes} or place = 1 order by revision`;
+
+/** Compares each draft with the previous one in its language, and the first with the editor's initial text. */
+async function measureDrafts(viewer: Viewer, attempt: Seen<Attempt>, drafts: PagedDraft[], measure: Measure) {
+  const last = drafts.length > 0 ? { ...(await selectOpeningSources(viewer, attempt)) } : {};
+  const changes = [];
+  for (const { language, source, sourceBefore } of drafts) {
+    const text = decodeText(source);
+    changes.push(measure(sourceBefore ? decodeText(sourceBefore) : (last[language ?? ''] ?? ''), text));
+    last[language ?? ''] = text;
+    // The largest drafts take tens of milliseconds each, so let other requests in between them.
+    await setImmediate();
+  }
+  return changes;
 }
 
 /** Within one millisecond, a cause comes before its effect. */
@@ -192,49 +206,4 @@ function countProseWords(bytes: Uint8Array | null): number | null {
         .join('\n\n'),
     )
   );
-}
-
-/** Counts the lines that changed from one source to the next. */
-export type Measure = (before: string, after: string) => { added: number; removed: number };
-
-/** A long attempt may have tens of megabytes of sources, so only this many are read at a time. */
-const batch = 25;
-
-/**
- * Returns changes by revision. `revisions` must be this attempt's, ascending. Each is compared with the previous one in
- * its language, and the first with the editor's initial text.
- */
-async function measureDrafts(viewer: Viewer, attempt: Seen<Attempt>, revisions: readonly number[], measure: Measure) {
-  const changes = new Map<number, ReturnType<Measure>>();
-  const last = new Map<string | null, string>();
-  const openings = revisions.length > 0 ? await selectOpeningSources(viewer, attempt) : {};
-  for (let start = 0; start < revisions.length; start += batch) {
-    const rows = await viewer.database.draft.findMany({
-      where: { attemptId: attempt.id, revision: { in: revisions.slice(start, start + batch) } },
-      orderBy: { revision: 'asc' },
-      select: { revision: true, language: true, source: true },
-    });
-    for (const { revision, language, source } of rows) {
-      const text = decodeText(source);
-      const before =
-        last.get(language) ??
-        (await sourceBefore(viewer, attempt.id, revision, language)) ??
-        openings[language ?? ''] ??
-        '';
-      changes.set(revision, measure(before, text));
-      last.set(language, text);
-      // The largest drafts take tens of milliseconds each, so let other requests in between them.
-      await setImmediate();
-    }
-  }
-  return changes;
-}
-
-async function sourceBefore(viewer: Viewer, attemptId: string, revision: number, language: string | null) {
-  const row = await viewer.database.draft.findFirst({
-    where: { attemptId, language, revision: { lt: revision } },
-    orderBy: { revision: 'desc' },
-    select: { source: true },
-  });
-  return row && decodeText(row.source);
 }

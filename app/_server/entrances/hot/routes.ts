@@ -13,7 +13,6 @@ import { keepSeen } from '#server/requests/session/session-rows.ts';
 import { isDueForRenewal, sealToken, type Session } from '#server/requests/session/session-token.ts';
 import { cohortEvents } from '#server/summaries/board/events.ts';
 import { answerHealth, answerMetrics } from '#server/summaries/installation/monitor-requests.ts';
-import { answerInstructorNotes } from '#server/work/announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '#server/work/attempt/events.ts';
 import { answerPicture } from '#server/work/attempt/pictures.ts';
 import { discussionEvents } from '#server/work/conversation/discussion.ts';
@@ -23,7 +22,7 @@ import { answerExamStart } from '#server/work/exam/start-exam.ts';
 import { answerInspection } from '#server/work/inspection/request.ts';
 import { answerPresence } from '#server/work/seat/requests.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
-import { answerSubmit, answerSubmissionList } from '#server/work/submission/requests.ts';
+import { answerInstructorNotes, answerSubmissionList, answerSubmit } from '#server/work/submission/requests.ts';
 import { answerAuth, answerSession } from '../sign-in/requests.ts';
 
 /** A route gets only the parameters that its address names. */

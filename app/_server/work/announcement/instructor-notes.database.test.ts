@@ -12,7 +12,7 @@ import { sessionFor, someActor, withServerDatabase } from '#server/testing/datab
 import { storeExam } from '#server/testing/exam.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { jobEvents } from '../submission/events.ts';
-import { answerInstructorNotes } from './instructor-notes.ts';
+import { answerInstructorNotes } from '../submission/requests.ts';
 import { someClass } from './testing/class.ts';
 
 withServerDatabase();

@@ -1,13 +1,15 @@
-/** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
+/** The workbench's routes: they accept a submission or a run, list a learner's submissions, and fetch instructors' notes. */
 import type { Job } from '#contract/job/queue.ts';
 import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
 import { now } from '#domain/clock.ts';
+import { isUuid } from '#domain/uuid.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
+import { selectInstructorNotes } from '#domain/work/submission/state.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { missing, refused, signedOut } from '#server/refusal.ts';
-import { gateStatus, json, plain, turnAway } from '#server/requests/request/answers.ts';
+import { answerNothing, gateStatus, json, plain, turnAway } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
 import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
@@ -47,4 +49,11 @@ export async function answerSubmissionList(session: Session | null, kata: string
   if ((await selectKata(actor, kata)) === undefined) return plain(404, missing.kata);
   const submissions = await listSubmissions(asViewer(actor), { kata, limit: listedMax, forWorkbench: true });
   return json(200, { submissions });
+}
+
+/** Answers GET /api/submissions/:id/notes. 401 if signed out; 404 unless the submission is the caller's own. */
+export async function answerInstructorNotes(session: Session | null, id: string): Promise<Response> {
+  const isAsked = session !== null && isUuid(id);
+  const notes = isAsked ? await selectInstructorNotes(asViewer({ id: session.accountId }), id, session) : null;
+  return notes ? json(200, notes) : answerNothing(session);
 }
