@@ -43,7 +43,8 @@ const queueTables = refusing({
 
 const workModels = '/^(attempt|submission|writing)s?$/';
 const prismaMethod = '/^(find(Unique|First|Many)|(create|update|delete)(Many|$)|(count|aggregate|groupBy|upsert)$)/';
-const prismaArgument = '/^(where|select|include|orderBy|data)$/';
+const argumentName = '/^(where|select|include|orderBy|data)$/';
+const prismaArgument = `:matches(Property[key.name=${argumentName}], VariableDeclarator[id.name=${argumentName}])`;
 const workTable = '/"(Attempt|Submission|Writing)"/';
 const askTheModule = 'Only domain/work reads and writes attempts, submissions and writings. Add the query there.';
 
@@ -51,8 +52,7 @@ const workTables = refusing({
   [`Literal[value=${workTable}], TemplateElement[value.raw=${workTable}]`]: askTheModule,
   [`MemberExpression[object.property.name=${workModels}][property.name=${prismaMethod}]`]: askTheModule,
   // A relation, as in `where: { attempt: { accountId } }` or `include: { submissions: true }`.
-  [`:matches(Property[key.name=${prismaArgument}], VariableDeclarator[id.name=${prismaArgument}])
-    Property[key.name=${workModels}]`]: askTheModule,
+  [`${prismaArgument} Property[key.name=${workModels}]`]: askTheModule,
   'TSAsExpression TSTypeReference[typeName.name="Seen"]': 'Only domain/work decides what a reader has seen.',
 });
 
