@@ -38,7 +38,7 @@ type Purpose =
   | 'regrade'
   /** Derives stored values for rows that no worker wrote, such as an earlier release's or the demo's. */
   | 'backfill'
-  /** Counts everybody's jobs and verdicts, for a place in the queue or the operator's figures. It names no learner. */
+  /** Counts everybody's jobs and verdicts, for a place in the queue or the operator's figures. It shows no work. */
   | 'queue';
 
 /** Sees everything, for one of these purposes. */

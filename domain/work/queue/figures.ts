@@ -154,3 +154,13 @@ export async function readVerdicts({ database }: Unrestricted): Promise<Verdicts
   }
   return verdicts;
 }
+
+/** By account id. It leaves out those who have made none. */
+export async function countSubmissions({ database }: Unrestricted, accountIds: string[]): Promise<Map<string, number>> {
+  const groups = await database.submission.groupBy({
+    by: 'accountId',
+    where: { accountId: { in: accountIds } },
+    _count: true,
+  });
+  return new Map(groups.map(({ accountId, _count }) => [accountId, _count]));
+}

@@ -2,6 +2,8 @@
 import { notFound } from 'next/navigation';
 import { roleWords } from '#domain/account/role-words.ts';
 import { now } from '#domain/clock.ts';
+import { unrestricted } from '#domain/work/access/reader.ts';
+import { countSubmissions } from '#domain/work/queue/figures.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { findPeople } from './find-people.ts';
@@ -57,26 +59,26 @@ export async function listPeople(actor: Actor, { find, most }: { find: string; m
     removed,
     waiting: everybody.filter(waits).length,
     found: found.length,
-    rows: await rowsOf(shown, linkMadeAt),
+    rows: await readRows(shown, linkMadeAt),
   };
 }
 
 /** Returns the rows in the order of `ids`. */
-async function rowsOf(ids: readonly string[], linkMadeAt: ReadonlyMap<string, Date>): Promise<PersonRow[]> {
+async function readRows(ids: string[], linkMadeAt: ReadonlyMap<string, Date>): Promise<PersonRow[]> {
   const accounts = await database().account.findMany({
-    where: { id: { in: [...ids] } },
+    where: { id: { in: ids } },
     include: {
       memberships: { where: { leftAt: null }, select: { role: true } },
-      _count: { select: { submissions: true } },
     },
     omit: { passwordHash: true, sessionVersion: true },
   });
+  const submissions = await countSubmissions(unrestricted(database(), 'queue'), ids);
   const byId = new Map(accounts.map((account) => [account.id, account]));
   return ids.flatMap((id) => {
     const account = byId.get(id);
     if (account === undefined) return [];
-    const { memberships, _count, ...row } = account;
+    const { memberships, ...row } = account;
     const role = roleWords({ operator: row.operator, memberships });
-    return [{ ...row, role, linkMadeAt: linkMadeAt.get(id) ?? null, submissions: _count.submissions }];
+    return [{ ...row, role, linkMadeAt: linkMadeAt.get(id) ?? null, submissions: submissions.get(id) ?? 0 }];
   });
 }
