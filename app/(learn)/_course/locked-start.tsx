@@ -1,7 +1,7 @@
 'use client';
 /** Replaces the start form while a kata is locked, and brings the form back when it opens. */
 import { Lock as Padlock } from 'lucide-react';
-import type { Lock } from '#server/cohorts/assignment/start-terms.ts';
+import type { Lock } from '#server/cohorts/assignment/start-conditions.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 import { TurnPage } from './turn-page.tsx';

@@ -4,7 +4,7 @@ import { currentNotice } from '#domain/work/access/own-courses.ts';
 import { selectOptionalQuestion } from '#server/cohorts/cohort/agreement.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { listUnread } from '#server/work/conversation/unread.ts';
+import { listUnread } from '#server/work/conversation/discussion.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';

@@ -8,7 +8,7 @@ import { readCohortCourse, selectOptionalBoard } from '#server/summaries/board/s
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { listRoomSummaries } from '#server/summaries/room/select-room.ts';
 import { listSentCourses } from '#server/summaries/sent-grades/queries.ts';
-import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
+import { selectOptionalNotice } from '#server/work/announcement/announcements.ts';
 import { countWaitingIn, requireTeacher } from '#server/work/review/teaching.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { Checklist } from '#ui/controls/checklist.tsx';

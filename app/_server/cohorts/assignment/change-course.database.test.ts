@@ -15,10 +15,9 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { newlyAffected } from '#ui/grade/newly-affected.ts';
 import { addLearner, leaveCohort } from '../cohort/members.ts';
-import { choose } from '../incident/choose.ts';
-import { saveOwn } from '../incident/save-own.ts';
+import { choose } from '../incident/choice.ts';
+import { saveOwn, setWithdrawn } from '../incident/own.ts';
 import { added, drafted, fields, received, reviewed, someCohort } from '../incident/testing/own-incident.ts';
-import { setWithdrawn } from '../incident/withdraw.ts';
 import type { Unconfirmed } from './preview.ts';
 import { someEditor } from './testing/editor.ts';
 

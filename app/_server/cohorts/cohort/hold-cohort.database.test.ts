@@ -4,7 +4,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { setExtraTime } from '../extra-time/set-extra-time.ts';
+import { setExtraTime } from '../extra-time/extra-time.ts';
 import { answerSharing } from './agreement.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { appointInstructor, joinCohort, leaveCohort } from './members.ts';

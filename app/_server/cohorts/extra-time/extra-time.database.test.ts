@@ -12,8 +12,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { storeExam } from '#server/testing/exam.ts';
 import { grant } from '#server/work/attempt/grant.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
-import { listTimeLimits } from './queries.ts';
-import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
+import { extraTimeSchema, listTimeLimits, setExtraTime } from './extra-time.ts';
 
 withServerDatabase();
 

@@ -6,10 +6,9 @@ import { personalFieldsSchema } from '#content/course/own-incident-fields.ts';
 import { missing } from '#server/refusal.ts';
 import { formAction } from '#server/requests/request/form-action.ts';
 import { currentCaller, requireActor } from '#server/requests/session/session.ts';
-import { choose, type Chosen } from './choose.ts';
-import { saveOwn, type OwnSaved } from './save-own.ts';
-import { savePersonal } from './save-personal.ts';
-import { setWithdrawn } from './withdraw.ts';
+import { choose, type Chosen } from './choice.ts';
+import { saveOwn, setWithdrawn, type OwnSaved } from './own.ts';
+import { savePersonal } from './personal.ts';
 
 export async function chooseIncidents(given: unknown): Promise<Chosen> {
   return choose(await currentCaller(), given);

@@ -14,8 +14,9 @@ import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { receiveRevision } from '#server/work/writing/submit.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
-import { choose } from './choose.ts';
+import { choose } from './choice.ts';
 import { listWithoutPoints, selectOptionalShown } from './for-learner.ts';
+import { setWithdrawn } from './own.ts';
 import {
   added,
   allMet,
@@ -29,7 +30,6 @@ import {
   someCohort,
 } from './testing/own-incident.ts';
 import { selectIncidentTitles } from './titles.ts';
-import { setWithdrawn } from './withdraw.ts';
 
 withServerDatabase();
 

@@ -12,8 +12,8 @@ import { asViewer } from '#server/readers.ts';
 import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listOwnCohorts, listOwnMemberships } from '../cohort/own-memberships.ts';
-import { selectOptionalOwnReport, type OwnReport } from './select-own.ts';
-import { selectOptionalPersonal, type PersonalIncident } from './select-personal.ts';
+import { selectOptionalOwnReport, type OwnReport } from './own.ts';
+import { selectOptionalPersonal, type PersonalIncident } from './personal.ts';
 
 export interface CohortOffer {
   /** Safe to show as it is. */

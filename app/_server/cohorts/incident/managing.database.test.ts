@@ -3,12 +3,9 @@ import { ownIncidentsMax } from '#content/course/own-incident-fields.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { choose } from './choose.ts';
-import { saveOwn } from './save-own.ts';
-import { selectOptionalCohortIncidents } from './select-choice.ts';
-import { selectOptionalEdited } from './select-own.ts';
+import { choose, selectOptionalCohortIncidents } from './choice.ts';
+import { saveOwn, selectOptionalEdited, setWithdrawn } from './own.ts';
 import { added, drafted, fields, received, someCohort } from './testing/own-incident.ts';
-import { setWithdrawn } from './withdraw.ts';
 
 withServerDatabase();
 

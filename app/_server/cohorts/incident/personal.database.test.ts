@@ -13,10 +13,9 @@ import { explain } from '#server/summaries/gradebook/testing/term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { leaveCohort } from '../cohort/members.ts';
-import { choose } from './choose.ts';
+import { choose } from './choice.ts';
 import { listWithoutPoints } from './for-learner.ts';
-import { savePersonal } from './save-personal.ts';
-import { listPersonal, selectOptionalPersonal } from './select-personal.ts';
+import { listPersonal, savePersonal, selectOptionalPersonal } from './personal.ts';
 import { added, chosen, drafted, fields, kata, received, reviewed, someCohort } from './testing/own-incident.ts';
 
 withServerDatabase();

@@ -36,10 +36,10 @@ import { selectOptionalCohortChanges } from '../change/queries.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
+import { selectOptionalCohortIncidents } from './choice.ts';
 import { listOffers, selectOptionalShown } from './for-learner.ts';
-import { selectOptionalCohortIncidents } from './select-choice.ts';
-import { selectOptionalEdited } from './select-own.ts';
-import { selectOptionalPersonalLink } from './select-personal.ts';
+import { selectOptionalEdited } from './own.ts';
+import { selectOptionalPersonalLink } from './personal.ts';
 import {
   added,
   analysisOf,

@@ -8,7 +8,7 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
-import { listReviewedTitles } from './select-personal.ts';
+import { listReviewedTitles } from './personal.ts';
 
 /** For `incidentName` and `writingName`. `cohortId` leaves out other cohorts' own. Read once per page. */
 export const selectIncidentTitles = cache(async (actor: Actor, cohortId?: string): Promise<IncidentTitles> => {

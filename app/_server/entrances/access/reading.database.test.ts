@@ -16,11 +16,7 @@ import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listCohorts, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { cohortBetween, instructsLearner } from '#server/cohorts/cohort/roles.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
-import {
-  selectOptionalEdited,
-  selectOptionalOwnKey,
-  selectOptionalOwnReport,
-} from '#server/cohorts/incident/select-own.ts';
+import { selectOptionalEdited, selectOptionalOwnKey, selectOptionalOwnReport } from '#server/cohorts/incident/own.ts';
 import { lookUpInvitation } from '#server/cohorts/roster/look-up.ts';
 import { listPeople } from '#server/cohorts/roster/queries.ts';
 import { database } from '#server/database.ts';

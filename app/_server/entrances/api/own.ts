@@ -6,7 +6,7 @@ import { lockedUntil } from '#domain/work/access/kata-locks.ts';
 import { ownCourses } from '#domain/work/access/own-courses.ts';
 import { readOwnWork } from '#domain/work/standing/learner-work.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
-import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
+import { selectOwnKatas } from '#server/cohorts/extra-time/extra-time.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import { asViewer } from '#server/readers.ts';
 import { failure, type Handler, timeOf } from './handler.ts';

@@ -6,7 +6,7 @@ import type { Terms } from '#content/course/terms.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
 import { assignmentSchema, setAssignment } from '#server/cohorts/assignment/set-assignment.ts';
-import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
+import { selectStartConditions } from '#server/cohorts/assignment/start-conditions.ts';
 import { database } from '#server/database.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import { kata, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
@@ -33,7 +33,7 @@ it('pages offer Go only once a worker has it', async () => {
   const offered = async () => {
     const actor = await afresh(learner);
     const { course, studyPlan } = await selectProgress(actor);
-    const terms = await selectStartTerms(actor, findKata(kata)!);
+    const terms = await selectStartConditions(actor, findKata(kata)!);
     return [course.languages[kata]!, studyPlan.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
   };
   expect(await offered()).toEqual([false, false, false]);
@@ -75,7 +75,7 @@ it('a learner still saves and opens their Go draft, and nobody else finds Go in 
   await saved(author, (await started(author, 'practice')).id, startedAt, inGo);
   const pageOf = async (actor: Actor) => ({
     kata: findKata(kata)!,
-    terms: await selectStartTerms(actor, findKata(kata)!),
+    terms: await selectStartConditions(actor, findKata(kata)!),
     work: await selectPracticeWork(actor, kata),
   });
   const page = await pageOf(author);
@@ -142,7 +142,7 @@ it('the course’s form lists Go once it is added, and an assignment keeps its n
 it('an assignment in Go keeps its choice when Go goes, and its learners read why nothing earns points', async () => {
   const { learner, save, listsGo } = await someCourse(['go']);
   expect([await listsGo(), await save({ points: 5 })]).toEqual([true, ['go']]);
-  expect((await selectStartTerms(learner, findKata(kata)!)).warnings.python).toBe(
+  expect((await selectStartConditions(learner, findKata(kata)!)).warnings.python).toBe(
     'Python earns no points in your course. Only Go does, and it isn’t available right now. Tell your instructor.',
   );
 });

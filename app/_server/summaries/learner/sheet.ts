@@ -23,7 +23,7 @@ import { listLearnerFacts } from '#domain/work/standing/activity.ts';
 import { readSharedWork, type ExamAttempt } from '#domain/work/standing/learner-work.ts';
 import { readItemTries } from '#domain/work/standing/tries.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
-import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/queries.ts';
+import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/extra-time.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { database } from '#server/database.ts';
 import { asCohort, asViewer } from '#server/readers.ts';

@@ -12,7 +12,7 @@ import { uuids } from '#domain/bulk-sql.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { listFirstClaims, type MadeClaims } from '#domain/work/writing/incidents.ts';
 import { findRubric, rubricOf } from '#domain/writing/rubric-of.ts';
-import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';
+import { selectOptionalOwnKey } from '#server/cohorts/incident/own.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { noticeTextSchema, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
 import { missing } from '#server/refusal.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
-import { selectNotedRule, writeNotice, writeRuleNote } from './announce.ts';
+import { selectNotedRule, writeNotice, writeRuleNote } from './announcements.ts';
 
 const noSuchRule = 'Rule not found.';
 const cohort = z.uuid(missing.cohort);

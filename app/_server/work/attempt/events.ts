@@ -6,6 +6,7 @@
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
+import type { Announcement, HeardCohort } from '#contract/teaching/announcements.ts';
 import { now } from '#domain/clock.ts';
 import { isUuid } from '#domain/uuid.ts';
 import { readDueMark } from '#domain/work/access/read-hidings.ts';
@@ -15,8 +16,7 @@ import { answerWithStream } from '#server/requests/event-stream/answer-with-stre
 import { answerNothing, json } from '#server/requests/request/answers.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
-import { listUnread } from '../conversation/unread.ts';
+import { listUnread } from '../conversation/discussion.ts';
 
 /** Null if the session has ended, or its account may not see such an attempt now. `id` may be any string. */
 export async function selectSessionNews(session: Session, id: string): Promise<FollowedAttempt | null> {
@@ -66,6 +66,12 @@ function amended(news: AttemptNews, { id, draft, announced }: PieceOfNews, kata:
     return { ...news, cohorts };
   }
   return draft && draft.revision > (news.draft?.revision ?? 0) ? { ...news, draft } : undefined;
+}
+
+/** The cohort after its announcement, for an attempt at `kata`. */
+function afterAnnouncement(cohort: HeardCohort, announced: Announcement, kata: string): HeardCohort {
+  if (announced.kind === 'notice') return { ...cohort, notice: announced.notice };
+  return announced.kata === kata && cohort.notesMark !== null ? { ...cohort, notesMark: announced.notesMark } : cohort;
 }
 
 /** Answers GET /api/attempts/:id with an AttemptNews and `serverNow`. Only programs and earlier releases' tabs ask. */

@@ -11,7 +11,7 @@ import { lockNewest, openAttempt } from '#domain/work/attempt/open.ts';
 import { isProse } from '#domain/work/draft/read-drafts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayAnalyse, selectOptionalShown } from '#server/cohorts/incident/for-learner.ts';
-import { pairIncident } from '#server/cohorts/incident/pair.ts';
+import { pairIncident } from '#server/cohorts/incident/personal.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';

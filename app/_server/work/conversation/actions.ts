@@ -2,8 +2,7 @@
 /** The server actions for conversations. Each answers with all of the submission's conversations. */
 import type { Discussed } from '#contract/teaching/conversation.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { closeRequest, markRead } from './marks.ts';
-import { writeComment } from './write-comment.ts';
+import { closeRequest, markRead, writeComment } from './changes.ts';
 
 /** Asks, answers, follows up or comments unasked. */
 export async function sendComment(given: unknown): Promise<Discussed> {

@@ -17,11 +17,9 @@ import { ownLists } from '#server/summaries/own-data/lists.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { attemptEvents } from '../attempt/events.ts';
-import { selectDiscussion, discussionEvents } from './discussion.ts';
-import { closeRequest, markRead } from './marks.ts';
+import { closeRequest, markRead, writeComment } from './changes.ts';
+import { discussionEvents, listUnread, selectDiscussion } from './discussion.ts';
 import { someFailure } from './testing/request.ts';
-import { listUnread } from './unread.ts';
-import { writeComment } from './write-comment.ts';
 
 withServerDatabase();
 

@@ -1,16 +1,18 @@
-/** The conversations on a submission, as one reader gets them: on a page, or as an event stream. */
+/** The conversations on a submission, as one reader gets them on a page or in an event stream, and their unread ones. */
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { HotRequest } from '#contract/site/hot-route.ts';
-import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
+import type { Conversation, Discussion, UnreadComment } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { selectConversationAccess, type ConversationAccess } from '#domain/work/access/conversations.ts';
-import { conversationPlace } from '#domain/work/conversation/conversations.ts';
+import { conversationPlace, listUnreadComments } from '#domain/work/conversation/conversations.ts';
+import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
 import { answerNothing } from '#server/requests/request/answers.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { examWordsOf } from './policy.ts';
+import { hiddenByExamWords } from './policy.ts';
 
 /** Null if the actor may not see the submission, or sits an exam. `submission` may be any string. */
 export async function selectDiscussion(actor: Actor, submission: string): Promise<Discussion | null> {
@@ -24,7 +26,7 @@ export async function readDiscussion(access: ConversationAccess): Promise<Discus
   const conversations = await listConversations(access);
   if (!access.hiding) return { side, cohorts, conversations, hidden: false };
   const hidden = cohorts.length > 0 || conversations.length > 0;
-  return { side, cohorts: [], conversations: [], hidden, examWords: examWordsOf(access) };
+  return { side, cohorts: [], conversations: [], hidden, examWords: hiddenByExamWords(access) };
 }
 
 async function listConversations({ submission, side, cohorts }: ConversationAccess): Promise<Conversation[]> {
@@ -68,7 +70,7 @@ export async function discussionEvents(session: Session | null, id: string, requ
       const actor = await actorOf(session);
       const access = actor && (await selectConversationAccess(asViewer(actor), id));
       if (access === null) return null;
-      const version = await versionOf(access);
+      const version = await readVersion(access);
       if (last?.version !== version) last = { version, discussion: await readShared(version, access) };
       return last.discussion;
     },
@@ -78,7 +80,7 @@ export async function discussionEvents(session: Session | null, id: string, requ
 }
 
 /** Changes whenever the reader's discussion does. It reads no comment's text, because nobody can edit one. */
-async function versionOf(access: ConversationAccess): Promise<string> {
+async function readVersion(access: ConversationAccess): Promise<string> {
   const rows = await database().$queryRaw`
     select sum(hashtextextended((c.id, c."waitingSince", c."unreadSince", cohort.name, m.id, a.name)::text, 0))::text
     from "Conversation" c join "Cohort" cohort on cohort.id = c."cohortId"
@@ -94,4 +96,11 @@ function readShared(version: string, access: ConversationAccess): Promise<Discus
   const read = readsUnderWay.get(version) ?? readDiscussion(access).finally(() => readsUnderWay.delete(version));
   readsUnderWay.set(version, read);
   return read;
+}
+
+/** The comments that a learner has yet to read, with their katas' titles. */
+export async function listUnread(id: string): Promise<UnreadComment[]> {
+  const rows = await listUnreadComments(asViewer({ id }));
+  const katas = await selectKatas({ id, operator: false, siteHasOwnKatas: rows.some(({ kata }) => isOwnKata(kata)) });
+  return rows.map((row) => ({ ...row, kataTitle: katas.titleOf(row.kata) }));
 }

@@ -19,11 +19,11 @@ export const missingSubmission = 'Submission not found.';
 export const missingConversation = 'Conversation not found.';
 
 /** Undefined unless an exam hides the comments. */
-export const examWordsOf = ({ hiding }: ConversationAccess): string | undefined =>
+export const hiddenByExamWords = ({ hiding }: ConversationAccess): string | undefined =>
   hiding && examBehind(hiding) ? `Comments are hidden ${howLong(hiding)}.` : undefined;
 
 export const mayRead = (access: ConversationAccess): Decision =>
-  access.hiding ? denied(examWordsOf(access) ?? hiddenWords) : allowed;
+  access.hiding ? denied(hiddenByExamWords(access) ?? hiddenWords) : allowed;
 
 export function mayWrite(access: ConversationAccess, cohort: string): Decision {
   if (access.hiding) return mayRead(access);

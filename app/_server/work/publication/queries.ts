@@ -5,8 +5,8 @@ import { isOwnIncident, isPersonalIncident } from '#content/katas/outage-postmor
 import { visibleText } from '#content/words/visible-text.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { selectOptionalText, type StoredText } from '#domain/publication/stored-text.ts';
-import { selectOptionalOwnReport } from '#server/cohorts/incident/select-own.ts';
-import { selectOptionalPersonalLink } from '#server/cohorts/incident/select-personal.ts';
+import { selectOptionalOwnReport } from '#server/cohorts/incident/own.ts';
+import { selectOptionalPersonalLink } from '#server/cohorts/incident/personal.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { WritingDetail } from '../writing/queries.ts';

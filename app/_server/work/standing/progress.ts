@@ -12,7 +12,7 @@ import { courseProgressOf, type CourseProgress } from '#server/cohorts/assignmen
 import { isWorthShowing, ownGradesOf, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { studyPlanOf, type StudyPlan } from '#server/cohorts/assignment/study-plan.ts';
 import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
-import { selectOwnKatas } from '#server/cohorts/extra-time/queries.ts';
+import { selectOwnKatas } from '#server/cohorts/extra-time/extra-time.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import { asViewer } from '#server/readers.ts';

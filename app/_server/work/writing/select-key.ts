@@ -7,7 +7,7 @@ import { readCourse } from '#domain/course/read-course.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { WritingText } from '#domain/writing/texts.ts';
 import type { Writing } from '#prisma/generated/client.ts';
-import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';
+import { selectOptionalOwnKey } from '#server/cohorts/incident/own.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 

@@ -6,9 +6,8 @@ import { database } from '#server/database.ts';
 import { listOwnGrades, selectNextStep } from '#server/work/standing/progress.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
-import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
+import { selectExtraMinutes } from '#server/cohorts/extra-time/extra-time.ts';
 import {
   listWithoutPoints,
   mayAnalyse,
@@ -37,6 +36,7 @@ import { IncidentFacts, IncidentSources, OwnIncidentReport } from './_write/inci
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { asViewer } from '#server/readers.ts';
+import { selectStartConditions } from '#server/cohorts/assignment/start-conditions.ts';
 
 const slug = 'outage-postmortem';
 /** Across all incidents. No learner makes this many. */
@@ -66,7 +66,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       listAttempts(asViewer(actor), { kata: slug, limit: attemptsMax }),
       listWritings(asViewer(actor), { kind: 'analysis' }),
       selectExtraMinutes(actor, kata),
-      selectStartTerms(actor, kata),
+      selectStartConditions(actor, kata),
       isStored(actor, incident),
       selectIncidentTitles(actor),
       listWithoutPoints(actor, incident),

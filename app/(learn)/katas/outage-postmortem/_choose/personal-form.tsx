@@ -13,7 +13,7 @@ import {
 import { personalFieldsSchema, type PersonalFields } from '#content/course/own-incident-fields.ts';
 import { idle } from '#contract/site/form-state.ts';
 import { savePersonalIncidentByForm } from '#server/cohorts/incident/actions.ts';
-import type { PersonalIncident } from '#server/cohorts/incident/select-personal.ts';
+import type { PersonalIncident } from '#server/cohorts/incident/personal.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';

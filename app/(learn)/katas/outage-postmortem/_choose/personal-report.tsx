@@ -1,5 +1,5 @@
 /** What an incident's page shows of an outage that the learner chose. */
-import type { PersonalIncident } from '#server/cohorts/incident/select-personal.ts';
+import type { PersonalIncident } from '#server/cohorts/incident/personal.ts';
 import { PersonalForm } from './personal-form.tsx';
 import { ReportButton } from './report-button.tsx';
 

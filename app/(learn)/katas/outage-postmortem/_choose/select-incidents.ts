@@ -9,7 +9,7 @@ import { listSeenKeys } from '#domain/work/writing/seen-keys.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
-import { listPersonal } from '#server/cohorts/incident/select-personal.ts';
+import { listPersonal } from '#server/cohorts/incident/personal.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

@@ -1,6 +1,6 @@
 /** Which incidents earn a cohort's points, from the catalogue and of its own. */
 import { notFound } from 'next/navigation';
-import { selectOptionalCohortIncidents } from '#server/cohorts/incident/select-choice.ts';
+import { selectOptionalCohortIncidents } from '#server/cohorts/incident/choice.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';

@@ -10,8 +10,8 @@ import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/requests.ts';
 import { recordReview } from '#server/work/review/record-review.ts';
-import { saveOwn } from '../save-own.ts';
-import { savePersonal } from '../save-personal.ts';
+import { saveOwn } from '../own.ts';
+import { savePersonal } from '../personal.ts';
 
 export const kata = 'outage-postmortem';
 export const marker = 'zanzibar';

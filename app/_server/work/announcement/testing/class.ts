@@ -4,7 +4,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
-import { writeNotice, writeRuleNote } from '../announce.ts';
+import { writeNotice, writeRuleNote } from '../announcements.ts';
 
 export async function someClass(name = 'Autumn') {
   const instructor = await someActor();

@@ -3,9 +3,9 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { canAsk } from '#domain/work/access/conversations.ts';
 import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import { listKataAttempts, type AttemptRow } from '#domain/work/history/attempts.ts';
-import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
+import { selectStartConditions } from '#server/cohorts/assignment/start-conditions.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
-import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
+import { selectExtraMinutes } from '#server/cohorts/extra-time/extra-time.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectKataTexts, type SeenTexts } from '#server/work/attempt/queries.ts';
@@ -43,7 +43,7 @@ export async function selectContext(
     selectKataTexts(actor, kata.slug),
     named === undefined && hasSubmittedNothing(attempts) ? nothingShown : selectShown(actor, kata.slug, attempt, named),
     selectExtraMinutes(actor, kata),
-    selectStartTerms(actor, kata),
+    selectStartConditions(actor, kata),
   ]);
   const [newest] = attempts;
   // Only now, so that the points are never older than the verdict beside them.
@@ -78,7 +78,7 @@ export async function selectExamContext(
   const [texts, answer, terms] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     hasSubmittedNothing(attempts) ? nothingShown : selectShownIn(actor, attempt, named),
-    selectStartTerms(actor, kata),
+    selectStartConditions(actor, kata),
   ]);
   const grades = isTrial ? [] : await listOwnGrades(actor, kata.slug);
   const offered = languages.filter((language) => terms.offered.includes(language));

@@ -6,7 +6,7 @@ import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
-import type { StartTerms } from '#server/cohorts/assignment/start-terms.ts';
+import type { StartConditions } from '#server/cohorts/assignment/start-conditions.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
 import type { NoteHint } from '#ui/attempt/hints/send-hints.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
@@ -72,7 +72,7 @@ export interface WorkbenchProps {
   /** Whether the learner has instructors to ask for help now. */
   canAsk: boolean;
   /** What the learner's courses say about this kata. */
-  terms: StartTerms;
+  terms: StartConditions;
   /** The exams that the learner may start now (contract/exam/due.ts). Null if the page need not watch for others. */
   dueMark: string | null;
   /** In an exam, only its own. */

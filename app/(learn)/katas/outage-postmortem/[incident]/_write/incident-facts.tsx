@@ -1,8 +1,8 @@
 /** The facts of an incident and their source. A page may show nothing more before an analysis is submitted. */
-import { Markdown } from '#ui/kata-text/markdown.tsx';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { OwnReport } from '#server/cohorts/incident/select-own.ts';
+import type { OwnReport } from '#server/cohorts/incident/own.ts';
+import { Markdown } from '#ui/kata-text/markdown.tsx';
 import { Fold } from '#ui/prompt/prompt-view.tsx';
 import { dayOf } from '#ui/prose/incident-name.ts';
 import { ReportButton } from '../../_choose/report-button.tsx';

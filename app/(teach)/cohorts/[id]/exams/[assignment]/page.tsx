@@ -8,7 +8,7 @@ import { selectOptionalExam } from '#server/cohorts/assignment/select-exam.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
-import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
+import { selectOptionalNotice } from '#server/work/announcement/announcements.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { RoomHead } from './_room/room-head.tsx';

@@ -5,7 +5,7 @@ import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { withdrawIncidentByForm } from '#server/cohorts/incident/actions.ts';
-import { selectOptionalEdited } from '#server/cohorts/incident/select-own.ts';
+import { selectOptionalEdited } from '#server/cohorts/incident/own.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';

@@ -3,7 +3,7 @@
 import { Plus } from 'lucide-react';
 import { Tick } from '#app/(teach)/cohorts/_forms/tick.tsx';
 import { counted } from '#contract/text/counted.ts';
-import type { CohortIncidents } from '#server/cohorts/incident/select-choice.ts';
+import type { CohortIncidents } from '#server/cohorts/incident/choice.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';

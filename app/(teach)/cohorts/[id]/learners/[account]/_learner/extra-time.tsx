@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { extraMinutesOf, minutesMax, percentMax } from '#contract/teaching/extra-time.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { setExtraTimeByForm } from '#server/cohorts/extra-time/actions.ts';
-import type { TimeLimit } from '#server/cohorts/extra-time/queries.ts';
+import type { TimeLimit } from '#server/cohorts/extra-time/extra-time.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Field } from '#ui/controls/field.tsx';
 

@@ -1,20 +1,33 @@
-/**
- * Sets and removes a cohort's notice and its notes on rules. An empty text removes, and an unchanged one does nothing.
- */
+/** A cohort's notice and its notes on rules. Writing an empty text removes one, and an unchanged text does nothing. */
 import { findRule, type RuleWords } from '#content/kata-files/material.ts';
-import type { Announcement } from '#contract/teaching/announcements.ts';
+import type { Announcement, Notice } from '#contract/teaching/announcements.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { tell } from '#domain/queue.ts';
+import { currentNotice } from '#domain/work/access/own-courses.ts';
 import { notesMark } from '#domain/work/summary/attempt-news.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { manage, type CohortDone } from '#server/cohorts/cohort/cohorts.ts';
+import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+
+export async function selectOptionalNotice({ id }: ManagedCohort): Promise<Notice | null> {
+  return currentNotice(
+    await database().cohort.findUniqueOrThrow({ where: { id }, select: { notice: true, noticeAt: true } }),
+  );
+}
+
+export const listRuleNotes = ({ id }: ManagedCohort, kata: string): Promise<{ rule: string; text: string }[]> =>
+  database().ruleNote.findMany({
+    where: { cohortId: id, kata },
+    select: { rule: true, text: true },
+    orderBy: { rule: 'asc' },
+  });
 
 /** Resolves to null if it changed nothing. */
 type Write = (

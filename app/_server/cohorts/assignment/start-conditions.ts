@@ -12,7 +12,7 @@ import { bestLanguages, languageWarnings } from './earning-languages.ts';
 /** The date on which a kata's lock ends. */
 export type Lock = DateAt & Turn;
 
-export interface StartTerms {
+export interface StartConditions {
   /** Null unless the kata is locked. */
   lock: Lock | null;
   /** When an exam next closes the kata. */
@@ -26,7 +26,7 @@ export interface StartTerms {
 }
 
 /** Costs no query on a page that has read the learner's memberships. */
-export async function selectStartTerms(learner: Actor, whole: Kata): Promise<StartTerms> {
+export async function selectStartConditions(learner: Actor, whole: Kata): Promise<StartConditions> {
   const kata = asOffered(learner, whole);
   const courses = await listOwnCourses(learner.id);
   const nowMs = now().getTime();
