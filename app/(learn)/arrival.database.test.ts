@@ -7,7 +7,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { start as startAttempt } from '#server/work/attempt/start.ts';
+import { start as startAttempt } from '#server/work/attempt/requests.ts';
 import RootPage from './(home)/page.tsx';
 import WorkbenchPage from './katas/[slug]/page.tsx';
 

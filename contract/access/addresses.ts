@@ -81,7 +81,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   '/join/[code]': accountsPage,
   '/katas': accountsPage,
   '/katas/[slug]': partOfExam(accountsPage),
-  // It is as private as the texts that name it, during an exam too: answerPicture (attempt/pictures.ts). In this row,
+  // It is as private as the texts that name it, during an exam too: answerPicture (attempt/kata-texts.ts). In this row,
   // no course sets the kata.
   'GET /katas/[slug]/pictures/[hash]/[name]': despiteExam(download(managers)),
   // It shows solutions only if policy allows: accessToSolutions (solution/policy.ts).

@@ -7,7 +7,7 @@ import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { sessionFor, withServerDatabase } from '#server/testing/database.ts';
 import { examMinute } from '#server/testing/exam.ts';
-import { start } from '#server/work/attempt/start.ts';
+import { start } from '#server/work/attempt/requests.ts';
 import { answerDraftSave } from '#server/work/draft/requests.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
 import { dueExam } from '#server/work/exam/testing/candidate.ts';

@@ -8,7 +8,7 @@ import type { Expiry } from '#domain/work/attempt/end.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
-import { start } from '#server/work/attempt/start.ts';
+import { start } from '#server/work/attempt/requests.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
 import { submitJob } from '#server/work/submission/submit.ts';
 import { expire, type Expiring } from '../deadlines/expire.ts';

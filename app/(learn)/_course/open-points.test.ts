@@ -3,13 +3,13 @@ import type { StoredAssignment } from '#content/course/stored-assignment.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { courseProgressOf } from '#server/cohorts/assignment/course-progress.ts';
+import { courseProgress } from '#server/cohorts/assignment/course-progress.ts';
 import { someCourse } from '#server/cohorts/assignment/testing/some-course.ts';
 import { canRise, cautionFor, limitPassed, mayRaise } from './open-points.ts';
 
 const raft = 'raft-election';
 const gradesOf = (terms: Partial<StoredAssignment>, work: WorkItem[] = [], nowMs = 0) =>
-  courseProgressOf([someCourse({ [raft]: terms })], { work, attempts: [] }, nowMs).grades[raft]!;
+  courseProgress([someCourse({ [raft]: terms })], { work, attempts: [] }, nowMs).grades[raft]!;
 const holding = (length: number, kind = 'failed') =>
   ({ kind, stages: Array.from({ length }, () => ({ outcome: 'held' })) }) as Verdict;
 

@@ -68,7 +68,7 @@ it('before an exam, a learner reads their own window, and that practice earns no
   }
   expect(start.checked()).toContain('practice');
   expect(start.text).toContain('This isn’t the exam, so it earns no points.');
-  expect((await kataAt(5, learner, { slug: sibling })).sent?.terms.turn?.atMs).toBe(examMinute(240).getTime());
+  expect((await kataAt(5, learner, { slug: sibling })).sent?.conditions.turn?.atMs).toBe(examMinute(240).getTime());
 });
 
 it('an open exam comes before overdue homework and a running clock, and closes its family', async () => {

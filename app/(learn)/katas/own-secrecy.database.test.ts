@@ -13,7 +13,7 @@ import { examMinute, storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { judged } from '#server/testing/stored-work.ts';
 import { attemptNow } from '#server/work/attempt/events.ts';
-import { start } from '#server/work/attempt/start.ts';
+import { start } from '#server/work/attempt/requests.ts';
 import { answerDraftSave, answerDraftText } from '#server/work/draft/requests.ts';
 import { browserOf, refusal } from '#server/work/exam/testing/candidate.ts';
 import { homework, ownClass, title, zebraFailure } from '#server/work/exam/testing/own-class.ts';

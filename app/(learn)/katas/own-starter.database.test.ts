@@ -8,8 +8,8 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute } from '#server/testing/exam.ts';
-import { selectKataTexts } from '#server/work/attempt/queries.ts';
-import { start } from '#server/work/attempt/start.ts';
+import { selectKataTexts } from '#server/work/attempt/kata-texts.ts';
+import { start } from '#server/work/attempt/requests.ts';
 import { refusal } from '#server/work/exam/testing/candidate.ts';
 import { homework, ownClass } from '#server/work/exam/testing/own-class.ts';
 

@@ -14,7 +14,7 @@ import { examKata, examMinute } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import { selectNotedRule } from '#server/work/announcement/announcements.ts';
-import { start } from '#server/work/attempt/start.ts';
+import { start } from '#server/work/attempt/requests.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { refusal } from '#server/work/exam/testing/candidate.ts';
 import { homework, ownClass, zebraFailure } from '#server/work/exam/testing/own-class.ts';

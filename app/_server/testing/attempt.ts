@@ -5,7 +5,7 @@ import { withClock } from '#domain/clock.ts';
 import type { AttemptDetail } from '#domain/work/attempt/detail.ts';
 import { jobsIn } from '#prisma/queue/testing/jobs.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { start } from '#server/work/attempt/start.ts';
+import { start } from '#server/work/attempt/requests.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
 import { submitJob } from '#server/work/submission/submit.ts';
 import { database } from '../database.ts';

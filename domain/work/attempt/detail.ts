@@ -30,15 +30,10 @@ import { listOwnAttempts } from './own-attempts.ts';
 
 export type AttemptSummary = Omit<AttemptItem, 'endedAt' | 'end'> & { state: AttemptState };
 
-/** The fields that a summary shares with the standing's `AttemptItem`. */
-export function attemptFields({ id, kata, incident, mode, number, startedAt, deadlineAt }: Attempt) {
-  return { id, kata, incident, mode: modeOf(mode), number, startedAt, deadlineAt };
+export function attemptSummary(row: Attempt, at: Date): AttemptSummary {
+  const { id, kata, incident, mode, number, startedAt, deadlineAt } = row;
+  return { id, kata, incident, mode: modeOf(mode), number, startedAt, deadlineAt, state: attemptState(row, at) };
 }
-
-export const attemptSummary = (row: Attempt, at: Date): AttemptSummary => ({
-  ...attemptFields(row),
-  state: attemptState(row, at),
-});
 
 type MinutesGranted = { minutes: number; /** The granter's name. */ by: string; at: Date };
 

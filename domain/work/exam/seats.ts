@@ -125,7 +125,3 @@ export async function moveSeat(
   await keepChange(transaction, { kind: 'browser-admitted', detail, by, cohort: cohortId, about: accountId });
   await tell(transaction, { kind: 'attempt', id });
 }
-
-/** Whether anyone is sitting one of this cohort's exams. */
-export const hasRunningSitting = (cohortId: Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
-  select from "Attempt" where "examCohortId" = ${cohortId} and sitting is not null and "endedAt" is null)`;

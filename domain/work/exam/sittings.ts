@@ -45,6 +45,10 @@ export const listSittings = (
 export const listRunningSittings = (cohort: CohortReader, assignment?: string): Promise<Sitting[]> =>
   listSittings(cohort, { assignment, onlyRunning: true });
 
+/** Whether anyone is sitting one of this cohort's exams. */
+export const hasRunningSitting = (cohortId: Prisma.Sql): Prisma.Sql => sql`exists (
+  select from "Attempt" where "examCohortId" = ${cohortId} and sitting is not null and "endedAt" is null)`;
+
 /** Whom a change to an assignment reaches, and whom it does not, so that its form can say so. */
 export interface Use {
   /** How many learners are sitting it now, and how many have ever started it. */

@@ -5,7 +5,7 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectDueExam } from '#domain/work/access/read-hidings.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { findExplanationTask } from '#server/work/writing/standalone-drafts.ts';
+import { findExplanationTask } from '#server/work/writing/standalone-texts.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { sentencePage } from '../../_sentence/sentence-page.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';

@@ -12,9 +12,8 @@ import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/work/attempt/actions.ts';
-import { selectPracticeWork } from '#server/work/attempt/queries.ts';
-import { selectDueMark } from '#server/work/exam/due.ts';
-import { selectWayToExam } from '#server/work/exam/way-to-exam.ts';
+import { selectPracticeWork } from '#server/work/attempt/kata-texts.ts';
+import { selectDueMark, selectWayToExam } from '#server/work/exam/due.ts';
 import { requestRun, submitSolution } from '#server/work/submission/actions.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { KataLine } from '../_prompt/kata-line.tsx';
@@ -72,13 +71,14 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const { texts, answer, ...context } = attempt?.exam
     ? await selectExamContext(actor, kata, attempt, query.submission)
     : await selectContext(actor, kata, attempt, query.submission);
-  const { terms, attempts } = context;
+  const { conditions, attempts } = context;
   if (answer.kind === 'unknown') notFound();
-  const asked = readAsked(query, terms.offered);
+  const asked = readAsked(query, conditions.offered);
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
   const language = attempt?.draft
     ? null
-    : (asked.language ?? usualLanguage((await selectLastLanguage(asViewer(actor), kata)) ?? work.language, terms.best));
+    : (asked.language ??
+      usualLanguage((await selectLastLanguage(asViewer(actor), kata)) ?? work.language, conditions.best));
   const shown = texts.kind === 'shown' ? texts : null;
   const first = workOf(kata, { ...work, language: language ?? work.language });
   const languages = [first.language, cookieStore.get(textsCookie)?.value];

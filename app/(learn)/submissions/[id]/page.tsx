@@ -6,7 +6,7 @@ import { readSubmission } from '#domain/work/submission/submission.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { selectRuleGuide } from '#server/work/attempt/queries.ts';
+import { selectRuleGuide } from '#server/work/attempt/kata-texts.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';

@@ -12,7 +12,7 @@ import { quotedIn } from '#server/work/publication/queries.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { selectOptionalSentence } from '#server/work/writing/own-sentence.ts';
 import { isClosedByExam, selectWriting, type WritingDetail } from '#server/work/writing/queries.ts';
-import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
+import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-texts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
 import { writingName } from '#ui/prose/writing-names.ts';

@@ -15,7 +15,7 @@ import { listReturnCosts } from '#server/work/review/return-costs.ts';
 import { listSavedRemarks } from '#server/work/review/saved-remarks.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { isClosedByExam, selectWriting } from '#server/work/writing/queries.ts';
-import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
+import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-texts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';

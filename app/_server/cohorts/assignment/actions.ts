@@ -1,8 +1,7 @@
 'use server';
 /** How instructors change a cohort's course. Each action is safe to repeat, and `changeCourse` checks who may call it. */
 import { scriptAction } from '#server/requests/request/script-action.ts';
-import { assignmentSchema, setAssignment } from './set-assignment.ts';
-import { inCourseSchema, setInCourse } from './set-in-course.ts';
+import { assignmentSchema, inCourseSchema, setAssignment, setInCourse } from './set-assignment.ts';
 import { setSettings, settingsSchema } from './set-settings.ts';
 
 export const saveAssignment = scriptAction({ schema: assignmentSchema, act: setAssignment });

@@ -30,13 +30,13 @@ const { nextBestStep } = await import('#content/standing/next-best-step.ts');
 const { accepted, attempt, explanation, returned, submission, waiting } =
   await import('#content/testing/work-items.ts');
 const { studyPlanOf } = await import('./study-plan.ts');
-const { courseProgressOf } = await import('./course-progress.ts');
+const { courseProgress } = await import('./course-progress.ts');
 const { someCourse } = await import('./testing/some-course.ts');
 
 /** The points and the next step, in a course that adds the kata to the standard. */
 function see(kata: string, work: WorkItem[], due: string | null = '2099-01-01T12:00'): [number, string] {
   const courses = [someCourse({ [kata]: { points: 10, due } })];
-  const progress = courseProgressOf(courses, { work, attempts: [] }, Date.UTC(2030, 0));
+  const progress = courseProgress(courses, { work, attempts: [] }, Date.UTC(2030, 0));
   const { requirements, katas } = studyPlanOf(courses, progress, work, catalogue);
   return [progress.scores[0]!.earned, nextBestStep(requirements, katas).href];
 }

@@ -14,9 +14,8 @@ import {
   type Turn,
 } from '#domain/work/access/own-courses.ts';
 import { bestLanguages } from './earning-languages.ts';
-import type { ExamProgress } from './exam-progress.ts';
 import { nextDateOf, type NextDate } from './next-date.ts';
-import { ownGradesOf, type OwnGrade } from './own-grade.ts';
+import { ownGrades, type ExamProgress, type OwnGrade } from './own-grade.ts';
 
 export interface Score {
   /** The cohort's name. */
@@ -55,13 +54,13 @@ export interface CourseProgress {
 }
 
 /** `katas` have the languages on offer. */
-export function courseProgressOf(
+export function courseProgress(
   courses: readonly OwnCourse[],
   read: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
   nowMs: number,
   katas: readonly Kata[] = publicKatas.all,
 ): CourseProgress {
-  const all = ownGradesOf(courses, read, nowMs, katas);
+  const all = ownGrades(courses, read, nowMs, katas);
   const slugs = [...new Set([...katas.map(({ slug }) => slug), ...all.flatMap(({ kata }) => kata ?? [])])];
   const set = slugs.filter((slug) => all.some(({ kata }) => kata === slug));
   const dated = all
@@ -82,7 +81,7 @@ export function courseProgressOf(
     languages: Object.fromEntries(katas.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
     mixed: new Set(dated.map(({ cohortId }) => cohortId)).size > 1,
-    scores: courses.map((course) => scoreOf(course, all)),
+    scores: courses.map((course) => cohortScore(course, all)),
     grades: Object.fromEntries(slugs.map((slug) => [slug, all.filter(({ kata }) => kata === slug)])),
     exams: all
       .filter((grade): grade is ExamGrade => grade.exam !== null)
@@ -100,7 +99,7 @@ export function courseProgressOf(
 
 const opensMs = ({ listedOpens }: OwnGrade): number => listedOpens!.atMs;
 
-const scoreOf = ({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score => ({
+const cohortScore = ({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score => ({
   cohort,
   earned: totalOf(all.filter(({ cohortId }) => cohortId === enrolment.cohortId)),
   possible: totalOf(assignments),

@@ -5,7 +5,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, kata, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { start, startByForm } from '#server/work/attempt/start.ts';
+import { start, startByForm } from '#server/work/attempt/requests.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
 import { submitJob } from '#server/work/submission/submit.ts';
 

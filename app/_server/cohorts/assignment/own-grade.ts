@@ -1,6 +1,6 @@
 /** A learner's grades as their own pages get them. None holds its assignment's id, which names the kata. Pure. */
 import { findAssignment } from '#content/course/course.ts';
-import { knowsKata, shownTitle } from '#content/course/exam.ts';
+import { earnsByStages, knowsKata, shownTitle, type ExamState } from '#content/course/exam.ts';
 import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
 import type { Shares } from '#content/course/shares.ts';
 import { isPast } from '#content/course/window.ts';
@@ -12,13 +12,13 @@ import {
   assignmentLabel,
   dateIn,
   examsOver,
+  isCalledOff,
   ownExams,
   type CourseExam,
   type DateAt,
   type OwnCourse,
 } from '#domain/work/access/own-courses.ts';
 import { earningWords } from './earning-languages.ts';
-import { examProgressOf, type ExamProgress } from './exam-progress.ts';
 
 /** An adjustment that is in force. */
 export interface InForce {
@@ -73,7 +73,7 @@ interface Reader {
 }
 
 /** In the courses' order, which follows the katas. So pick a kata's grades, or sort them, before a page gets them. */
-export function ownGradesOf(
+export function ownGrades(
   courses: readonly OwnCourse[],
   { work, attempts }: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
   nowMs: number,
@@ -81,19 +81,19 @@ export function ownGradesOf(
 ): OwnGrade[] {
   const reader = { inSeveral: courses.length > 1, attempts, exams: ownExams(courses, nowMs), katas, nowMs };
   return courses.flatMap((course) =>
-    gradesOf(work, course, course.enrolment, nowMs).map((grade) => ownGradeOf(grade, course, reader)),
+    gradesOf(work, course, course.enrolment, nowMs).map((grade) => ownGrade(grade, course, reader)),
   );
 }
 
-function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
+function ownGrade(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
   const { points, outOf, state, missing, lateness, movedMinutes, outside, shares, adjustments } = grade;
   const { nowMs } = reader;
   const assignment = findAssignment(course, grade.assignment)!;
   const kata = knowsKata(assignment, course, course.enrolment, nowMs) ? grade.kata : null;
   const title = shownTitle(assignment, course, course.enrolment, nowMs);
   const ownExam = reader.exams.find((one) => one.assignment === assignment && one.course === course);
-  const exam = ownExam ? examProgressOf(grade, ownExam, nowMs) : null;
-  const phase = exam ? 'open' : phaseOf(grade, nowMs);
+  const exam = ownExam ? examProgress(grade, ownExam, nowMs) : null;
+  const phase = exam ? 'open' : windowPhase(grade, nowMs);
   const dated = (atMs: number | null) => (exam || atMs === null ? null : dateIn(course, atMs));
   const inForce = (reason?: string) => ({ reason: hidesReasons(kata, reader) ? null : (reason ?? null) });
   const set = adjustments.findLast((one) => one.points !== null);
@@ -124,13 +124,13 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
     // A resit will replace them.
     adjustedPoints: !set || (exam?.isResit && exam.state !== 'sat') ? null : inForce(set.reason),
     adjustedDue: grade.isPersonal ? inForce(adjustments.findLast((one) => one.dueMs !== null)?.reason) : null,
-    clock: exam || phase !== 'open' ? 'needless' : clockOf(grade, nowMs),
+    clock: exam || phase !== 'open' ? 'needless' : clockNeed(grade, nowMs),
     exam,
     readMs: nowMs,
   };
 }
 
-const phaseOf = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['phase'] =>
+const windowPhase = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['phase'] =>
   nowMs < (opensMs ?? 0) ? 'early' : isPast(closesMs, nowMs) ? 'closed' : 'open';
 
 /** A secret exam could be on any kata, so its reasons are hidden while any kata's are. */
@@ -139,10 +139,53 @@ const hidesReasons = (kata: string | null, { exams, attempts, katas }: Reader): 
   (kata === null ? exams : examsOver(exams, kata)).some(({ state }) => ['due', 'running'].includes(state.kind)) ||
   attempts.some((one) => one.kata === (kata ?? one.kata) && one.mode === 'from-memory' && one.end === null);
 
-function clockOf({ points, outOf, adjusted, state, dueMs, excused }: Grade, nowMs: number): OwnGrade['clock'] {
+function clockNeed({ points, outOf, adjusted, state, dueMs, excused }: Grade, nowMs: number): OwnGrade['clock'] {
   if (points >= outOf || adjusted !== 'no' || state !== 'open') return 'needless';
   return dueMs !== null && !excused && dueMs - nowMs < dayMs ? 'urgent' : 'needed';
 }
 
 /** Homework that is worth nothing has no points to show, unless an instructor gave it some. An exam always shows. */
 export const isWorthShowing = ({ points, outOf, exam }: OwnGrade): boolean => outOf > 0 || points > 0 || exam !== null;
+
+/** Where a learner stands with an exam. */
+export interface ExamProgress {
+  state: ExamState['kind'];
+  /** Its kata is withdrawn, so the learner cannot start it even while it is `due`. */
+  isCalledOff: boolean;
+  /** Whether the latest sitting, or the one to come, is a resit. */
+  isResit: boolean;
+  /** Whether the points come from a sitting before that one. */
+  hasEarlierGrade: boolean;
+  opens: DateAt;
+  /** The close and the duration both include the learner's extra time. */
+  closes: DateAt;
+  minutes: number;
+  /** False while the kata is secret, because it depends on the kata. */
+  byStages: boolean;
+  /** Why an ended sitting has no result yet. */
+  awaits: 'verdict' | 'our-error' | null;
+  /** The latest sitting, once it has ended. */
+  sat: { attempt: string; endedMs: number } | null;
+}
+
+function examProgress(grade: Grade, exam: CourseExam, nowMs: number): ExamProgress {
+  const { pending } = grade;
+  const { state, course, assignment } = exam;
+  const number = 'sitting' in state ? state.sitting.number : 'number' in state ? state.number : 1;
+  return {
+    state: state.kind,
+    isCalledOff: isCalledOff(exam),
+    isResit: number > 1,
+    hasEarlierGrade: (grade.exam?.sitting ?? number) < number,
+    opens: dateIn(course, exam.opensMs),
+    closes: dateIn(course, exam.closesMs),
+    minutes: exam.minutes + exam.extraMinutes,
+    // The mode may have changed since this sitting began.
+    byStages:
+      'sitting' in state && grade.shares
+        ? grade.shares.stages > 1
+        : knowsKata(assignment, course, course.enrolment, nowMs) && earnsByStages(assignment),
+    awaits: pending === 'verdict' || pending === 'our-error' ? pending : null,
+    sat: state.kind === 'sat' ? { attempt: state.sitting.attempt, endedMs: state.sitting.endedMs! } : null,
+  };
+}

@@ -1,5 +1,5 @@
 /** Reads a course as its managers edit it: with the removed assignments and the room codes. */
-import { definitionOf, rowsOf } from '#content/course/course.ts';
+import { definitionOf, findAssignment, rowsOf, type Assignment, type Course } from '#content/course/course.ts';
 import { earlierRules, storedTerms, type EarlierRules } from '#content/course/stored-assignment.ts';
 import { applying, type Terms } from '#content/course/terms.ts';
 import type { OwnKataRow } from '#content/kata-definition/own-kata.ts';
@@ -7,6 +7,7 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { ownKataColumns } from '#domain/kata/own-rows.ts';
 import { readUses, type Use } from '#domain/work/exam/sittings.ts';
 import { countUnstaged } from '#domain/work/standing/verdicts.ts';
@@ -92,4 +93,20 @@ export async function selectOptionalCourse(actor: Actor, id: string): Promise<Ma
     .map((language) => ({ language, offered: !absent.includes(language) }))
     .filter(({ language, offered }) => offered || earning.includes(language));
   return { ...course, cohort, languages: listed, unstaged, uses, nowMs: now().getTime() };
+}
+
+/** The exam that a room or a marking page is about. */
+export interface ManagedExam {
+  cohort: ManagedCohort;
+  course: Course;
+  exam: Assignment;
+}
+
+/** Null unless the actor manages the cohort, it is open, and the assignment is one of its exams. */
+export async function selectOptionalExam(actor: Actor, cohortId: string, id: string): Promise<ManagedExam | null> {
+  const cohort = await selectManagedCohort(actor, cohortId);
+  if (cohort === null || cohort.archived) return null;
+  const course = await readCourse(database(), cohortId);
+  const exam = findAssignment(course, id);
+  return exam?.supervised ? { cohort, course, exam } : null;
 }

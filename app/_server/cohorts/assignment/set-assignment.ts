@@ -1,22 +1,40 @@
-/** Adds an assignment to a course, or changes its terms. */
+/** Adds an assignment to a course, changes its terms, removes it or restores it. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { takesLanguage } from '#content/course/course.ts';
-import { assignmentsMax, faultsOf } from '#content/course/faults.ts';
+import { assignmentsMax, faultsOf, isTaken } from '#content/course/faults.ts';
 import { termColumns } from '#content/course/stored-assignment.ts';
-import { applying, defaultTerms, fieldOf, termNames, termsFrom, termsSchema } from '#content/course/terms.ts';
-import type { TermName, Terms } from '#content/course/terms.ts';
+import {
+  applying,
+  defaultTerms,
+  fieldOf,
+  termNames,
+  termsFrom,
+  termsSchema,
+  type TermName,
+  type Terms,
+} from '#content/course/terms.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { withAnd } from '#contract/text/lists.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
-import { listRunningSittings } from '#domain/work/exam/sittings.ts';
+import { listRunningSittings, readUses } from '#domain/work/exam/sittings.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { done, editCourse, editSchema, noAssignment, overtaken, unchanged, whileWriting } from './edit-course.ts';
-import type { Edited, Editing, Saved } from './edit-course.ts';
-import { findFreePlace, type CoursePlace } from './free-place.ts';
+import {
+  done,
+  editCourse,
+  editSchema,
+  noAssignment,
+  overtaken,
+  unchanged,
+  whileWriting,
+  type Edited,
+  type Editing,
+  type Saved,
+} from './change-course.ts';
 import { titlesBeside, type Entry } from './select-course.ts';
 
 const slugSchema = z.string().max(100);
@@ -84,8 +102,8 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
 
   const theirs = differences(seen, current).filter((name) => !isDeepStrictEqual(current[name], mine[name]));
   const contested = theirs.filter((name) => changed.includes(name));
-  if (contested.length > 0) return overtaken(labelsOf(contested));
-  const misfit = `Someone else just changed ${labelsOf(theirs)}, and your changes don’t fit theirs.`;
+  if (contested.length > 0) return overtaken(quotedLabels(contested));
+  const misfit = `Someone else just changed ${quotedLabels(theirs)}, and your changes don’t fit theirs.`;
   if (differences(terms, mine).some((name) => changed.includes(name))) return refused(misfit);
   if (differences(current, terms).length === 0) return unchanged;
 
@@ -99,7 +117,7 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
   return done('Saved.');
 }
 
-const labelsOf = (names: readonly TermName[]): string => withAnd(names.map((name) => `“${fieldOf(name).label}”`));
+const quotedLabels = (names: readonly TermName[]): string => withAnd(names.map((name) => `“${fieldOf(name).label}”`));
 
 /** A running sitting carries its own time and rules, but takes its languages from the course. */
 function ruleBroken(before: Terms, after: Terms, { languages }: Kata): string | null {
@@ -143,4 +161,60 @@ async function store(
     fieldOf(term).secret ? { term } : { term, from: from[term], to: after[term] },
   );
   await log({ kind: 'assignment-saved', detail: { kata, title: after.title, isNew: before === null, terms } });
+}
+
+type CoursePlace = Pick<Entry, 'id' | 'kata' | 'number'>;
+
+/** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. */
+const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
+  !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: publicKatas.find(kata)?.title });
+
+/**
+ * Numbers a new assignment. The lowest number is best, because a kata's first has its released columns and addresses.
+ * It follows the kata's last, or replaces a blank last one. Its id has no sittings, points, dates or platform's column.
+ */
+async function findFreePlace({ transaction, cohort, stored }: Editing, kata: string): Promise<CoursePlace> {
+  const uses = await readUses(asCohort(cohort, transaction));
+  const used = await transaction.$queryRaw<{ id: string }[]>`
+    select kata as id from "Adjustment" where "cohortId" = ${cohort}::uuid
+    -- A cohort and its copies share their links, although an own kata has another slug in each.
+    union select coalesce(replace(assignment, twin.slug, ${kata}), assignment) from "PlatformColumn"
+      join "PlatformCourse" linked on linked.id = "courseId" join "Cohort" kin on kin.id = linked."cohortId"
+      left join "OwnKata" twin on twin."cohortId" = kin.id and twin.name = (select name from "OwnKata" where slug = ${kata})
+      where "linkSecret" = (select "linkSecret" from "Cohort" where id = ${cohort}::uuid)
+    union select kata from "Excuse" where "cohortId" = ${cohort}::uuid`;
+  const last = stored.entries.findLast((one) => one.kata === kata);
+  for (let number = last ? last.number + (isBlank(last) ? 0 : 1) : 1; ; number++) {
+    const id = number === 1 ? kata : `${kata}--${number}`;
+    if (!uses.has(id) && !used.some((one) => one.id === id)) return { id, kata, number };
+  }
+}
+
+export const inCourseSchema = editSchema.extend({ assignment: slugSchema, isSet: z.boolean() });
+
+/** Removes an assignment or restores it. It keeps its terms, its rules and its grades. */
+export function setInCourse(actor: Actor, given: z.output<typeof inCourseSchema>): Promise<Edited> {
+  const { cohort: cohortId, assignment: id, isSet } = given;
+  return editCourse(actor, given, async ({ transaction, stored: { entries }, log }) => {
+    const entry = entries.find((one) => one.id === id);
+    if (entry === undefined) return noAssignment;
+    const answer = done(isSet ? 'Restored the assignment.' : 'Removed the assignment. You can restore it below.');
+    if (entry.isSet === isSet) return answer;
+
+    const { kata, number, terms } = entry;
+    const others = titlesBeside(entries, id);
+    if (isSet && isTaken(terms.title, others))
+      return refused('Another assignment now has this one’s title. Rename that one first.');
+    if (!isSet && others.length === 0) return refused('A course needs at least one assignment. Add another first.');
+    const writing = (await listRunningSittings(asCohort(cohortId, transaction), id)).length;
+    if (!isSet && writing) return whileWriting(writing, 'It must stay in the course until they finish.');
+
+    await transaction.assignment.upsert({
+      where: { cohortId_id: { cohortId, id } },
+      create: { cohortId, kata, number, isSet },
+      update: { isSet },
+    });
+    await log({ kind: isSet ? 'assignment-restored' : 'assignment-removed', detail: { kata, title: terms.title } });
+    return answer;
+  });
 }

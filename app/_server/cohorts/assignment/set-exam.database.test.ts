@@ -11,7 +11,7 @@ import { examKata as kata, examMinute, inBrowser, storeSitting } from '#server/t
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
 import { addLearner, appointInstructor, dismissMember } from '../cohort/members.ts';
-import type { Edited } from './edit-course.ts';
+import type { Edited } from './change-course.ts';
 import { someEditor } from './testing/editor.ts';
 
 withServerDatabase();

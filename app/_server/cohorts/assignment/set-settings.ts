@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { done, editCourse, editSchema, overtaken, unchanged, type Edited } from './edit-course.ts';
+import { done, editCourse, editSchema, overtaken, unchanged, type Edited } from './change-course.ts';
 
 /** The form sends only what the instructor changed. `from` is the zone that it showed, and `to` is as it was typed. */
 export const settingsSchema = editSchema.extend({

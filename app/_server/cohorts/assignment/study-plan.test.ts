@@ -14,7 +14,7 @@ import {
 } from '#content/testing/work-items.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { OwnCourse } from '#domain/work/access/own-courses.ts';
-import { courseProgressOf } from './course-progress.ts';
+import { courseProgress } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import { studyPlanOf } from './study-plan.ts';
 import { someCourse } from './testing/some-course.ts';
@@ -41,7 +41,7 @@ const reviewIn = (cohort: string, outcome: InstructorReview['outcome']): Instruc
 });
 
 function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
-  const course = courseProgressOf(courses, { work, attempts: [] }, nowMs);
+  const course = courseProgress(courses, { work, attempts: [] }, nowMs);
   const { requirements, katas } = studyPlanOf(courses, course, work, catalogue);
   return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };
 }

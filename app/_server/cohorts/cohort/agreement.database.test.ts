@@ -5,7 +5,7 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { receiveExplanation } from '#server/work/writing/submit.ts';
+import { receiveExplanation } from '#server/work/writing/standalone-texts.ts';
 import { answerSharing, listPlaces, selectOptionalQuestion } from './agreement.ts';
 import { archiveCohort, makeCohort } from './cohorts.ts';
 import { appointInstructor, joinCohort, leaveCohort } from './members.ts';

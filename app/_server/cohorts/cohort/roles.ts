@@ -37,7 +37,7 @@ export async function listInstructors(cohortId: string): Promise<string[]> {
 }
 
 /** Matches the open cohorts that this account instructs. */
-export const instructedBy = (accountId: string): Prisma.CohortWhereInput => ({
+const instructedBy = (accountId: string): Prisma.CohortWhereInput => ({
   archivedAt: null,
   memberships: { some: { accountId, role: 'instructor', leftAt: null } },
 });

@@ -14,8 +14,7 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { changeCourse, type Changing } from '../assignment/change-course.ts';
-import { editSchema } from '../assignment/edit-course.ts';
+import { changeCourse, editSchema, type Changing } from '../assignment/change-course.ts';
 import type { Unconfirmed } from '../assignment/preview.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 

@@ -5,8 +5,7 @@ import { z } from 'zod';
 import { formAction } from '#server/requests/request/form-action.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { deleteKata, ownKataSchema, showSolutions, withdrawKata } from './manage.ts';
-import { finishRegrade, startRegrade } from './regrade.ts';
+import { deleteKata, finishRegrade, ownKataSchema, showSolutions, startRegrade, withdrawKata } from './manage.ts';
 
 export const showKataSolutions = scriptAction({
   schema: ownKataSchema.extend({ shown: z.boolean() }),

@@ -3,9 +3,8 @@ import { standingOf } from '#content/standing/standard.ts';
 import { pageOf, unknownCursor } from '#contract/api/paging.ts';
 import { now } from '#domain/clock.ts';
 import { lockedUntil } from '#domain/work/access/kata-locks.ts';
-import { ownCourses } from '#domain/work/access/own-courses.ts';
 import { readOwnWork } from '#domain/work/standing/learner-work.ts';
-import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/extra-time.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import { asViewer } from '#server/readers.ts';
@@ -19,7 +18,7 @@ export const getMe: Handler<'getMe'> = async ({ actor, token }) => ({
 
 /** Holds no prompt, so neither a lock nor an attempt from memory has anything to hide. */
 export const listKatas: Handler<'listKatas'> = async ({ actor }, { cursor, limit }) => {
-  const [all, courses] = await Promise.all([selectOwnKatas(actor), listOwnMemberships(actor.id).then(ownCourses)]);
+  const [all, courses] = await Promise.all([selectOwnKatas(actor), listOwnCourses(actor.id)]);
   const katas = all.filter(isUsable);
   const last = katas.findIndex(({ slug }) => slug === cursor);
   if (cursor !== undefined && last < 0) return failure('invalid', `Check “cursor” in the query. ${unknownCursor}.`);

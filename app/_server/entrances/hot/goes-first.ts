@@ -1,7 +1,7 @@
 /** Whose pages go first in a rush: those of learners who sit an exam, and of that cohort's instructors. */
 import DataLoader from 'dataloader';
 import { sitsExam } from '#domain/work/access/session.ts';
-import { hasRunningSitting } from '#domain/work/exam/seats.ts';
+import { hasRunningSitting } from '#domain/work/exam/sittings.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { sessionIn, tokenIn } from '#server/requests/session/session-cookie.ts';

@@ -14,7 +14,7 @@ import { isDueForRenewal, sealToken, type Session } from '#server/requests/sessi
 import { cohortEvents } from '#server/summaries/board/events.ts';
 import { answerHealth, answerMetrics } from '#server/summaries/installation/monitor-requests.ts';
 import { attemptEvents, attemptNow } from '#server/work/attempt/events.ts';
-import { answerPicture } from '#server/work/attempt/pictures.ts';
+import { answerPicture } from '#server/work/attempt/kata-texts.ts';
 import { discussionEvents } from '#server/work/conversation/discussion.ts';
 import { answerDraftSave, answerDraftText, answerLastRun, answerStandaloneDraft } from '#server/work/draft/requests.ts';
 import { answerDue } from '#server/work/exam/due.ts';

@@ -6,7 +6,7 @@ import { json } from '#server/requests/request/answers.ts';
 import { actorOf } from '#server/requests/session/actor.ts';
 import { cookiesIn, jarOf } from '#server/requests/session/cookie-jar.ts';
 import { isDueForRenewal, sessionMaxAgeSeconds, type Session } from '#server/requests/session/session-token.ts';
-import { hasExamAhead } from '#server/work/exam/way-to-exam.ts';
+import { hasExamAhead } from '#server/work/exam/due.ts';
 import { authOptions } from './auth-options.ts';
 import { runNextAuth } from './run-next-auth.ts';
 

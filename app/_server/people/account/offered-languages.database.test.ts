@@ -11,8 +11,8 @@ import { database } from '#server/database.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import { kata, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectPracticeWork } from '#server/work/attempt/queries.ts';
-import { startByForm } from '#server/work/attempt/start.ts';
+import { selectPracticeWork } from '#server/work/attempt/kata-texts.ts';
+import { startByForm } from '#server/work/attempt/requests.ts';
 import { selectSolutions } from '#server/work/solution/queries.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { submitJobFrom } from '#server/work/submission/submit.ts';
@@ -75,7 +75,7 @@ it('a learner still saves and opens their Go draft, and nobody else finds Go in 
   await saved(author, (await started(author, 'practice')).id, startedAt, inGo);
   const pageOf = async (actor: Actor) => ({
     kata: findKata(kata)!,
-    terms: await selectStartConditions(actor, findKata(kata)!),
+    conditions: await selectStartConditions(actor, findKata(kata)!),
     work: await selectPracticeWork(actor, kata),
   });
   const page = await pageOf(author);

@@ -12,7 +12,7 @@ import { listDrafts } from '#server/testing/history.ts';
 import { end } from '#server/work/attempt/requests.ts';
 import { saveDraft, type SaveOutcome } from '#server/work/draft/save.ts';
 import { submitJob } from '#server/work/submission/submit.ts';
-import { receiveExplanation } from '#server/work/writing/submit.ts';
+import { receiveExplanation } from '#server/work/writing/standalone-texts.ts';
 import type { Actor } from '../session/actor.ts';
 
 withServerDatabase();

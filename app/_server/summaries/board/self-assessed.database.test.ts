@@ -20,7 +20,7 @@ import { selectNextStep, selectProgress } from '#server/work/standing/progress.t
 import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
-import { receiveExplanation, receiveRevision } from '#server/work/writing/submit.ts';
+import { receiveExplanation, receiveRevision } from '#server/work/writing/standalone-texts.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import { makeRecord, withdrawRecord } from '../record/make-record.ts';

@@ -8,7 +8,7 @@ import {
 } from '#domain/work/exam/marking.ts';
 import { listSittings } from '#domain/work/exam/sittings.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
-import { selectOptionalExam, type ManagedExam } from '#server/cohorts/assignment/select-exam.ts';
+import { selectOptionalExam, type ManagedExam } from '#server/cohorts/assignment/select-course.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

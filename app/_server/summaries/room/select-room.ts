@@ -15,7 +15,7 @@ import { readExamLearners, type ExamLearner } from '#domain/work/exam/room.ts';
 import { listWaitingBrowsers, type WaitingBrowser } from '#domain/work/exam/seats.ts';
 import { listRunningSittings } from '#domain/work/exam/sittings.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
-import { selectOptionalExam } from '#server/cohorts/assignment/select-exam.ts';
+import { selectOptionalExam } from '#server/cohorts/assignment/select-course.ts';
 import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';

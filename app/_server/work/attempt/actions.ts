@@ -8,13 +8,16 @@ import {
   askAboutCopy,
   end,
   noteHint,
+  start,
+  startByForm,
   type EndAnswer,
   type EndRequest,
   type HintOpened,
   type OpenHint,
+  type Start,
+  type Started,
   type UnsavedCopy,
 } from './requests.ts';
-import { start, startByForm, type Start, type Started } from './start.ts';
 
 /** Starts an attempt at a kata, or returns the open one. */
 export async function startAttempt(input: Start): Promise<Started> {

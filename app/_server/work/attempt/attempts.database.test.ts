@@ -10,9 +10,8 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { after, deadlineAt, kata, limitMs, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectPracticeWork } from './queries.ts';
-import { end } from './requests.ts';
-import { start } from './start.ts';
+import { selectPracticeWork } from './kata-texts.ts';
+import { end, start } from './requests.ts';
 
 withServerDatabase();
 

@@ -12,7 +12,7 @@ import { after, kata, saved, started, startedAt } from '#server/testing/attempt.
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectLearnerWork } from '../standing/testing/own-work.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
-import { selectPracticeWork } from './queries.ts';
+import { selectPracticeWork } from './kata-texts.ts';
 
 withServerDatabase();
 

@@ -14,8 +14,8 @@ import { examMinute } from '#server/testing/exam.ts';
 import { browserOf } from '../exam/testing/candidate.ts';
 import { homework, ownClass, title } from '../exam/testing/own-class.ts';
 import { learnerIn } from '../review/testing/classroom.ts';
-import { answerPicture } from './pictures.ts';
-import { start } from './start.ts';
+import { answerPicture } from './kata-texts.ts';
+import { start } from './requests.ts';
 
 withServerDatabase();
 

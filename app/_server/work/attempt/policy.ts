@@ -1,7 +1,6 @@
 /** Who may start an attempt and work in it. A sitting belongs to one session, and an exam that is due closes katas. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { TextFile } from '#contract/folder/pictures.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
@@ -24,21 +23,6 @@ export function mayStart(kata: Kata, mode: Mode): Decision {
 export function mayUseLanguage(accepted: readonly Language[], language: Language): Decision {
   if (accepted.includes(language)) return allowed;
   return denied(`This exam doesn’t accept ${languageTraits[language].name}. Choose another language.`);
-}
-
-/**
- * Which texts the workbench shows to a reader who may see the task, given their latest attempt. An exam has no opening,
- * and perhaps no hints. Only practice has steps.
- */
-export function textsOnShow(
-  latest: Pick<Attempt, 'mode' | 'endedAt' | 'hintsOff' | 'examCohortId'> | undefined,
-): TextFile[] {
-  const open = latest?.endedAt === null ? latest : undefined;
-  const texts: TextFile[] = ['prompt.md'];
-  if (!open?.examCohortId) texts.push('opening.md');
-  if (!open?.hintsOff) texts.push('hints.md');
-  if (latest?.mode === 'practice') texts.push('steps.md');
-  return texts;
 }
 
 /** Hints are available in every mode except from memory. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { startByForm } from './start.ts';
+import { startByForm } from './requests.ts';
 
 withServerDatabase();
 

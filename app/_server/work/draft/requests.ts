@@ -27,7 +27,7 @@ import { callerOf, closedByExam, isActor } from '#server/requests/session/caller
 import type { Session } from '#server/requests/session/session-token.ts';
 import { selectSessionNews } from '../attempt/events.ts';
 import { seatRefusal } from '../attempt/policy.ts';
-import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
+import { selectStandaloneDraft } from '../writing/standalone-texts.ts';
 import { holdSave, releaseSaves } from './held-saves.ts';
 import { countWriters, paceMs } from './pace.ts';
 import { quickSave } from './quick-save.ts';

@@ -12,8 +12,7 @@ import { asViewer } from '#server/readers.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
-import { receiveExplanation } from '../writing/submit.ts';
+import { receiveExplanation, selectOptionalStandaloneDraft } from '../writing/standalone-texts.ts';
 import { answerDraftSave, type DraftAddress } from './requests.ts';
 
 withServerDatabase();

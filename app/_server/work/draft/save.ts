@@ -46,7 +46,7 @@ import {
   maySeeStandalone,
   putStandaloneRow,
   selectStandaloneState,
-} from '../writing/standalone-drafts.ts';
+} from '../writing/standalone-texts.ts';
 
 /** An attempt's id, a standalone text, or a kata's slug. The first save to a kata opens a practice attempt. */
 export type DraftTarget = { attempt: string } | { standalone: StandaloneText } | { kata: string };

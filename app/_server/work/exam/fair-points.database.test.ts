@@ -17,7 +17,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, storeExam } from '#server/testing/exam.ts';
 import { judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { expireAt } from '#worker/testing/timed-attempts.ts';
-import { start } from '../attempt/start.ts';
+import { start } from '../attempt/requests.ts';
 import { selectSolutions } from '../solution/queries.ts';
 import { browserOf, refusal } from './testing/candidate.ts';
 

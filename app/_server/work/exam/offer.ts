@@ -8,7 +8,7 @@ import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
 import { dateIn, isKnown, isStartable, ownExams, type DateAt } from '#domain/work/access/own-courses.ts';
 import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
-import { selectOptionalExam } from '#server/cohorts/assignment/select-exam.ts';
+import { selectOptionalExam } from '#server/cohorts/assignment/select-course.ts';
 import { listOwnCourses, listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
 import { asViewer } from '#server/readers.ts';

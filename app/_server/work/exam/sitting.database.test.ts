@@ -10,7 +10,7 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, storeSitting } from '#server/testing/exam.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { attemptEvents } from '../attempt/events.ts';
-import { selectKataTexts } from '../attempt/queries.ts';
+import { selectKataTexts } from '../attempt/kata-texts.ts';
 import { askAboutCopy, noteHint } from '../attempt/requests.ts';
 import { answerDraftText } from '../draft/requests.ts';
 import { jobEvents } from '../submission/events.ts';

@@ -26,7 +26,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { callerOf, isActor, type Caller } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
-import { begunPath, mayStartIn, type StartPosted } from '../attempt/start.ts';
+import { begunPath, mayStartIn, type StartPosted } from '../attempt/requests.ts';
 import { startLanguages } from './offer.ts';
 import { roomCodeRefusal } from './room-code.ts';
 

@@ -9,7 +9,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '../attempt/requests.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
-import { receiveRevision } from '../writing/submit.ts';
+import { receiveRevision } from '../writing/standalone-texts.ts';
 import { quotedIn } from './queries.ts';
 
 withServerDatabase();

@@ -12,8 +12,7 @@ import { sessionFor, someActor, withServerDatabase } from '#server/testing/datab
 import { answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
-import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
-import { receiveExplanation } from '../writing/submit.ts';
+import { receiveExplanation, selectOptionalStandaloneDraft } from '../writing/standalone-texts.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 
 withServerDatabase();

@@ -20,10 +20,10 @@ import { changedElsewhere, missing, refused, type Refused } from '#server/refusa
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
+import { countWrittenClaims } from '../writing/keys.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
 import { listMarking } from '../writing/queries.ts';
-import { countWrittenClaims } from '../writing/select-key.ts';
-import { dropStandaloneDraft, revisionField, standaloneRevision } from '../writing/standalone-drafts.ts';
+import { dropStandaloneDraft, revisionField, standaloneRevision } from '../writing/standalone-texts.ts';
 
 type Transaction = Prisma.TransactionClient;
 type Outcome = ReviewSummary['outcome'];

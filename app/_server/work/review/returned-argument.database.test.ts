@@ -12,7 +12,7 @@ import { saved, started, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '../attempt/requests.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
-import { receiveRevision } from '../writing/submit.ts';
+import { receiveRevision } from '../writing/standalone-texts.ts';
 import { recordSelfAssessment } from './record-review.ts';
 import { listReturnCosts } from './return-costs.ts';
 import { cohortOf, decide, learnerIn, writtenBy } from './testing/classroom.ts';

@@ -11,9 +11,9 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { start } from '../attempt/start.ts';
+import { start } from '../attempt/requests.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
-import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
+import { receiveExplanation, receiveRevision } from '../writing/standalone-texts.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { earlierVersions } from './testing/classroom.ts';
 

@@ -8,8 +8,8 @@ import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import { now } from '#domain/clock.ts';
 import { assignmentsOn } from '#domain/work/access/own-courses.ts';
 import { readOwnWork, type LearnerWork } from '#domain/work/standing/learner-work.ts';
-import { courseProgressOf, type CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
-import { isWorthShowing, ownGradesOf, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { courseProgress, type CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
+import { isWorthShowing, ownGrades, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { studyPlanOf, type StudyPlan } from '#server/cohorts/assignment/study-plan.ts';
 import { listOwnCourses } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOwnKatas } from '#server/cohorts/extra-time/extra-time.ts';
@@ -54,7 +54,7 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
     name: cohort,
     standing: standingOf(countedIn(read.work, enrolment), ours),
   }));
-  const course = courseProgressOf(courses, read, at.getTime(), katas);
+  const course = courseProgress(courses, read, at.getTime(), katas);
   const studyPlan = studyPlanOf(courses, course, read.work, katas);
   const scores = scoresOf(wins);
   return { read, scores, katas, standing: standingOf(read.work, ours), cohorts, course, studyPlan, at };
@@ -68,6 +68,6 @@ export async function listOwnGrades(learner: Actor, kata: string): Promise<OwnGr
   const courses = await listOwnCourses(learner.id);
   if (assignmentsOn(courses, kata).length === 0) return [];
   const [work, known] = await Promise.all([readOwnWork(asViewer(learner), kata), selectKata(learner, kata)]);
-  const grades = ownGradesOf(courses, work, now().getTime(), known ? [known] : []);
+  const grades = ownGrades(courses, work, now().getTime(), known ? [known] : []);
   return grades.filter((grade) => grade.kata === kata && isWorthShowing(grade));
 }

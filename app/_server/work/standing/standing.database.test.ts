@@ -11,8 +11,7 @@ import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { end } from '../attempt/requests.ts';
-import { start } from '../attempt/start.ts';
+import { end, start } from '../attempt/requests.ts';
 import { submitJob } from '../submission/submit.ts';
 import { selectStanding } from './testing/own-work.ts';
 

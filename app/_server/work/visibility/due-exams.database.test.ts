@@ -16,7 +16,7 @@ import { exportOwnData } from '#server/summaries/own-data/download.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { pastAttempt, untimed } from '#server/testing/stored-work.ts';
-import { selectKataTexts } from '../attempt/queries.ts';
+import { selectKataTexts } from '../attempt/kata-texts.ts';
 import { listUnread, selectDiscussion } from '../conversation/discussion.ts';
 import { answerLevel } from '../level/requests.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';

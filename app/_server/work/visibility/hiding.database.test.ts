@@ -19,7 +19,7 @@ import { listDrafts } from '#server/testing/history.ts';
 import { statesOf } from '#server/testing/streams.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';
 import { grant } from '../attempt/grant.ts';
-import { selectKataTexts, selectRuleGuide } from '../attempt/queries.ts';
+import { selectKataTexts, selectRuleGuide } from '../attempt/kata-texts.ts';
 import { end } from '../attempt/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { jobEvents } from '../submission/events.ts';

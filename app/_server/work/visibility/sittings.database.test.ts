@@ -13,7 +13,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { listComparable } from '#server/testing/history.ts';
 import { failure, pastAttempt } from '#server/testing/stored-work.ts';
-import { selectKataTexts } from '../attempt/queries.ts';
+import { selectKataTexts } from '../attempt/kata-texts.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';

@@ -2,8 +2,8 @@
 /** The server actions for written work. Refusals are values, so that a redirect never loses a text. */
 import type { WritingResult } from '#domain/work/writing/submit.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { giveFeedback, type FeedbackGiven } from './feedback.ts';
-import { receiveExplanation, receiveRevision } from './submit.ts';
+import { giveFeedback, type FeedbackGiven } from './keys.ts';
+import { receiveExplanation, receiveRevision } from './standalone-texts.ts';
 
 /** Submits a one-sentence explanation of a kata. */
 export async function submitExplanation(given: unknown): Promise<WritingResult> {

@@ -21,9 +21,9 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '../attempt/requests.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 import { selectStanding } from '../standing/testing/own-work.ts';
-import { giveFeedback, selectFeedback } from './feedback.ts';
+import { giveFeedback, selectFeedback } from './keys.ts';
 import { selectOptionalWriting } from './queries.ts';
-import { receiveRevision } from './submit.ts';
+import { receiveRevision } from './standalone-texts.ts';
 
 withServerDatabase();
 

@@ -9,7 +9,7 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { mayResubmit } from './policy.ts';
 import { selectOptionalWriting, type WritingDetail } from './queries.ts';
-import { findExplanationTask, nextText, selectOptionalStandaloneDraft } from './standalone-drafts.ts';
+import { findExplanationTask, nextText, selectOptionalStandaloneDraft } from './standalone-texts.ts';
 
 type SentenceStage =
   | { kind: 'write'; text: StandaloneText; draft: Draft | null }

@@ -16,8 +16,8 @@ import type { WritingText } from '#domain/writing/texts.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { countWrittenClaims, isKeyClosed, selectRubric, type WrittenClaims } from './keys.ts';
 import { maySeeKey, mayReview, maySelfAssess } from './policy.ts';
-import { countWrittenClaims, isKeyClosed, selectRubric, type WrittenClaims } from './select-key.ts';
 
 export type WritingDetail = WritingRow & {
   own: boolean;

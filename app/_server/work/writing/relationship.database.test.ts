@@ -15,8 +15,7 @@ import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
 import { earlierVersions, writtenBy } from '../review/testing/classroom.ts';
 import { selectLearnerWork } from '../standing/testing/own-work.ts';
 import { selectOptionalWriting } from './queries.ts';
-import { explanationSubject, selectOptionalStandaloneDraft } from './standalone-drafts.ts';
-import { receiveExplanation } from './submit.ts';
+import { explanationSubject, receiveExplanation, selectOptionalStandaloneDraft } from './standalone-texts.ts';
 
 withServerDatabase();
 

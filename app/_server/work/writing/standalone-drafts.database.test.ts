@@ -10,8 +10,7 @@ import { answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 import { selectOptionalSentence } from './own-sentence.ts';
-import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
-import { receiveExplanation, receiveRevision } from './submit.ts';
+import { receiveExplanation, receiveRevision, selectOptionalStandaloneDraft } from './standalone-texts.ts';
 
 withServerDatabase();
 

@@ -77,8 +77,8 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
           <p className="mt-2 text-13 text-ink-2">
             This kata has been withdrawn, so it takes no new attempts. Your work and your points are kept.
           </p>
-        ) : page.terms.lock ? (
-          <LockedStart lock={page.terms.lock} />
+        ) : page.conditions.lock ? (
+          <LockedStart lock={page.conditions.lock} />
         ) : (
           <StartPanel page={page} start={start} onLanguage={onLanguage} plain={leadsOn || afterExam} brief={brief} />
         )

@@ -30,7 +30,10 @@ export const firstLanguage = ({ asked, work, kata }: WorkbenchProps): Language =
 
 export function StartPanel({ page, start, plain, brief, ...props }: StartPanelProps) {
   const { attempts, asked, extraMinutes, grades } = page;
-  const kata = useMemo(() => ({ ...page.kata, languages: page.terms.offered }), [page.kata, page.terms.offered]);
+  const kata = useMemo(
+    () => ({ ...page.kata, languages: page.conditions.offered }),
+    [page.kata, page.conditions.offered],
+  );
   const language = firstLanguage(page);
   const [ahead, setAhead] = useState(language);
   const { waiting, begin } = useEditorFirst(kata, ahead, start.begin);
@@ -70,7 +73,7 @@ export function StartPanel({ page, start, plain, brief, ...props }: StartPanelPr
       offers={codingOffers(kata, points)}
       points={points}
       clockWarning={<WindowWarning grades={grades} limitMinutes={limitMinutes} />}
-      warnings={page.terms.warnings}
+      warnings={page.conditions.warnings}
       limitMinutes={limitMinutes}
       post={{ action: start.post, fields: { kata: kata.slug } }}
       firstTime={attempts.length === 0 && !isUrgent(grades)}

@@ -145,7 +145,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       {active && (
         <TabTitle attempt={active.attempt} clock={active.clock} followed={workbench.jobs.submission.followed} />
       )}
-      {page.terms.turn && <TurnPage {...page.terms.turn} save={active?.draft.flush} />}
+      {page.conditions.turn && <TurnPage {...page.conditions.turn} save={active?.draft.flush} />}
       <WatchDue mark={page.dueMark} heard={workbench.controls.dueMark} save={active?.draft.flush} />
       {help.dialog}
       <AttemptDialogs
@@ -286,10 +286,10 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
 
 /** A language that is no longer on offer stays in the menu for a learner who has code in it. */
 export function languageChoice(
-  { kata, terms, work }: Pick<WorkbenchProps, 'kata' | 'terms' | 'work'>,
+  { kata, conditions, work }: Pick<WorkbenchProps, 'kata' | 'conditions' | 'work'>,
   chosen: Language,
 ): { languages: Language[]; warning: string | undefined } {
-  const { offered, warnings } = terms;
+  const { offered, warnings } = conditions;
   return {
     languages: kata.languages.filter((one) => offered.includes(one) || one === chosen || one in work.sources),
     warning: offered.includes(chosen)

@@ -19,7 +19,7 @@ import { requireActor } from '#server/requests/session/session.ts';
 import { listAttempts } from '#domain/work/history/attempts.ts';
 import { startClock } from '#domain/work/attempt/clock.ts';
 import { isStored } from '#server/work/publication/queries.ts';
-import { selectFeedback } from '#server/work/writing/feedback.ts';
+import { selectFeedback } from '#server/work/writing/keys.ts';
 import { analysisOf } from '#ui/prose/analysis/analysis-draft.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';

@@ -8,7 +8,7 @@ import { asViewer } from '#server/readers.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { isStored } from '#server/work/publication/queries.ts';
 import { isClosedByExam, selectWriting } from '#server/work/writing/queries.ts';
-import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
+import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-texts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';

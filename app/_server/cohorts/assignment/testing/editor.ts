@@ -4,8 +4,7 @@ import type { Preview } from '#contract/teaching/point-changes.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someCohort } from '../../incident/testing/own-incident.ts';
 import { selectOptionalCourse } from '../select-course.ts';
-import { assignmentSchema, setAssignment } from '../set-assignment.ts';
-import { setInCourse } from '../set-in-course.ts';
+import { assignmentSchema, setAssignment, setInCourse } from '../set-assignment.ts';
 import { setSettings, settingsSchema } from '../set-settings.ts';
 
 export function editorOf(cohort: string, instructor: Actor) {

@@ -19,7 +19,7 @@ import { someActor } from '#server/testing/database.ts';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
 import { end } from '#server/work/attempt/requests.ts';
 import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
-import { receiveExplanation, receiveRevision } from '#server/work/writing/submit.ts';
+import { receiveExplanation, receiveRevision } from '#server/work/writing/standalone-texts.ts';
 
 export interface Class {
   id: string;

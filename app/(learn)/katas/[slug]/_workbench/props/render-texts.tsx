@@ -1,13 +1,13 @@
 /** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
 import type { ReactNode } from 'react';
-import { Markdown, renderSections, renderSteps } from '#ui/kata-text/markdown.tsx';
-import { promptParts } from '#ui/kata-text/prompt.tsx';
-import { textMemo } from '#ui/kata-text/text-memo.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Worded } from '#content/kata-files/material.ts';
 import { flowingContract } from '#content/source/flowing-contract.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
-import type { SeenTexts } from '#server/work/attempt/queries.ts';
+import type { SeenTexts } from '#server/work/attempt/kata-texts.ts';
+import { Markdown, renderSections, renderSteps } from '#ui/kata-text/markdown.tsx';
+import { promptParts } from '#ui/kata-text/prompt.tsx';
+import { textMemo } from '#ui/kata-text/text-memo.ts';
 import type { FamilyTexts, RenderedTexts, TextsByLanguage } from './workbench-props.ts';
 
 interface Needs {

@@ -8,7 +8,7 @@ import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/extra-time.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectKataTexts, type SeenTexts } from '#server/work/attempt/queries.ts';
+import { selectKataTexts, type SeenTexts } from '#server/work/attempt/kata-texts.ts';
 import { selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
 import { listOwnGrades } from '#server/work/standing/progress.ts';
@@ -19,7 +19,7 @@ import type { WorkbenchProps } from './workbench-props.ts';
 
 interface Context extends Pick<
   WorkbenchProps,
-  'attempts' | 'onward' | 'teaches' | 'solutionsOpen' | 'extraMinutes' | 'canAsk' | 'terms' | 'grades' | 'trial'
+  'attempts' | 'onward' | 'teaches' | 'solutionsOpen' | 'extraMinutes' | 'canAsk' | 'conditions' | 'grades' | 'trial'
 > {
   texts: SeenTexts;
   answer: Shown;
@@ -39,7 +39,7 @@ export async function selectContext(
   named: string | string[] | undefined,
 ): Promise<Context> {
   const attempts = await listKataAttempts(asViewer(actor), kata.slug, attemptsMax);
-  const [texts, answer, extraMinutes, terms] = await Promise.all([
+  const [texts, answer, extraMinutes, conditions] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     named === undefined && hasSubmittedNothing(attempts) ? nothingShown : selectShown(actor, kata.slug, attempt, named),
     selectExtraMinutes(actor, kata),
@@ -56,7 +56,7 @@ export async function selectContext(
     answer,
     attempts,
     extraMinutes,
-    terms,
+    conditions,
     onward,
     grades,
     trial,
@@ -75,19 +75,19 @@ export async function selectExamContext(
 ): Promise<Context> {
   const { isTrial, languages } = attempt.exam!;
   const attempts = await listKataAttempts(asViewer(actor), kata.slug, attemptsMax);
-  const [texts, answer, terms] = await Promise.all([
+  const [texts, answer, conditions] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     hasSubmittedNothing(attempts) ? nothingShown : selectShownIn(actor, attempt, named),
     selectStartConditions(actor, kata),
   ]);
   const grades = isTrial ? [] : await listOwnGrades(actor, kata.slug);
-  const offered = languages.filter((language) => terms.offered.includes(language));
+  const offered = languages.filter((language) => conditions.offered.includes(language));
   return {
     texts,
     answer,
     attempts: attempts.filter(({ id }) => id === attempt.id),
     extraMinutes: 0,
-    terms: { lock: null, turn: null, offered, best: offered.length > 0 ? offered : languages, warnings: {} },
+    conditions: { lock: null, turn: null, offered, best: offered.length > 0 ? offered : languages, warnings: {} },
     onward: null,
     grades: grades.filter(({ exam }) => exam?.state === 'running'),
     trial: isTrial ? await selectOptionalTried(actor, attempt.id) : null,

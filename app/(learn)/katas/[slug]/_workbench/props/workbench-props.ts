@@ -72,7 +72,7 @@ export interface WorkbenchProps {
   /** Whether the learner has instructors to ask for help now. */
   canAsk: boolean;
   /** What the learner's courses say about this kata. */
-  terms: StartConditions;
+  conditions: StartConditions;
   /** The exams that the learner may start now (contract/exam/due.ts). Null if the page need not watch for others. */
   dueMark: string | null;
   /** In an exam, only its own. */

@@ -10,7 +10,7 @@ import { selectOptionalSubmission } from '#domain/work/submission/submission.ts'
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectPracticeWork } from '#server/work/attempt/queries.ts';
+import { selectPracticeWork } from '#server/work/attempt/kata-texts.ts';
 import { needsNoPass, passesOf } from '#server/work/solution/policy.ts';
 import {
   selectSolutions,

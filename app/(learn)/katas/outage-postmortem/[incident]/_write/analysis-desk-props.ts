@@ -9,7 +9,7 @@ import type { AttemptRow } from '#domain/work/history/attempts.ts';
 import type { WritingRow } from '#domain/work/writing/versions.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { Lock } from '#server/cohorts/assignment/start-conditions.ts';
-import type { Feedback } from '#server/work/writing/feedback.ts';
+import type { Feedback } from '#server/work/writing/keys.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
 import type { Person } from '#ui/shell/account-menu.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** Sends a change to the course, and refreshes the page. After a refusal it shows what colleagues have saved meanwhile. */
 import { useSending } from '#app/(teach)/cohorts/_forms/use-sending.tsx';
-import type { Edited } from '#server/cohorts/assignment/edit-course.ts';
+import type { Edited } from '#server/cohorts/assignment/change-course.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 
 export function useSaving(onDone: (outcome: { message: string }) => void) {

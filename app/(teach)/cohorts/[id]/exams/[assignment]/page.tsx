@@ -4,7 +4,7 @@ import { notFound } from 'next/navigation';
 import { LiveCohort } from '#app/(teach)/cohorts/_cohort/live-cohort.tsx';
 import { Page } from '#app/(teach)/cohorts/_cohort/subpage.tsx';
 import { SuiteWarning } from '#app/(teach)/cohorts/_katas/suite-warning.tsx';
-import { selectOptionalExam } from '#server/cohorts/assignment/select-exam.ts';
+import { selectOptionalExam } from '#server/cohorts/assignment/select-course.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';

@@ -1,18 +1,17 @@
 import { expect, it, vi } from 'vitest';
+import { SuiteWarning } from '#app/(teach)/cohorts/_katas/suite-warning.tsx';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { addOwnKata, addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { editorOf } from '#server/cohorts/assignment/testing/editor.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
-import { withdrawKata } from '#server/cohorts/kata/manage.ts';
-import { finishRegrade, startRegrade } from '#server/cohorts/kata/regrade.ts';
+import { finishRegrade, startRegrade, withdrawKata } from '#server/cohorts/kata/manage.ts';
 import { uploadKata } from '#server/cohorts/kata/upload.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
-import { SuiteWarning } from '#app/(teach)/cohorts/_katas/suite-warning.tsx';
 import CoursePage from '../../course/page.tsx';
 import OwnKataPage from './page.tsx';
 

@@ -6,7 +6,7 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { selectOptionalMarking, selectOptionalMarkingPlace } from '#server/summaries/marking/select-marking.ts';
-import { selectRuleGuide } from '#server/work/attempt/queries.ts';
+import { selectRuleGuide } from '#server/work/attempt/kata-texts.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';

@@ -1,7 +1,7 @@
 /** Regrades an own kata in two steps: the newest version judges earlier failures, and the instructor applies the gains. */
 import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
-import { readRegradeState, type RegradeState } from '#server/cohorts/kata/regrade.ts';
+import { readRegradeState, type RegradeState } from '#server/cohorts/kata/manage.ts';
 import type { ManagedKata } from '#server/cohorts/kata/select-managed.ts';
 import { PointChanges } from '#ui/grade/point-changes.tsx';
 import { ReportLines } from './check-report.tsx';
