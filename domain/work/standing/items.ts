@@ -13,7 +13,6 @@ import type {
 } from '#content/standing/work.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { dateOf, ms } from '#domain/bulk-sql.ts';
-import { decodeWriting } from '#domain/writing/texts.ts';
 import { Prisma, type Miss } from '#prisma/generated/client.ts';
 import { summaryOf, type Gist } from '../submission/gist.ts';
 import { selfAcceptance, withMiss, writingState, type ReviewSummary } from '../writing/state.ts';
@@ -199,8 +198,3 @@ const assessed = ({ atMs, selfAssessed, name }: ReviewRow): Pick<InstructorRevie
   at: new Date(atMs),
   by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name: name ?? undefined },
 });
-
-export function decodeSentence(base64: string): string | null {
-  const text = decodeWriting('explanation', Buffer.from(base64, 'base64'));
-  return text.kind === 'explanation' ? text.sentence : null;
-}

@@ -8,6 +8,7 @@ import { ms } from '#domain/bulk-sql.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { isUuid } from '#domain/uuid.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
 import { Prisma, type Attempt, type Win } from '#prisma/generated/client.ts';
 import { maySeeOldWork, type Hiding } from '../access/hiding.ts';
 import { isKataKnownTo } from '../access/private-work.ts';
@@ -15,11 +16,11 @@ import { hidingColumn, listHidings, type HidingRow } from '../access/read-hiding
 import type { CohortReader, Unrestricted, Viewer } from '../access/reader.ts';
 import { belongsToCohort } from '../access/reviewers.ts';
 import { isManagedBy, sharesGrades, sharesWork } from '../access/sharing.ts';
-import { leadColumn, rulesForUntitled, stepsColumn } from '../submission/gist.ts';
+import { leadColumn, stepsColumn } from '../submission/gist.ts';
+import { rulesForUntitled } from '../submission/list.ts';
 import {
   attemptItem,
   attemptItemColumns,
-  decodeSentence,
   stageColumns,
   submissionItem,
   submissionItemColumns,
@@ -212,4 +213,9 @@ async function learnerWork(rows: WorkRows, hidings: readonly Hiding[]): Promise<
     sentence: row.text === null || isHidden(hidings, row.kata) ? null : decodeSentence(row.text),
   }));
   return { attempts, work: [...submissions, ...writings].sort((a, b) => a.at.getTime() - b.at.getTime()) };
+}
+
+function decodeSentence(base64: string): string | null {
+  const text = decodeWriting('explanation', Buffer.from(base64, 'base64'));
+  return text.kind === 'explanation' ? text.sentence : null;
 }

@@ -1,5 +1,5 @@
 /** Sums up a verdict for a list, in the words that the verdict itself opens with. */
-import { readShippedMaterial, type RuleWords } from '#content/kata-files/material.ts';
+import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import { withoutTypesetting } from '#content/words/visible-text.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
@@ -7,7 +7,6 @@ import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
 import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
-import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { showsSteps } from '../access/verdicts.ts';
 
@@ -74,17 +73,4 @@ function summaryOfWhole(gist: Gist, rules: readonly RuleWords[]): Summary {
       lead.headline ?? today?.headline ?? headlineFromTitle(lead.title ?? today?.title ?? titleFromId(lead.rule)),
     ),
   };
-}
-
-/** Older verdicts on our katas store no headlines. Reads today's rules, by kata, only for the `gists` that need them. */
-export async function rulesForUntitled(
-  gists: readonly (Omit<Gist, 'outcome'> & { kata: string })[],
-): Promise<Record<string, readonly RuleWords[] | undefined>> {
-  const untitled = gists.filter(
-    ({ kata, lead, unfinished }) => lead && !lead.headline && !unfinished && publicKatas.find(kata),
-  );
-  const katas = [...new Set(untitled.map(({ kata }) => kata))];
-  return Object.fromEntries(
-    await Promise.all(katas.map(async (kata) => [kata, (await readShippedMaterial(kata)).rules] as const)),
-  );
 }

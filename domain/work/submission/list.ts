@@ -1,8 +1,10 @@
 /** Searches a learner's submissions. Each search leaves out what the viewer may not see now. */
+import { readShippedMaterial, type RuleWords } from '#content/kata-files/material.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { ReplayChoice, ReplayOrder } from '#contract/verdict/replay.ts';
 import { asLesson } from '#contract/verdict/steps.ts';
 import { verdictSchema, violationsOf, type Counterexample, type Verdict } from '#contract/verdict/verdict.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { isUuid } from '#domain/uuid.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { unhidden } from '../access/hiding.ts';
@@ -10,7 +12,7 @@ import { isBeforeClock, listHidings, readUnhidden } from '../access/read-hidings
 import type { Viewer } from '../access/reader.ts';
 import { showsSteps } from '../access/verdicts.ts';
 import { isSharedWith } from '../access/visibility.ts';
-import { leadColumn, rulesForUntitled, stepsColumn, summaryOf, type Gist } from './gist.ts';
+import { leadColumn, stepsColumn, summaryOf, type Gist } from './gist.ts';
 
 const { sql, empty } = Prisma;
 
@@ -113,4 +115,17 @@ export async function selectOptionalReplayOrder(
 function findCounterexample(verdict: Verdict, rule: string | undefined): Counterexample | undefined {
   if (rule === undefined) return verdict.kind === 'crashed' ? verdict.counterexample : undefined;
   return violationsOf(verdict).find(({ invariant }) => invariant === rule)?.counterexample;
+}
+
+/** Older verdicts on our katas store no headlines. Reads today's rules, by kata, only for the `gists` that need them. */
+export async function rulesForUntitled(
+  gists: readonly (Omit<Gist, 'outcome'> & { kata: string })[],
+): Promise<Record<string, readonly RuleWords[] | undefined>> {
+  const untitled = gists.filter(
+    ({ kata, lead, unfinished }) => lead && !lead.headline && !unfinished && publicKatas.find(kata),
+  );
+  const katas = [...new Set(untitled.map(({ kata }) => kata))];
+  return Object.fromEntries(
+    await Promise.all(katas.map(async (kata) => [kata, (await readShippedMaterial(kata)).rules] as const)),
+  );
 }
