@@ -1,7 +1,7 @@
 /**
  * Compares a verdict with the one before it, once, and stores the result beside it. A submission that has no verdict
  * by then is passed over for good, because its learner has not seen one either. So workers need no lock, and no later
- * verdict takes a gained step back.
+ * verdict takes a gained step back. A regrade compares only its own submission again.
  */
 import { type Comparison, compareVerdicts, gainedStep, type Previous } from '#content/attempt/comparison.ts';
 import { languageSchema } from '#contract/language/languages.ts';
@@ -9,6 +9,7 @@ import { decodeText } from '#contract/text/codec.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
 import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readAttemptTexts } from '#domain/kata/read-material.ts';
 import { Prisma, type Submission } from '#prisma/generated/client.ts';
 import type { Seen, Unrestricted, Viewer } from '../access/reader.ts';
@@ -19,6 +20,7 @@ interface Row {
   kata: string;
   language: string;
   contract: number | null;
+  isOwnKata: boolean;
   /** Only a lesson has sources. */
   source: Uint8Array | null;
   previousSource: Uint8Array | null;
@@ -28,7 +30,8 @@ interface Row {
 async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdict): Promise<Comparison> {
   if (stagesOf(verdict).length === 0) return { changes: [] };
   const [row] = await reader.select<Row[]>`
-    select own.kata, own.language, a.contract, case when "isLesson" then own.source end as source,
+    select own.kata, own.language, a.contract, exists (select from "OwnKata" where slug = own.kata) as "isOwnKata",
+      case when "isLesson" then own.source end as source,
       case when "isLesson" and p."attemptId" = a.id then p.source end as "previousSource",
       (select to_jsonb(found) from (
         select v.kind, v.suite, v.schedules, v.stages, p.steps, p.comparison,
@@ -47,10 +50,12 @@ async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdi
     where own.id = ${id}::uuid`;
   if (!row?.source) return compareVerdicts(verdict, row?.previous ?? null);
   const language = languageSchema.parse(row.language);
-  const texts = await readAttemptTexts(reader.database, row);
+  // Attempts outlive the catalogue, so a kata may be gone from it.
+  const isKnown = row.isOwnKata || publicKatas.find(row.kata) !== undefined;
+  const texts = isKnown ? await readAttemptTexts(reader.database, row) : null;
   return compareVerdicts(verdict, row.previous, {
     language,
-    starter: texts.starters[language] ?? '',
+    starter: texts?.starters[language] ?? '',
     source: decodeText(row.source),
     previousSource: row.previousSource && decodeText(row.previousSource),
   });

@@ -298,3 +298,15 @@ test('a timed attempt learns nothing of steps', async () => {
   expect(JSON.stringify(seen)).not.toMatch(/step|lesson/);
   expect(await selectOptionalReplayOrder(asViewer(actor), kata, { submission, rule: 'step', ofStep: true })).toBeNull();
 });
+
+test.each(['retired-kata', 'own-0123456789ab'])(
+  'a lesson at %s, which no longer exists, is still compared',
+  async (gone) => {
+    const actor = await someActor();
+    const id = await sent(await someAttempt(database(), actor.id, { kata: gone }), 'a');
+    await database().submission.update({ where: { id }, data: { kata: gone, state: 'done', verdict: at(1) } });
+    expect((await selectOptionalSubmission(asViewer(actor), id))!.state).toMatchObject({ kind: 'done' });
+    await compareLessons(unrestricted(database(), 'backfill'));
+    expect(await database().submission.findUnique({ where: { id } })).toMatchObject({ gainedStep: true });
+  },
+);
