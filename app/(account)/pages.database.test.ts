@@ -7,7 +7,7 @@ import { confirmed, setMail } from '#server/people/mail/testing/outbox.ts';
 import { someToken } from '#server/people/token/testing/some-token.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
-import { makeRecord, withdrawRecord } from '#server/summaries/record/make-record.ts';
+import { makeRecord, withdrawRecord } from '#server/summaries/record/records.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';

@@ -14,7 +14,7 @@ import { keepFinalGrades } from '#domain/grade/final-grades.ts';
 import { database } from '#server/database.ts';
 import { clientOf } from '#server/entrances/api/testing/client.ts';
 import { asViewer } from '#server/readers.ts';
-import { ownLists } from '#server/summaries/own-data/lists.ts';
+import { ownLists } from '#server/summaries/own-data/download.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';

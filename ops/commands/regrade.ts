@@ -49,13 +49,12 @@ async function main(): Promise<void> {
 async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags, signal: AbortSignal): Promise<void> {
   // The judge's processes inherit this priority, so all other work on the machine goes first.
   setPriority(constants.priority.PRIORITY_LOW);
-  const [{ createJudge }, { readSeedKey }, { findGains }, { applyVerdicts }, { changedBy, passesOf, reportText }] =
+  const [{ createJudge }, { readSeedKey }, { changedBy, countedPasses, findGains, reportText }, { applyVerdicts }] =
     await Promise.all([
       import('#grader/judge.ts'),
       import('#domain/seed-key.ts'),
       import('./regrade/regrade.ts'),
-      import('#domain/work/regrade/apply.ts'),
-      import('./regrade/report.ts'),
+      import('#domain/work/regrade/waiting.ts'),
     ]);
   const judge = createJudge({ katas: suiteFiles(), children: 1, log, seedKey: () => readSeedKey(database) });
   const report = await findGains({ ...scope, database, judge, signal, log }).finally(() => judge.close());
@@ -65,7 +64,7 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   const applied = await applyVerdicts(unrestricted(database, 'regrade'), apply && !signal.aborted ? ids : []);
   const { pass: added, settled: replaced, stages: supplied } = applied;
   if (json) return console.log(JSON.stringify({ ...report, added, supplied }, null, 2));
-  if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
+  if (added > 0) console.log(`Added ${countedPasses(added)}, backdated to when the work was submitted.`);
   if (replaced > 0) console.log(`Replaced ${counted(replaced, 'internal error')} with a failing verdict.`);
   if (supplied > 0) console.log(`Supplied the stages of ${counted(supplied, 'submission')}.`);
   if (added + replaced + supplied === 0 && ids.length > 0)

@@ -7,7 +7,7 @@ import { unrestricted } from '#domain/work/access/reader.ts';
 import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { spareSavesMax } from '#domain/work/attempt/spare-drafts.ts';
 import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
-import { applyVerdicts } from '#domain/work/regrade/apply.ts';
+import { applyVerdicts } from '#domain/work/regrade/waiting.ts';
 import { findGains } from '#ops/commands/regrade/regrade.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';

@@ -6,7 +6,7 @@ import { firstClick, withLaunches } from '#server/entrances/lti/testing/journey.
 import { listPlatforms } from '#server/people/platform/platforms.ts';
 import { asViewer } from '#server/readers.ts';
 import { checkGradebook } from '#server/summaries/gradebook/actions.ts';
-import { ownLists } from '#server/summaries/own-data/lists.ts';
+import { ownLists } from '#server/summaries/own-data/download.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import { dialects, kata, overdue, postsTo, someClass } from './testing/some-class.ts';

@@ -13,6 +13,7 @@ import { replayOrderSchema } from '#contract/verdict/replay.ts';
 import { runOutcomeSchema, type RunReport } from '#contract/verdict/run-report.ts';
 import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
+import { recordArrival } from '#domain/work/attempt/measure-arrival.ts';
 import { fallBack, type Trial } from '#domain/work/judging/fall-back.ts';
 import type { Finished, JobInput, JobStore } from '#domain/work/judging/job-store.ts';
 import { billed, type Judge } from '#grader/judge.ts';
@@ -47,11 +48,11 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
     const { kata, part, source } = job;
     const request = { kata, part, language: languageSchema.parse(job.language), source };
     const judge = isOwnKata(kata) ? await ownJudgeFor(job, runner) : runner.judge;
-    const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, store));
+    const { result: finished, cpuMs } = await billed(() => judgedOutcome(job, request, judge, store));
     const judged = finished.kind === 'submission' && { ...finished, request };
     const patiently = <T>(write: () => Promise<T>): Promise<T> =>
       pRetry(write, {
-        ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
+        ...backoff((error) => log(`worker: ${jobName(job)} judged, waiting for the database: ${error.message}`)),
         maxRetryTime: databaseAwayMs,
       });
     const worker = unrestricted(database, 'worker');
@@ -65,11 +66,13 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
     const outcome = finished.kind === 'submission' ? finished.verdict : finished.report;
     // An own kata's instructors are told instead, because the operator cannot mend it.
     if (written && outcome.kind === 'internal-error' && !isOwnKata(kata))
-      log(`ALERT internal-error ${outcome.id}: the suite of ${kata} failed on ${nameOf(job)}. Its author must mend it`);
+      log(
+        `ALERT internal-error ${outcome.id}: the suite of ${kata} failed on ${jobName(job)}. Its author must mend it`,
+      );
     tell(
       written
-        ? `worker: ${nameOf(job)} ${job.kata}: ${outcome.kind} in ${Math.round(performance.now() - startedAt)} ms`
-        : `worker: ${nameOf(job)} already has a result`,
+        ? `worker: ${jobName(job)} ${job.kata}: ${outcome.kind} in ${Math.round(performance.now() - startedAt)} ms`
+        : `worker: ${jobName(job)} already has a result`,
     );
   } catch (error) {
     // Makes the page show the job as queued again. If this fails, the next `take` corrects the row.
@@ -78,7 +81,20 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
   }
 }
 
-const nameOf = ({ kind, id }: Job): string => `${kind} ${id}`;
+/**
+ * Estimates how much of a submission was pasted. In the site, every save would wait for this work. Call it before
+ * judging, so that the figure is there with the verdict. Never rejects: the verdict matters more.
+ */
+export async function estimatePasting(database: PrismaClient, job: Job, log: (line: string) => void): Promise<void> {
+  if (job.kind !== 'submission') return;
+  try {
+    await recordArrival(database, job.id);
+  } catch (error) {
+    log(`worker: submission ${job.id} has no estimate of pasting: ${String(error)}`);
+  }
+}
+
+const jobName = ({ kind, id }: Job): string => `${kind} ${id}`;
 
 /** Buries each job that reaches the dead-letter queue from now on. Polling is the fallback for NOTIFY. */
 export async function buryDeadLetters(boss: PgBoss, store: JobStore, alert: (line: string) => void): Promise<void> {
@@ -100,7 +116,7 @@ export async function bury(job: Job, store: JobStore, alert: (line: string) => v
       : { kind: 'run', id: job.id, report: internalErrorReport(about) },
   );
   if (!written) return;
-  const failure = `ALERT internal-error ${job.id}: gave up judging ${nameOf(job)} (${task.kata}): every try failed to finish`;
+  const failure = `ALERT internal-error ${job.id}: gave up judging ${jobName(job)} (${task.kata}): every try failed to finish`;
   const byHand = isOwnKata(task.kata)
     ? 'After that, its instructors can choose Regrade on the kata’s page.'
     : `To judge it yourself: ${commandLine('regrade', '--apply')}`;
@@ -109,7 +125,7 @@ export async function bury(job: Job, store: JobStore, alert: (line: string) => v
 }
 
 /** Validates the judge's answer again: a job whose row jsonb refuses, or no page can read, would never finish. */
-async function outcomeOf(
+async function judgedOutcome(
   job: JobInput,
   request: GradeRequest,
   judge: Pick<Judge, 'grade' | 'run'>,

@@ -21,7 +21,7 @@ import { fileRemarksSchema, type ReportLine } from '#contract/folder/task.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Version } from '#domain/kata/read-version.ts';
 import { decodeFiles } from '#domain/kata/stored-files.ts';
-import { addVersion } from '#domain/work/own-kata/add-version.ts';
+import { addVersion } from '#domain/work/own-kata/versions.ts';
 import { billed } from '#grader/judge.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Ending } from './task-store.ts';

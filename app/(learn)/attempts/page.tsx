@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { now } from '#domain/clock.ts';
-import { listHistory } from '#domain/work/history/entries.ts';
+import { listHistory } from '#domain/work/history/attempts.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { selectKata, selectPersonalKatas } from '#server/cohorts/kata/select-katas.ts';
 import { asViewer } from '#server/readers.ts';

@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
-import { listStudents } from '#server/summaries/gradebook/students.ts';
+import { listStudents } from '#server/summaries/gradebook/select-gradebook.ts';
 import { etcd, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { atWork, fail, readThen } from '../testing/work.ts';

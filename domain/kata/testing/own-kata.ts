@@ -7,7 +7,7 @@ import { readWholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { listingOf } from '#content/kata-definition/own-kata.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { starterFiles } from '#contract/folder/files.ts';
-import { addVersion } from '#domain/work/own-kata/add-version.ts';
+import { addVersion } from '#domain/work/own-kata/versions.ts';
 import { root } from '#ops/build/root.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { newOwnSlug } from '../own-rows.ts';

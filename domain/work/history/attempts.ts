@@ -1,4 +1,5 @@
-/** A learner's attempts, without those that are hidden now. */
+/** A learner's history: their attempts and writings, newest first, without those that are hidden now. */
+import { z } from 'zod';
 import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
 import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
@@ -10,14 +11,16 @@ import type { StepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
+import { isUuid } from '#domain/uuid.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
-import { maySeeOldWork, unhidden } from '../access/hiding.ts';
+import { closingHidings, maySeeOldWork, unhidden, type Hiding } from '../access/hiding.ts';
 import { listHidings } from '../access/read-hidings.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
 import { attemptColumns, isSharedWith } from '../access/visibility.ts';
 import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
 import { listOwnAttempts } from '../attempt/own-attempts.ts';
 import { isProse } from '../draft/read-drafts.ts';
+import { listWritings, type WritingRow } from '../writing/versions.ts';
 
 const { sql, empty } = Prisma;
 
@@ -197,3 +200,86 @@ export async function listComparable(viewer: Viewer, attempt: Seen<Attempt>): Pr
     submissions: row.submissions.map(({ id, createdAt }) => ({ id, createdAt: new Date(createdAt) })),
   }));
 }
+
+export type WritingEntry = {
+  kind: 'writing';
+  at: Date;
+  writing: WritingRow;
+  /** The writer must assess it, because no instructor will review it. */
+  toAssess: boolean;
+};
+
+/** An analysis has no entry of its own: its attempt carries the newest version. */
+export type HistoryEntry =
+  | { kind: 'attempt'; at: Date; attempt: AttemptRow; analysis: WritingEntry | null }
+  | WritingEntry;
+
+export type HistoryPage = {
+  entries: HistoryEntry[];
+  /** Where the next page begins; null on the last one. */
+  next: string | null;
+  /** Why some work is missing. */
+  hidden: Hiding[];
+};
+
+/** Attempts per page. Writings are interleaved with them. */
+const pageAttempts = 40;
+
+/** Parses a link's cursor, `<ms since 1970>.<id>`, and rejects anything else. */
+const cursorSchema = z
+  .string()
+  .regex(/^\d{1,15}\.[0-9a-f-]{36}$/)
+  .transform((text): AttemptCursor => {
+    const [ms, id] = text.split('.') as [string, string];
+    return { startedAt: new Date(Number(ms)), id };
+  })
+  .refine(({ id }) => isUuid(id));
+
+const cursorText = ({ startedAt, id }: AttemptCursor): string => `${startedAt.getTime()}.${id}`;
+
+/**
+ * Each page continues from a cursor, so new entries cause neither repeats nor gaps. `after` is the previous page's
+ * `next`; any other value gives the first page. `attempts` limits the page's size.
+ */
+export async function listHistory(
+  viewer: Viewer,
+  { kata, after, attempts = pageAttempts }: { kata?: string; after?: string; attempts?: number },
+): Promise<HistoryPage> {
+  const before = cursorSchema.safeParse(after).data;
+  const [found, writings, hidings] = await Promise.all([
+    listAttempts(viewer, { kata, before, limit: attempts + 1 }),
+    listWritings(viewer, { kata }),
+    listHidings(viewer),
+  ]);
+  const shown = found.slice(0, attempts);
+  const last = found.length > attempts ? shown.at(-1)! : null;
+  const entries = [
+    ...shown.map((attempt) => attemptEntry(attempt, writings)),
+    ...writings
+      .filter(({ kind, createdAt }) => kind !== 'analysis' && isWithin(createdAt, before, last))
+      .map(writingEntry),
+  ];
+  return {
+    entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
+    next: last && cursorText(last),
+    hidden: closingHidings(hidings).filter((hiding) => kata === undefined || hiding.kata === kata),
+  };
+}
+
+/** `writings` are newest first. */
+function attemptEntry(attempt: AttemptRow, writings: readonly WritingRow[]): HistoryEntry {
+  const newest = writings.find(({ kind, attemptId }) => kind === 'analysis' && attemptId === attempt.id);
+  const analysis = newest ? writingEntry(newest) : null;
+  return { kind: 'attempt', at: attempt.startedAt, attempt, analysis };
+}
+
+function writingEntry(writing: WritingRow): WritingEntry {
+  const toAssess = writing.state.kind === 'waiting' && !writing.hasReviewer;
+  return { kind: 'writing', at: writing.createdAt, writing, toAssess };
+}
+
+/**
+ * Each moment belongs to exactly one page: at or after its last attempt, and before the previous page's last attempt.
+ */
+const isWithin = (at: Date, before: AttemptCursor | undefined, last: AttemptCursor | null): boolean =>
+  (before === undefined || at < before.startedAt) && (last === null || at >= last.startedAt);

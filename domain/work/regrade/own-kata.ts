@@ -5,9 +5,8 @@ import { versionFor } from '#domain/kata/own-rows.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { unrestricted, type CohortReader, type Unrestricted } from '../access/reader.ts';
 import { isStrictFailure } from '../standing/verdicts.ts';
-import { applyVerdicts } from './apply.ts';
 import { countGains, type Gain } from './gain.ts';
-import { pointEffects, readGraded, readWaiting, type PointEffect } from './waiting.ts';
+import { applyVerdicts, pointEffects, readGraded, readWaiting, type PointEffect } from './waiting.ts';
 
 /**
  * The kata's submissions that did not pass, each with the version that would judge it today. A kata with its own starter

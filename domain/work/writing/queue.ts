@@ -21,7 +21,7 @@ export interface QueueFilter {
 }
 
 /**
- * The section of the learner `m`, from the roster's row that gradebook/students.ts picks: an object keeps a key's last
+ * The section of the learner `m`, from the roster's row that `listStudents` picks: an object keeps a key's last
  * value. PostgreSQL builds the object once, whereas a join is slow until a new roster has statistics.
  */
 const sectionOfLearner = (viewer: Viewer): Prisma.Sql => sql`((

@@ -9,7 +9,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
-import { applyVerdicts } from '#domain/work/regrade/apply.ts';
+import { applyVerdicts } from '#domain/work/regrade/waiting.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
 import { selectOptionalCohortChanges } from '#server/cohorts/change/queries.ts';
 import { database } from '#server/database.ts';
@@ -19,8 +19,7 @@ import { after, started, startedAt, submitted } from '#server/testing/attempt.ts
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { findGains } from './regrade.ts';
-import { changedBy, type Report } from './report.ts';
+import { changedBy, findGains, type Report } from './regrade.ts';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
 withServerDatabase();

@@ -10,7 +10,7 @@ import { unrestricted } from '#domain/work/access/reader.ts';
 import { listAttempts } from '#domain/work/history/attempts.ts';
 import { selectSurroundings } from '#domain/work/history/surroundings.ts';
 import { someoneWaits } from '#domain/work/queue/line.ts';
-import { applyVerdicts } from '#domain/work/regrade/apply.ts';
+import { applyVerdicts } from '#domain/work/regrade/waiting.ts';
 import { readPasses } from '#domain/work/standing/graded-work.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
@@ -26,8 +26,7 @@ import { after, kata, started, startedAt, submitted } from '#server/testing/atte
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from '#server/work/attempt/requests.ts';
 import { selectStanding } from '#server/work/standing/testing/own-work.ts';
-import { findGains } from './regrade.ts';
-import { changedBy, type Report } from './report.ts';
+import { changedBy, findGains, type Report } from './regrade.ts';
 
 withServerDatabase();
 

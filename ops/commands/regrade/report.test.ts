@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { StoredFailure } from '#domain/work/regrade/stored-failures.ts';
-import { reportText } from './report.ts';
+import { reportText } from './regrade.ts';
 
 const failure: StoredFailure = {
   id: '01a2',

@@ -10,7 +10,7 @@ export async function renumberKatas(databaseUrl: string): Promise<void> {
   );
   if (rows.length === 0) return;
   // Imported late: it needs the generated client.
-  const { renumberReleased } = await import('#domain/work/own-kata/move-progress.ts');
+  const { renumberReleased } = await import('#domain/work/own-kata/versions.ts');
   await withPrisma(databaseUrl, async (database) => {
     for (const { slug } of rows) await database.$transaction((transaction) => renumberReleased(transaction, slug));
   });

@@ -18,7 +18,7 @@ import { selectOptionalSubmission } from '#domain/work/submission/submission.ts'
 import type { CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { selectOwnRecord } from '#server/summaries/record/queries.ts';
+import { selectOwnRecord } from '#server/summaries/record/records.ts';
 import { selectProgress, type CohortStanding } from '#server/work/standing/progress.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
 import { nextStep, type NextStep } from './next/next-step.ts';

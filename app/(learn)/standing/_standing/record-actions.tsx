@@ -3,7 +3,7 @@ import { countInWords } from '#content/standing/count-in-words.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { isOpenToNetwork } from '#server/settings.ts';
-import { selectOwnRecord } from '#server/summaries/record/queries.ts';
+import { selectOwnRecord } from '#server/summaries/record/records.ts';
 import { MakeRecord } from './make-record.tsx';
 import { OwnRecord } from './own-record.tsx';
 

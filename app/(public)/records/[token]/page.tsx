@@ -9,7 +9,7 @@ import { inWords } from '#server/requests/limit/in-words.ts';
 import { linkToken } from '#server/requests/request/link-token.ts';
 import { optionalActor } from '#server/requests/session/session.ts';
 import { publicUrl } from '#server/settings.ts';
-import { selectSharedRecord } from '#server/summaries/record/queries.ts';
+import { selectSharedRecord } from '#server/summaries/record/records.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';
 import { RecordSheet } from './_record/record-sheet.tsx';
 

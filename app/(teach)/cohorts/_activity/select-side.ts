@@ -9,8 +9,8 @@ import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { countUnjoined } from '#server/cohorts/roster/queries.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listAtWork } from '#server/summaries/board/at-work.ts';
 import { selectCohortKatas, showsWorkOn } from '#server/summaries/board/cohort-katas.ts';
+import { listAtWork } from '#server/summaries/board/select-board.ts';
 import type { NamedRequest } from './needs.ts';
 
 export interface Side {

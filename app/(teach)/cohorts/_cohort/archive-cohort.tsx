@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { archiveCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import { checkArchiving } from '#server/summaries/gradebook/actions.ts';
-import type { ArchivePreview, RestorePreview } from '#server/summaries/gradebook/preview-archiving.ts';
+import type { ArchivePreview, RestorePreview } from '#server/summaries/gradebook/caveats.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';

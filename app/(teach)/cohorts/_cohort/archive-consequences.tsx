@@ -1,6 +1,6 @@
 /** What an instructor reads before they archive or restore a cohort. */
 import { counted } from '#contract/text/counted.ts';
-import type { ArchivePreview, RestorePreview } from '#server/summaries/gradebook/preview-archiving.ts';
+import type { ArchivePreview, RestorePreview } from '#server/summaries/gradebook/caveats.ts';
 import { PointChanges } from '#ui/grade/point-changes.tsx';
 import { AffectedNote } from './affected-note.tsx';
 

@@ -1,7 +1,7 @@
 /** Counts learners in bars. Each bar says the same in words. */
 import type { CSSProperties } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import type { Bar } from '#server/summaries/results/distribution.ts';
+import type { Bar } from '#server/summaries/results/results.ts';
 
 interface HistogramProps {
   label: string;

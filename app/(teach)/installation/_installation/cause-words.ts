@@ -1,7 +1,7 @@
 /** Why the queue is slow, and what helps. */
 import { commandLine } from '#contract/command/command-line.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { SlowCause } from '#server/summaries/installation/why-slow.ts';
+import type { SlowCause } from '#server/summaries/installation/warnings.ts';
 import { percent } from './figure-words.ts';
 
 const moreSlots = 'Raise JUDGE_CHILDREN up to the number of cores and restart, or start a worker on another machine.';

@@ -12,7 +12,7 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import { newOwnSlug } from '#domain/kata/own-rows.ts';
 import { encodeFiles } from '#domain/kata/stored-files.ts';
 import { removeUnlistedPictures, storePictures, withinCohortTotal } from '#domain/kata/stored-pictures.ts';
-import { whyPointsWouldMove } from '#domain/work/own-kata/add-version.ts';
+import { whyPointsWouldMove } from '#domain/work/own-kata/versions.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { refused } from '#server/refusal.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';

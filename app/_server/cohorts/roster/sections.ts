@@ -2,7 +2,7 @@
 import { database } from '#server/database.ts';
 
 /**
- * By account id. An account may have used two invitations. As in gradebook/students.ts, the one that the roster still
+ * By account id. An account may have used two invitations. As in `listStudents`, the one that the roster still
  * lists decides, and then the newer.
  */
 export async function readSections(cohortId: string): Promise<Map<string, string>> {

@@ -10,7 +10,7 @@ import { someToken } from '#server/people/token/testing/some-token.ts';
 import { createToken, listOwnTokens, revokeToken } from '#server/people/token/tokens.ts';
 import { asViewer } from '#server/readers.ts';
 import { endSessions, removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
-import { ownLists } from '#server/summaries/own-data/lists.ts';
+import { ownLists } from '#server/summaries/own-data/download.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { storeSitting } from '#server/testing/exam.ts';
 import { cohortOf } from '#server/work/review/testing/classroom.ts';

@@ -11,7 +11,7 @@ import { actorOf } from '#server/requests/session/actor.ts';
 import { cookieFor, sessionSecret, tokenIn, sessionIn } from '#server/requests/session/session-cookie.ts';
 import { keepSeen } from '#server/requests/session/session-rows.ts';
 import { isDueForRenewal, sealToken, type Session } from '#server/requests/session/session-token.ts';
-import { cohortEvents } from '#server/summaries/board/events.ts';
+import { cohortEvents } from '#server/summaries/board/pulse.ts';
 import { answerHealth, answerMetrics } from '#server/summaries/installation/monitor-requests.ts';
 import { attemptEvents, attemptNow } from '#server/work/attempt/events.ts';
 import { answerPicture } from '#server/work/attempt/kata-texts.ts';

@@ -2,9 +2,8 @@
 /** How instructors correct grades. The functions behind these check that they manage the cohort. */
 import { adjustmentSchema } from '#contract/teaching/adjustment.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
-import { adjust } from './adjust.ts';
+import { adjust, excuseSchema, undo, undoSchema, withdrawExcuse } from './adjust.ts';
 import { choicesSchema, selectChoices } from './select-choices.ts';
-import { excuseSchema, undo, undoSchema, withdrawExcuse } from './undo.ts';
 
 /** Changes nothing. */
 export const loadChoices = scriptAction({ schema: choicesSchema, act: selectChoices });

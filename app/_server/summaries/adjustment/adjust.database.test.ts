@@ -12,11 +12,10 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalPulse } from '../board/pulse.ts';
 import { etcd, explain, pass, raft, someTerm } from '../gradebook/testing/term.ts';
-import { ownLists } from '../own-data/lists.ts';
-import { adjust } from './adjust.ts';
+import { ownLists } from '../own-data/download.ts';
+import { adjust, undo, withdrawExcuse } from './adjust.ts';
 import { selectChoices, type Choices } from './select-choices.ts';
 import { adjustAs, typedFor } from './testing/adjusting.ts';
-import { undo, withdrawExcuse } from './undo.ts';
 
 withServerDatabase();
 

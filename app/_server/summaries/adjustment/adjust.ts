@@ -1,18 +1,25 @@
-/** Sets the points of one assignment for any number of learners: for all of them, or for none. */
-import type { Assignment } from '#content/course/course.ts';
+/** Adjusts grades, and takes back adjustments and earlier versions' excuses. A repeat succeeds, and changes nothing. */
+import { z } from 'zod';
+import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import { fractionEarned } from '#content/course/credit.ts';
-import { misfitOf, type NewAdjustment } from '#contract/teaching/adjustment.ts';
-import { counted } from '#contract/text/counted.ts';
-import { keepChanges, type NewChange } from '#domain/change/keep-change.ts';
+import { learnersMax, misfitOf, type NewAdjustment } from '#contract/teaching/adjustment.ts';
+import { assignmentKeySchema, type AssignmentKey } from '#contract/teaching/assignment-key.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import { uuids } from '#domain/bulk-sql.ts';
+import { keepChange, keepChanges, type NewChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
-import { refused } from '#server/refusal.ts';
+import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
+import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { database } from '#server/database.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { holdGrades } from './hold-grades.ts';
 import { adjustmentsIn, gradeIn, isAdjustable, markOf, readLearners, type Learner } from './read-learners.ts';
 
-/** Refuses if the dialog showed outdated figures. The same request a second time succeeds, and changes nothing. */
+/** Sets an assignment's points for all of the learners or for none. Refuses if the dialog showed outdated figures. */
 export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> {
   const ids = given.learners.map(({ id }) => id);
   return holdGrades(actor, given, ids, async ({ transaction, course, assignment }) => {
@@ -81,4 +88,106 @@ async function write(
 async function nextMoment(transaction: Prisma.TransactionClient, cohortId: string): Promise<Date> {
   const { _max: latest } = await transaction.adjustment.aggregate({ where: { cohortId }, _max: { createdAt: true } });
   return new Date(Math.max(now().getTime(), (latest.createdAt?.getTime() ?? 0) + 1));
+}
+
+export const undoSchema = assignmentKeySchema.extend({
+  adjustments: z
+    .array(z.uuid('Adjustment not found.'))
+    .max(learnersMax, `Undo at most ${grouped(learnersMax)} adjustments at a time.`),
+});
+
+/** Names rows by their ids, so it never takes back what a colleague has saved since. */
+export async function undo(actor: Actor, given: z.infer<typeof undoSchema>): Promise<CohortDone> {
+  const { cohort: cohortId } = given;
+  const where = { cohortId, assignment: given.assignment, id: { in: given.adjustments } };
+  const rows = await database().adjustment.findMany({ where, select: { id: true, accountId: true } });
+  const accountIds = rows.map(({ accountId }) => accountId);
+  return holdGrades(actor, given, accountIds, async ({ transaction, course, assignment }) => {
+    const before = await readLearners(transaction, cohortId, course, accountIds);
+    const undone = rows.flatMap(({ id, accountId }) => {
+      const learner = before.get(accountId);
+      const adjustment = learner && adjustmentsIn(learner, assignment).find((one) => one.id === id);
+      return adjustment ? { ...adjustment, learner } : [];
+    });
+    await transaction.adjustment.deleteMany({ where: { id: { in: undone.map(({ id }) => id) } } });
+
+    const after = await readLearners(transaction, cohortId, course, accountIds);
+    const { zone } = course;
+    const changes = undone.map(({ learner: was, points, dueMs, reason }): NewChange => {
+      const is = after.get(was.id)!;
+      const from = gradeIn(was, assignment);
+      const to = gradeIn(is, assignment);
+      const detail = {
+        kata: assignment.kata,
+        title: assignment.title,
+        points: points !== null && from && to ? { from: from.points, to: to.points } : null,
+        due: dueMs === null ? null : { from: typedDueIn(was, assignment, zone), to: typedDueIn(is, assignment, zone) },
+        reason,
+      };
+      return { kind: 'adjustment-undone', detail, by: actor.id, cohort: cohortId, about: was.id };
+    });
+    await keepChanges(transaction, changes);
+    return { kind: 'done' };
+  });
+}
+
+/** The due time as an instructor typed it, without the learner's extra minutes. */
+function typedDueIn({ windows }: Learner, { id, due }: Assignment, zone: string): string | null {
+  const other = windows.find(({ assignment, dueMs }) => assignment === id && dueMs !== null);
+  return other ? wallAt(other.dueMs!, zone) : due;
+}
+
+export const excuseSchema = assignmentKeySchema.extend({ account: z.uuid('Learner not found.') });
+
+export const withdrawExcuse = (actor: Actor, given: z.infer<typeof excuseSchema>): Promise<CohortDone> =>
+  holdGrades(actor, given, [given.account], async ({ transaction, assignment }) => {
+    const { cohort, account } = given;
+    const { count } = await transaction.excuse.deleteMany({
+      where: { cohortId: cohort, accountId: account, assignment: assignment.id },
+    });
+    const detail = { kata: assignment.kata, title: assignment.title };
+    if (count > 0)
+      await keepChange(transaction, { kind: 'excuse-withdrawn', detail, by: actor.id, cohort, about: account });
+    return { kind: 'done' };
+  });
+
+export const archived = refused('This cohort is archived. Restore it first.');
+export const notSet = refused('This assignment is no longer in the course.');
+
+export interface HeldAssignment {
+  transaction: Prisma.TransactionClient;
+  course: Course;
+  assignment: Assignment;
+}
+
+/** Runs `change` while nobody can start an exam, archive the cohort, or change its course or grades. Checks no policy. */
+export const holdAssignment = <Answer>(
+  key: AssignmentKey,
+  change: (held: HeldAssignment) => Promise<Answer>,
+): Promise<Answer | Refused> =>
+  holdCohort<Answer | Refused>(key.cohort, 'grades', async (transaction, isOpen) => {
+    if (!isOpen) return archived;
+    const course = await readCourse(transaction, key.cohort);
+    const assignment = findAssignment(course, key.assignment);
+    return assignment ? change({ transaction, course, assignment }) : notSet;
+  });
+
+/**
+ * The same for a manager, while nobody can erase these learners either. Both locks let the class work on meanwhile.
+ * `change` must refuse before it writes.
+ */
+async function holdGrades(
+  actor: Actor,
+  key: AssignmentKey,
+  accountIds: readonly string[],
+  change: (held: HeldAssignment) => Promise<CohortDone>,
+): Promise<CohortDone> {
+  if ((await selectManagedCohort(actor, key.cohort)) === null) return refused(missing.cohort);
+  // PostgreSQL reads an id in capitals as the same one.
+  if (accountIds.some((id) => id.toLowerCase() === actor.id)) return refused('You can’t adjust your own grades.');
+  return holdAssignment(key, async (held) => {
+    await held.transaction.$executeRaw`
+      select from "Account" where id = any(${uuids([actor.id, ...accountIds])}) order by id for key share`;
+    return change(held);
+  });
 }

@@ -1,4 +1,4 @@
-/** Reads what adjusting needs to know about a cohort's learners, in a fixed number of queries. Checks no policy. */
+/** Reads what adjusting needs to know about a cohort's learners, in a fixed number of queries. */
 import { hash } from 'node:crypto';
 import type { Assignment, Course } from '#content/course/course.ts';
 import { gradeAdjustments, type Adjustment, type Enrolment } from '#content/course/enrolment.ts';

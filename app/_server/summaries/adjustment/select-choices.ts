@@ -8,8 +8,8 @@ import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts'
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listStudents } from '../gradebook/students.ts';
-import { archived } from './hold-grades.ts';
+import { listStudents } from '../gradebook/select-gradebook.ts';
+import { archived } from './adjust.ts';
 import { adjustmentsIn, gradeIn, isAdjustable, markOf, readLearners, type Learner } from './read-learners.ts';
 
 /** What a learner has in one assignment. */

@@ -10,7 +10,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { bytes, now, violation } from '#server/work/standing/testing/random-history.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import { selectOptionalResults } from '../results/select-results.ts';
-import { selectOptionalRule } from './rule.ts';
+import { selectOptionalRule } from './broken-rules.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();

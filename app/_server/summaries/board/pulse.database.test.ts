@@ -13,8 +13,7 @@ import { failure } from '#server/testing/stored-work.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { grant } from '#server/work/attempt/grant.ts';
 import { someTerm } from '../gradebook/testing/term.ts';
-import { cohortEvents } from './events.ts';
-import { selectOptionalPulse } from './pulse.ts';
+import { cohortEvents, selectOptionalPulse } from './pulse.ts';
 
 withServerDatabase();
 

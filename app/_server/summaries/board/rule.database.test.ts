@@ -12,7 +12,7 @@ import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalResults } from '../results/select-results.ts';
-import { selectOptionalRule } from './rule.ts';
+import { selectOptionalRule } from './broken-rules.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();

@@ -6,8 +6,8 @@ import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import type { Submission } from '#prisma/generated/client.ts';
-import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectLearnerWork } from '#server/work/standing/testing/own-work.ts';
@@ -19,7 +19,7 @@ import {
   bytes,
   violation,
 } from '#server/work/standing/testing/random-history.ts';
-import { matrixOf } from '../export/matrix.ts';
+import { matrixTable } from '../export/matrix.ts';
 import { selectOptionalResults, type Results } from '../results/select-results.ts';
 import type { Board } from './board.ts';
 import { selectOptionalBoard } from './select-board.ts';
@@ -31,7 +31,7 @@ let cohortId: string;
 let board: Board;
 /** One for each column, and below it each learner's line of the matrix. */
 let results: Results[];
-let exported: Awaited<ReturnType<ReturnType<typeof matrixOf>['read']>>;
+let exported: Awaited<ReturnType<ReturnType<typeof matrixTable>['read']>>;
 const learners: Actor[] = [];
 /** One has left the cohort and the other has not agreed to share. No figure may include their work. */
 let former: Actor, reserved: Actor;
@@ -67,12 +67,14 @@ beforeAll(async () => {
   results = await withClock(now, () =>
     Promise.all(board.columns.map((one) => resultsOf(one.results.split('/').at(-1)!))),
   );
-  const matrix = matrixOf(await readCourse(database(), cohortId));
-  exported = await matrix.read((await selectOptionalCohort(instructor, cohortId))!.members, cohortId);
+  const matrix = matrixTable(await readCourse(database(), cohortId));
+  const ids = learners.map(({ id }) => id);
+  exported = await matrix.read(asCohort(cohortId), ids);
 });
 
 const workOf = ({ id }: Actor) => board.rows.find((row) => row.id === id)!.work!;
-const effortsOf = ({ id }: Actor) => exported.get(id)![0]!.cells;
+const matrixRow = ({ id }: Actor) => exported.find(({ accountId }) => accountId === id)!;
+const effortsOf = (learner: Actor) => matrixRow(learner).cells;
 const judgedBy = ({ id: accountId }: Actor, kata: string): Promise<Submission[]> =>
   database().submission.findMany({
     where: { accountId, kata, state: 'done', NOT: { verdict: { path: ['kind'], equals: 'internal-error' } } },
@@ -99,7 +101,7 @@ describe('a cohort’s dashboard', () => {
         );
         return { state, have, bestMs: times.length > 0 ? Math.min(...times) : null };
       });
-      const line = exported.get(learner.id)![0]!;
+      const line = matrixRow(learner);
       expect(line.cells.slice(0, 5)).toMatchObject(own);
       expect(line.cells[4]!.tries).toBe(2);
       expect(line.met).toBe(own.filter(({ state }) => state === 'met').length);

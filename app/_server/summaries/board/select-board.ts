@@ -1,23 +1,29 @@
-/** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
+/** Builds a cohort's board in a fixed number of queries. It shows the same grades as the gradebook. */
 import { cache } from 'react';
 import { farBehind } from '#content/course/behind.ts';
-import type { Course } from '#content/course/course.ts';
-import { measure, type Activity, type Measured } from '#content/course/measure.ts';
+import { isFirstOfKata, type Course } from '#content/course/course.ts';
+import { examWords } from '#content/course/exam-words.ts';
+import type { Grade } from '#content/course/grade.ts';
+import { measure, triesAt, type Activity, type Measured } from '#content/course/measure.ts';
+import { totalOf } from '#content/course/points.ts';
+import { isNeeded } from '#content/course/requirements.ts';
+import { stuckWords } from '#content/trouble/stuck-words.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { listLearnerFacts } from '#domain/work/standing/activity.ts';
-import { selectOptionalCohort, byName, hasGrades, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import { listOpenAttempts, type AtWork } from '#domain/work/summary/board.ts';
+import { byName, hasGrades, selectOptionalCohort, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
-import { listAtWork } from './at-work.ts';
-import type { Board, BoardRow, BoardTable, BoardWork } from './board.ts';
-import { lessonOf } from './broken-rules.ts';
+import { roomAddress } from '../room/address.ts';
+import type { Board, BoardCell, BoardColumn, BoardRow, BoardTable, BoardWork } from './board.ts';
+import { nextLesson } from './broken-rules.ts';
 import { katasOf } from './cohort-katas.ts';
-import { columnsOf } from './columns.ts';
-import { gradesOnlyOf, workOf } from './learner-row.ts';
+import { resultsAddress } from './results-address.ts';
 
 /**
  * Returns null unless the actor manages the cohort. Also null while it is archived, when nobody sees its learners'
@@ -34,7 +40,7 @@ export async function selectOptionalBoard(actor: Actor, cohortId: string): Promi
     ...table,
     hasSubmissions,
     begun: hasBegun(course, hasSubmissions, nowMs),
-    lesson: lessonOf(course, measured, titleOf, nowMs),
+    lesson: nextLesson(course, measured, titleOf, nowMs),
   };
 }
 
@@ -57,12 +63,12 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
     listAtWork(actor, cohortId),
     readRuleTitles(katas),
   ]);
-  const columns = columnsOf(cohortId, course);
+  const columns = boardColumns(cohortId, course);
   const behind = farBehind(members, now().getTime());
   const nameOf = quoted(titleOf);
   const workIn = ({ id }: BoardRow): BoardWork | null => {
-    if (members.has(id)) return workOf(members.get(id)!, behind.get(id) ?? null, columns, katas, nameOf);
-    return facts.has(id) ? gradesOnlyOf(facts.get(id)!.grades, columns) : null;
+    if (members.has(id)) return boardWork(members.get(id)!, behind.get(id) ?? null, columns, katas, nameOf);
+    return facts.has(id) ? gradesOnly(facts.get(id)!.grades, columns) : null;
   };
   const atWork = new Set(open.map(({ accountId }) => accountId));
   const rows = bare.map((row) => ({ ...row, atWork: atWork.has(row.id), work: workIn(row) }));
@@ -87,7 +93,7 @@ interface Class {
 /** Read once per page. */
 export const readCohortCourse = cache((cohortId: string): Promise<Course> => readCourse(database(), cohortId));
 
-/** A cohort's learners and their work. The caller must have checked the policy. */
+/** A cohort's learners and their work. */
 export async function readClass(cohort: CohortDetail, course: Course): Promise<Class> {
   const graded = [...cohort.members, ...cohort.former].filter(hasGrades).map(({ id }) => id);
   const [facts, bare] = await Promise.all([
@@ -120,3 +126,60 @@ export async function listBareRows({ id: cohortId, members, former }: CohortDeta
     }))
     .sort((one, other) => byName.compare(one.name, other.name));
 }
+
+const boardColumns = (cohortId: string, course: Course): BoardColumn[] =>
+  course.assignments.map((assignment) => {
+    const { id, kata, title, points, supervised, due, closes, dueMs, closesMs } = assignment;
+    const { requirement, shortTitle, title: kataTitle } = assignment.definition;
+    const usual = requirement?.column ?? { id: kata, title: shortTitle };
+    const wall = due ?? closes;
+    return {
+      id: isFirstOfKata(assignment) ? usual.id : id,
+      title: title === kataTitle ? usual.title : title,
+      hint: title,
+      counts: isNeeded(assignment, course),
+      results: resultsAddress(cohortId, id),
+      ...(supervised && { room: roomAddress(cohortId, id) }),
+      due: wall === null ? null : { wall, atMs: (dueMs ?? closesMs)! },
+      points,
+    };
+  });
+
+/** Enough for a former member, whose grades may rest on work that they no longer share, and one who shares only exams. */
+const gradesOnly = (grades: readonly Grade[], columns: readonly BoardColumn[]): BoardWork => ({
+  cells: grades.map(boardCell),
+  met: grades.filter(({ state }, index) => state === 'met' && columns[index]!.counts).length,
+  points: totalOf(grades),
+  seenMs: null,
+  stuck: [],
+  behind: null,
+});
+
+/** `nameOf` names a rule within a sentence. */
+function boardWork(
+  learner: Measured,
+  behind: string | null,
+  columns: readonly BoardColumn[],
+  katas: KnownKatas,
+  nameOf: TitleOfRule,
+): BoardWork {
+  const nameRule = (kata: string, rule: string): string => nameOf(kata, rule, triesAt(kata, learner).at(-1)?.language);
+  return {
+    ...gradesOnly(learner.grades, columns),
+    seenMs: learner.seenAt?.getTime() ?? null,
+    stuck: learner.stuck.map((stuck) => stuckWords(stuck, katas.titleOf, nameRule)),
+    behind,
+  };
+}
+
+function boardCell(grade: Grade): BoardCell {
+  const { state, points, adjusted, missing, lateness, outside, hidden } = grade;
+  const exam = grade.exam && { words: examWords(grade.exam, grade), hasPoints: points > 0 || !grade.pending };
+  return { state, points, adjusted, missing, lateness, outside, hidden, exam };
+}
+
+/** The open attempts, read once per page. Empty if the actor does not manage the cohort or it is archived. */
+export const listAtWork = cache(async (actor: Actor, cohortId: string): Promise<AtWork[]> => {
+  const cohort = await selectOptionalCohort(actor, cohortId);
+  return cohort === null || cohort.archived ? [] : listOpenAttempts(asCohort(cohortId));
+});

@@ -23,11 +23,9 @@ import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { receiveExplanation, receiveRevision } from '#server/work/writing/standalone-texts.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
-import { makeRecord, withdrawRecord } from '../record/make-record.ts';
-import { selectSharedRecord } from '../record/queries.ts';
-import { listAtWork } from './at-work.ts';
+import { makeRecord, selectSharedRecord, withdrawRecord } from '../record/records.ts';
 import { selectOptionalPulse } from './pulse.ts';
-import { selectOptionalBoard } from './select-board.ts';
+import { listAtWork, selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
 

@@ -13,12 +13,11 @@ import { selectOptionalSubmissionName } from '#domain/work/submission/submission
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
-import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
-import { asViewer } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalTimeline } from '#server/testing/history.ts';
-import { matrixOf } from '../export/matrix.ts';
+import { matrixTable } from '../export/matrix.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import { selectOptionalResults } from '../results/select-results.ts';
 import { selectOptionalBoard } from './select-board.ts';
@@ -73,7 +72,6 @@ async function after(verdicts: readonly object[], mode: Attempt['mode'] = 'timed
   await compareLessons(unrestricted(database(), 'backfill'));
   return withClock(minute(30), async () => {
     const board = (await selectOptionalBoard(instructor, cohort.id))!;
-    const { members } = (await selectOptionalCohort(instructor, cohort.id))!;
     const measure = () => ({ added: 0, removed: 0 });
     return {
       instructor,
@@ -81,12 +79,7 @@ async function after(verdicts: readonly object[], mode: Attempt['mode'] = 'timed
       rules: board.lesson!.rules,
       work: board.rows[0]!.work!,
       sheet: await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort.id, learner.id))!),
-      exported: (
-        await matrixOf(await readCourse(database(), cohort.id)).read(
-          members.filter(({ id }) => id === learner.id),
-          cohort.id,
-        )
-      ).get(learner.id)![0]!,
+      exported: (await matrixTable(await readCourse(database(), cohort.id)).read(asCohort(cohort.id), [learner.id]))[0]!,
       history: (await listAttempts(asViewer(learner), { limit: 1 }))[0]!,
       timeline: (await selectOptionalTimeline(instructor, attempt.id, { measure }))!,
     };

@@ -1,4 +1,6 @@
-/** A download of a cohort's work or grades. */
+/** A download of work or grades. */
+import { encodeText } from '#contract/text/codec.ts';
+
 export interface ExportedFile {
   name: string;
   type: string;
@@ -26,3 +28,17 @@ const slugOf = (name: string): string =>
     .replaceAll(/[^a-z0-9]+/g, '-')
     .slice(0, 80)
     .replaceAll(/^-|-$/g, '') || 'cohort';
+
+/** Pulls the next piece when the stream has room, and stops when the reader disconnects. */
+export function textStream(text: AsyncGenerator<string>): ExportedFile['body'] {
+  return new ReadableStream({
+    async pull(controller) {
+      const { done, value } = await text.next();
+      if (done) controller.close();
+      else controller.enqueue(encodeText(value));
+    },
+    async cancel() {
+      await text.return(undefined);
+    },
+  });
+}

@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { describe, expect, it } from 'vitest';
 import { formats } from './formats.ts';
-import type { Cell } from './table.ts';
+import type { Cell } from './tables.ts';
 
 async function textOf(format: keyof typeof formats, rows: Cell[][]): Promise<string> {
   async function* inBatches() {

@@ -1,7 +1,7 @@
 /** Writes tables as CSV for spreadsheets or as JSON for programs. Both stream, so a whole file is never in memory. */
 import Papa from 'papaparse';
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
-import type { Cell } from './table.ts';
+import type { Cell } from './tables.ts';
 
 export interface Format {
   type: string;

@@ -1,30 +1,40 @@
 /** The cohort's matrix: one row per learner, with five columns per requirement and four per optional or own kata. */
+import { isPasted } from '#content/attempt/arrival.ts';
 import type { Course } from '#content/course/course.ts';
-import { withDone, type Activity } from '#content/course/measure.ts';
+import { triesAt, withDone, type Activity, type Tried } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { kataOf, onePass } from '#content/course/requirements.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { optionalByRelease } from '#content/optional-katas.ts';
+import { isWhole } from '#content/standing/evidence.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
-import type { RequirementState } from '#content/standing/standing.ts';
+import type { RequirementStanding, RequirementState } from '#content/standing/standing.ts';
 import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
 import { stuckOn } from '#content/trouble/stuck.ts';
 import { now } from '#domain/clock.ts';
 import { publicKatas, type KnownKatas } from '#domain/kata/known-katas.ts';
 import { listLearnerFacts } from '#domain/work/standing/activity.ts';
-import { asCohort } from '#server/readers.ts';
 import type { BoardWork } from '../board/board.ts';
 import { katasOf, showsWorkOn } from '../board/cohort-katas.ts';
 import { columnStemOf } from './column-stem.ts';
-import { effortOf, type Effort } from './effort.ts';
-import { secondsOf, type Cell, type Table } from './table.ts';
+import { wholeSeconds, type Cell, type Table } from './tables.ts';
 
-interface Progress extends Effort {
+/** What a learner has submitted towards a requirement. */
+interface Progress {
   state: RequirementState;
+  /** How many passes or texts count. */
+  have: number;
+  /** The fastest time that counts, in ms. Null if none counts, and for work written outside an attempt. */
+  bestMs: number | null;
+  /** The number of judged submissions and submitted texts. */
+  tries: number;
+  /** Whether the fastest one's text arrived in a single paste. */
+  pasted: boolean;
 }
 
 interface Work extends Pick<BoardWork, 'met' | 'seenMs' | 'stuck'> {
+  accountId: string;
   /** One for each of `measured`, and then for each own kata. */
   cells: readonly Progress[];
 }
@@ -39,7 +49,7 @@ const requirementColumns = {
   /** How many passes, analyses or explanations count towards it. Texts count only if an instructor accepted them. */
   counted: ({ have }) => have,
   /** The fastest time that counts. Empty if none counts, and for explanations. */
-  best_seconds: ({ bestMs }) => secondsOf(bestMs),
+  best_seconds: ({ bestMs }) => wholeSeconds(bestMs),
   /** The number of judged submissions or submitted texts. */
   tries: ({ tries }) => tries,
   /** Whether the fastest one's code is marked as pasted. False proves nothing. */
@@ -57,7 +67,7 @@ const optionalColumns = {
 
 const ownAmong = ({ all }: KnownKatas): Kata[] => all.filter(({ own }) => own);
 
-export function matrixOf(course: Course): Table<Work> {
+export function matrixTable(course: Course): Table<Work> {
   const katas = katasOf(course);
   return {
     columns: {
@@ -84,33 +94,56 @@ export function matrixOf(course: Course): Table<Work> {
         ),
       ),
     },
-    async read(learners, cohortId) {
-      const ids = learners.map(({ id }) => id);
-      const facts = await listLearnerFacts(asCohort(cohortId), ids, course);
+    async read(cohort, learners) {
+      const facts = await listLearnerFacts(cohort, learners, course);
       const at = now();
-      return new Map([...facts].map(([id, activity]) => [id, [workOf(activity, katas, at)]]));
+      return [...facts].map(([id, activity]) => matrixRow(id, activity, katas, at));
     },
   };
 }
 
-const standingsOf = remembered((work: Activity['work']) =>
+const measuredStandings = remembered((work: Activity['work']) =>
   measured.map((one) => standingOn(one, work, publicKatas.all)),
 );
 
-function workOf(learner: Activity, known: KnownKatas, at: Date): Work {
+function matrixRow(accountId: string, learner: Activity, known: KnownKatas, at: Date): Work {
   const { work, seenAt } = learner;
   const isShown = (one: { kata: string }): boolean => showsWorkOn(known, one);
   const open = learner.open.filter(isShown);
-  const standings = [...standingsOf(work), ...ownAmong(known).map((kata) => standingOn(onePass(kata), work, [kata]))];
+  const standings = [
+    ...measuredStandings(work),
+    ...ownAmong(known).map((kata) => standingOn(onePass(kata), work, [kata])),
+  ];
   const required = standings.slice(0, standard.length);
   const asked = required.map((standing) => ({ kata: kataOf(standing.requirement), isOwed: isOwed(standing) }));
   const katas = withDone(learner.katas.filter(isShown), asked, work, at);
   return {
-    cells: standings.map((standing) => ({ state: standing.state, ...effortOf(standing, learner) })),
+    accountId,
+    cells: standings.map((standing) => progress(standing, triesAt(kataOf(standing.requirement), learner), work)),
     met: required.filter(({ state }) => state === 'met').length,
     seenMs: seenAt?.getTime() ?? null,
     stuck: stuckOn({ left: required.some(isOwed), katas, open, seenAt }, at).map((reason) =>
       exportedStuckWords(reason, known.titleOf),
     ),
   };
+}
+
+const progress = remembered(
+  (standing: RequirementStanding, tries: Tried['tries'], work: Activity['work']): Progress => {
+    const { state, have, evidence } = standing;
+    const best = evidence[0]?.counting.kind === 'counts' && isWhole(evidence[0]) ? evidence[0] : null;
+    return {
+      state,
+      have,
+      bestMs: best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null,
+      tries: textsFor(standing, work) ?? tries.length,
+      pasted: best?.kind === 'attempt' && isPasted(best.submission.pastedPercent),
+    };
+  },
+);
+
+/** How many texts the learner submitted for a requirement. Null if it asks for code. */
+function textsFor({ requirement: { demand, katas } }: RequirementStanding, work: Activity['work']): number | null {
+  const kind = demand === 'explanations' ? 'explanation' : demand === 'two-analyses' ? 'analysis' : null;
+  return kind && work.filter((item) => item.kind === kind && katas.includes(item.kata)).length;
 }

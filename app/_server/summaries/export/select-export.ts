@@ -1,16 +1,15 @@
 /** Exports a cohort's work as a file, for its managers. */
-import { encodeText } from '#contract/text/codec.ts';
 import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readCohortCourse } from '../board/select-board.ts';
-import { fileNameOf, type ExportedFile } from './exported-file.ts';
+import { fileNameOf, textStream, type ExportedFile } from './exported-file.ts';
 import { formats } from './formats.ts';
-import { matrixOf } from './matrix.ts';
-import { columnNames, rowsOf, type Table } from './table.ts';
-import { attempts, submissions } from './work-tables.ts';
+import { matrixTable } from './matrix.ts';
+import { attempts, columnNames, rowBatches, submissions, type Table } from './tables.ts';
 
 const tables = {
-  matrix: async (cohortId: string) => matrixOf(await readCohortCourse(cohortId)),
+  matrix: async (cohortId: string) => matrixTable(await readCohortCourse(cohortId)),
   attempts: async () => attempts,
   submissions: async () => submissions,
 };
@@ -40,20 +39,6 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
   // Each table knows its own row type, and nothing here inspects the rows.
   const table = (await tables[what as keyof typeof tables](cohortId)) as Table<unknown>;
   const { type, write } = formats[form as keyof typeof formats];
-  const text = write(columnNames(table), rowsOf(table, learners, cohortId));
-  return { name: fileNameOf(cohort.name, file), type, body: streamOf(text) };
-}
-
-/** Pulls the next piece when the stream has room, and stops when the reader disconnects. */
-function streamOf(text: AsyncGenerator<string>): ExportedFile['body'] {
-  return new ReadableStream({
-    async pull(controller) {
-      const { done, value } = await text.next();
-      if (done) controller.close();
-      else controller.enqueue(encodeText(value));
-    },
-    async cancel() {
-      await text.return(undefined);
-    },
-  });
+  const text = write(columnNames(table), rowBatches(table, learners, asCohort(cohortId)));
+  return { name: fileNameOf(cohort.name, file), type, body: textStream(text) };
 }

@@ -4,8 +4,7 @@ import { z } from 'zod';
 import { database } from '#server/database.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
-import { caveatsOf, type Caveats } from './caveats.ts';
-import { previewArchiving } from './preview-archiving.ts';
+import { exportCaveats, previewArchiving, type Caveats } from './caveats.ts';
 import { selectGradebook } from './select-gradebook.ts';
 
 export type Checked = { kind: 'found'; caveats: Caveats; sendsGrades?: true } | Refused;
@@ -17,7 +16,7 @@ export const checkGradebook = scriptAction({
     const found = await selectGradebook(actor, cohort);
     if (found.kind === 'refused') return found;
     const sendsGrades = (await database().platformColumn.count({ where: { course: { cohortId: cohort } } })) > 0;
-    return { kind: 'found', caveats: caveatsOf(found.gradebook, sendsGrades), ...(sendsGrades && { sendsGrades }) };
+    return { kind: 'found', caveats: exportCaveats(found.gradebook, sendsGrades), ...(sendsGrades && { sendsGrades }) };
   },
 });
 

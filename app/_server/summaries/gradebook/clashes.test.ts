@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { caveatsOf } from './caveats.ts';
+import { exportCaveats } from './caveats.ts';
 import type { GradebookRow, Student } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { plainCsv } from './plain.ts';
@@ -33,7 +33,7 @@ test.each<[string, Partial<Student>]>([
   expect(filesOf(owner, other)).toEqual(filesOf(owner));
   expect(filesOf(other, owner)).toEqual(filesOf(owner));
   const gradebook = someGradebook({ rows: [other, owner] });
-  expect(caveatsOf(gradebook)).toMatchObject({ offRoster: [{ name: 'Max' }], clashes: [] });
+  expect(exportCaveats(gradebook)).toMatchObject({ offRoster: [{ name: 'Max' }], clashes: [] });
   expect(plainCsv(gradebook)).toContain(`not on the roster, shares ${identifier} with Zoë`);
 });
 
@@ -47,14 +47,18 @@ test.each<[string, Partial<Student>]>([
 ])('the platforms’ files leave out a learner whom the menu names as %s: %j', (reason, details) => {
   const rows = [owner, { ...stranger, ...details }];
   expect(filesOf(...rows)).toEqual(filesOf(owner));
-  expect(caveatsOf(someGradebook({ rows }))).toMatchObject({ [reason]: [{ name: 'Max' }], left: [], withoutId: [] });
-  expect(caveatsOf(someGradebook({ rows }), true).formulaLike, 'unless grades go out by themselves').toEqual([]);
+  expect(exportCaveats(someGradebook({ rows }))).toMatchObject({
+    [reason]: [{ name: 'Max' }],
+    left: [],
+    withoutId: [],
+  });
+  expect(exportCaveats(someGradebook({ rows }), true).formulaLike, 'unless grades go out by themselves').toEqual([]);
 });
 
 test('a listed learner without an ID stays in the files, and the menu names them', () => {
   const rows = [owner, { ...stranger, offRoster: false, invited: true }];
   for (const file of filesOf(...rows)) expect(file).toContain(stranger.email);
-  expect(caveatsOf(someGradebook({ rows })).withoutId).toMatchObject([{ name: 'Max' }]);
+  expect(exportCaveats(someGradebook({ rows })).withoutId).toMatchObject([{ name: 'Max' }]);
 });
 
 test.each(['#', "'"])('without a roster, a learner keeps their address against a copy that starts with %s', (sign) => {
@@ -72,10 +76,10 @@ test('a student without grades does not get a stranger’s', () => {
 test('if the roster gives two people one ID, the export leaves out both and names them', () => {
   const rows = [owner, { ...stranger, studentId: 'S41', offRoster: false, invited: true }];
   expect(filesOf(...rows)).toEqual(filesOf());
-  expect(caveatsOf(someGradebook({ rows })).clashes.map(({ name }) => name)).toEqual(['Zoë', 'Max']);
+  expect(exportCaveats(someGradebook({ rows })).clashes.map(({ name }) => name)).toEqual(['Zoë', 'Max']);
 });
 
 test('one person’s student ID may be another’s username', () => {
   const rows = [owner, { ...stranger, username: 'S41', offRoster: false, invited: true }];
-  expect(caveatsOf(someGradebook({ rows })).clashes).toEqual([]);
+  expect(exportCaveats(someGradebook({ rows })).clashes).toEqual([]);
 });

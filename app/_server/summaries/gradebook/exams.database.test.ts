@@ -14,8 +14,7 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam } from '#server/testing/exam.ts';
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import { adjustAs } from '../adjustment/testing/adjusting.ts';
-import { caveatsOf } from './caveats.ts';
-import { previewArchiving } from './preview-archiving.ts';
+import { exportCaveats, previewArchiving } from './caveats.ts';
 import { selectGradebook } from './select-gradebook.ts';
 import { holding, someExamTerm } from './testing/exam-term.ts';
 import { etcd } from './testing/term.ts';
@@ -82,7 +81,7 @@ test('no file and no answer gives a figure that may still rise, and the export w
       { total: 24 },
     ]);
     const found = await selectGradebook(term.instructor, term.cohortId);
-    expect(found.kind === 'found' && caveatsOf(found.gradebook)).toMatchObject({
+    expect(found.kind === 'found' && exportCaveats(found.gradebook)).toMatchObject({
       awaitingVerdict: [{ name: 'Ada' }],
       hitByError: [{ name: 'Ben' }],
       stillExamined: [{ name: 'Cy' }, { name: 'Di' }],

@@ -13,7 +13,7 @@ import { backUp, erase } from '#server/people/erasure/testing/erasing.ts';
 import { asCohort } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { exportOwnData } from '../own-data/download.ts';
-import { previewArchiving } from './preview-archiving.ts';
+import { previewArchiving } from './caveats.ts';
 import { archived, selectGradebook } from './select-gradebook.ts';
 import { october, someEndOfTerm } from './testing/end-of-term.ts';
 import { etcd, explain, pass, raft, someTerm } from './testing/term.ts';

@@ -6,7 +6,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
-import { caveatsOf } from './caveats.ts';
+import { exportCaveats } from './caveats.ts';
 import { isGradebookFile, selectGradebookFile } from './files.ts';
 import { selectGradebook } from './select-gradebook.ts';
 import { etcd, explain, pass, raft, someTerm } from './testing/term.ts';
@@ -26,7 +26,7 @@ async function exported({ instructor, cohortId }: Term, ...columns: string[]): P
 
 async function caveats({ instructor, cohortId }: Term) {
   const found = await selectGradebook(instructor, cohortId);
-  return found.kind === 'found' && caveatsOf(found.gradebook);
+  return found.kind === 'found' && exportCaveats(found.gradebook);
 }
 
 test('lateness goes by when the work was submitted, and points by what an instructor accepted', async () => {

@@ -32,7 +32,7 @@ export interface Student {
   offRoster: boolean;
   /** Whether any import has listed them. If not, only they vouch for their address. */
   invited: boolean;
-  /** Whether they left or were dismissed. Their grades stay, unless they were on the earlier terms. */
+  /** Whether they left or were dismissed. Their grades stay, unless they gave the earlier consent. */
   left: boolean;
 }
 

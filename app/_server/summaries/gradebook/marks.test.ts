@@ -7,7 +7,7 @@ import { scoreOf } from '#content/course/score.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { gradeIn } from '#content/testing/grade-in.ts';
 import { accepted, argument, attempt, explanation, submission } from '#content/testing/work-items.ts';
-import { caveatsOf } from './caveats.ts';
+import { exportCaveats } from './caveats.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { marksOf } from './marks.ts';
 import { plainCsv, plainWorkbook } from './plain.ts';
@@ -106,7 +106,7 @@ test('the export names whose points wait for what, and in which assignment', () 
     { ...row('Di', adjusted({ points: 1 }, passed, waiting)), left: true },
   ];
   const titles = ['Raft leader election'];
-  expect(caveatsOf(someGradebook({ rows }))).toMatchObject({
+  expect(exportCaveats(someGradebook({ rows }))).toMatchObject({
     awaitingReview: [{ name: 'Ada', titles }],
     lackingWriting: [{ name: 'Ben', titles }],
     overtaken: [{ name: 'Cy', titles }],
@@ -129,7 +129,9 @@ test('the export names the late learners whom a platform’s file gives full poi
     late('Cy', { lateness: 'excused' }),
     { ...late('Di', {}), offRoster: true },
   ];
-  expect(caveatsOf(someGradebook({ rows })).lateInFull).toEqual([{ name: 'Ada', titles: ['Raft leader election'] }]);
+  expect(exportCaveats(someGradebook({ rows })).lateInFull).toEqual([
+    { name: 'Ada', titles: ['Raft leader election'] },
+  ]);
 });
 
 test('all five files hold a former member’s points, with their decimals and an exact total', async () => {

@@ -6,7 +6,7 @@ import { database } from '#server/database.ts';
 import { erase } from '#server/people/erasure/testing/erasing.ts';
 import { asViewer } from '#server/readers.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { ownLists } from '../own-data/lists.ts';
+import { ownLists } from '../own-data/download.ts';
 import { selectGradebookFile } from './files.ts';
 import { etcd, pass, someTerm } from './testing/term.ts';
 

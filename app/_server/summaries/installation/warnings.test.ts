@@ -3,8 +3,7 @@ import type { KataWork } from '#domain/work/queue/figures.ts';
 import { hoursAgo, waitingFor, well } from '#server/testing/figures.ts';
 import type { Figures } from './figures.ts';
 import { readinessOf } from './readiness.ts';
-import { warningsOf } from './warnings.ts';
-import { whySlow } from './why-slow.ts';
+import { warningsOf, whySlow } from './warnings.ts';
 
 type Spoilt = Partial<Figures>;
 const kindsOf = (over: Spoilt): string[] => warningsOf({ ...well, ...over }).map(({ kind }) => kind);

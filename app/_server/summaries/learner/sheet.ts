@@ -1,19 +1,22 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
 import { takesLanguage, type Course } from '#content/course/course.ts';
-import { measure, type Measured } from '#content/course/measure.ts';
+import { measure, triesAt, type Measured } from '#content/course/measure.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { stagesIn, type StageNames } from '#content/kata-files/material.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { passesThatCount } from '#content/standing/evidence.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import type { SubmissionItem, WritingItem } from '#content/standing/work.ts';
-import { stageAt } from '#content/trouble/stage-reached.ts';
+import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import { stageAt, stageReached, type StageReached } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
+import type { ChangeKind } from '#domain/change/changes.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { closingHidings, findHiding, type Hiding } from '#domain/work/access/hiding.ts';
@@ -31,12 +34,9 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { selectScores } from '#server/work/level/wins.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
 import { selectCohortKatas, showsWorkOn } from '../board/cohort-katas.ts';
-import { stageIn } from '../board/learner-row.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
-import { selectRosterEntry } from '../gradebook/students.ts';
-import { listAbsences, type Absence } from './absences.ts';
-import { readAround, type Around } from './around.ts';
+import { selectRosterEntry } from '../gradebook/select-gradebook.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
 export interface SheetSubmission extends SubmissionItem, Pick<Try, 'rules'> {
@@ -232,3 +232,78 @@ const reachedStages = (learner: Measured, today: TodaysStages): KataStage[] =>
     if (typeof index !== 'number') return [];
     return { kata: slug, kataTitle: shortTitle, title: stages[index]!.title, number: index + 1, of: stages.length };
   });
+
+/** Once a kata has all the passes that it asks for, practising it again moves nobody back. */
+function stageIn(kata: string, learner: Measured, today: StageNames): StageReached {
+  const own = learner.grades.filter((one) => one.kata === kata);
+  const isPassed =
+    own.length > 0 ? own.some(({ state }) => state !== 'open') : passesThatCount(learner.work, kata).length > 0;
+  return isPassed ? 'passed' : stageReached(triesAt(kata, learner), today);
+}
+
+interface Granted {
+  minutes: number;
+  /** The name of the person who granted it. */
+  by: string;
+  at: Date;
+}
+
+/** The context of an attempt: who granted it time, which hints were opened, and when its draft was last saved. */
+export interface Around {
+  granted: readonly Granted[];
+  hints: readonly { hint: number; at: Date }[];
+  /** When its draft was last saved. Null before the first save and after the attempt has ended. */
+  savedAt: Date | null;
+}
+
+/** By attempt id. Each list is oldest first. */
+export async function readAround(attempts: readonly AttemptItem[]): Promise<(attempt: string) => Around> {
+  const ofAttempts = { attemptId: { in: attempts.map(({ id }) => id) } };
+  const open = attempts.filter(({ endedAt }) => endedAt === null).map(({ id }) => id);
+  const [grants, hints, drafts] = await Promise.all([
+    database().grant.findMany({
+      where: ofAttempts,
+      orderBy: { grantedAt: 'asc' },
+      select: { attemptId: true, minutes: true, grantedAt: true, grantedBy: { select: { name: true } } },
+    }),
+    database().hintUse.findMany({ where: ofAttempts, orderBy: { openedAt: 'asc' } }),
+    database().draft.groupBy({
+      by: 'attemptId',
+      where: { attemptId: { in: open } },
+      _max: { savedAt: true },
+    }),
+  ]);
+  const of = <Row extends { attemptId: string }>(rows: readonly Row[], attempt: string): Row[] =>
+    rows.filter(({ attemptId }) => attemptId === attempt);
+  return (attempt) => ({
+    granted: of(grants, attempt).map(({ minutes, grantedAt: at, grantedBy }) => ({
+      minutes,
+      by: nameOrErased(grantedBy),
+      at,
+    })),
+    hints: of(hints, attempt).map(({ hint, openedAt: at }) => ({ hint, at })),
+    savedAt: of(drafts, attempt)[0]?._max.savedAt ?? null,
+  });
+}
+
+export interface Absence {
+  /** Null if they left as an instructor, or before the site logged it. */
+  leftAt: Date | null;
+  rejoinedAt: Date;
+}
+
+const absenceKinds: ChangeKind[] = ['learner-left', 'learner-dismissed', 'learner-rejoined'];
+
+/** When a learner was out of a cohort that they later rejoined, oldest first. Only the change log remembers it. */
+export async function listAbsences({ id, cohort }: LearnerPlace): Promise<Absence[]> {
+  const changes = await database().change.findMany({
+    where: { cohortId: cohort.id, aboutId: id, kind: { in: absenceKinds } },
+    orderBy: [{ at: 'asc' }, { id: 'asc' }],
+    select: { kind: true, at: true },
+  });
+  return changes.flatMap(({ kind, at }, index) => {
+    if (kind !== 'learner-rejoined') return [];
+    const before = changes[index - 1];
+    return { leftAt: before && before.kind !== 'learner-rejoined' ? before.at : null, rejoinedAt: at };
+  });
+}

@@ -36,7 +36,7 @@ import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { archived, holdAssignment, notSet, type HeldAssignment } from '../adjustment/hold-grades.ts';
+import { archived, holdAssignment, notSet, type HeldAssignment } from '../adjustment/adjust.ts';
 
 /** What the dialog shows. */
 export interface Windows {

@@ -1,7 +1,7 @@
 'use server';
 /** The server actions for completion records on the standing page. */
 import { currentCaller } from '#server/requests/session/session.ts';
-import { makeRecord, withdrawRecord, type RecordMade, type RecordWithdrawn } from './make-record.ts';
+import { makeRecord, withdrawRecord, type RecordMade, type RecordWithdrawn } from './records.ts';
 
 /** Creates the actor's record, unless they already have a valid one. */
 export async function makeOwnRecord(): Promise<RecordMade> {

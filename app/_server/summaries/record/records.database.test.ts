@@ -6,8 +6,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { removeAndEndSessions } from '#server/requests/session/end-sessions.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
-import { makeRecord, withdrawRecord } from './make-record.ts';
-import { selectOwnRecord, selectSharedRecord } from './queries.ts';
+import { makeRecord, selectOwnRecord, selectSharedRecord, withdrawRecord } from './records.ts';
 
 withServerDatabase();
 

@@ -12,7 +12,7 @@ import {
   selfAssessed,
   submission,
 } from '#content/testing/work-items.ts';
-import { checkEntry, snapshotOf } from './snapshot.ts';
+import { checkEntry, recordSnapshot } from './snapshot.ts';
 
 const fast = submission(attempt('logical-clocks', 'timed'), { usedMs: 1 });
 const remembered = submission(attempt('logical-clocks', 'from-memory'), { part: 'Process' });
@@ -32,7 +32,7 @@ const work = [
   ...sentences,
 ];
 const hashes = new Map(work.map(({ id }) => [id, 'a hash']));
-const entries = snapshotOf(standingOf(work), hashes)!.requirements.map((one) => one.entries);
+const entries = recordSnapshot(standingOf(work), hashes)!.requirements.map((one) => one.entries);
 const checkPayments = (...stored: WorkItem[]) => checkEntry(entries[2]![0]!, stored, hashes);
 
 it('a record names just enough work, with the pass from memory and the best whole one', () => {

@@ -67,7 +67,7 @@ export type RecordEntry = z.infer<typeof entry>;
 export type RecordWriting = z.infer<typeof writing>;
 
 /** Returns null unless every requirement is met. Throws if a writing has no hash. */
-export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | null {
+export function recordSnapshot(standing: Standing, hashes: TextHashes): Snapshot | null {
   if (standing.requirements.some(({ state }) => state !== 'met')) return null;
   return {
     requirements: standing.requirements.map((one) => ({

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { hiddenGrade, type Grade } from '#content/course/grade.ts';
 import type { Deciding } from '#domain/work/standing/verdicts.ts';
-import { distributionOf } from './distribution.ts';
-import { mistakesOf } from './mistakes.ts';
+import { costlyMistakes, pointDistribution } from './results.ts';
 
 const blank = hiddenGrade({ assignment: 'raft-election', kata: 'raft-election', title: 'Raft', outOf: 25 });
 const grade = (over: Partial<Grade>): Grade => ({ ...blank, missing: ['pass'], ...over });
@@ -18,7 +17,7 @@ it('the distribution holds late and adjusted learners, but neither absent nor un
     { state: 'in-review' },
     { exam: { ...exam, state: 'running' }, pending: 'attempt' },
   ];
-  const { bars, ...figures } = distributionOf(grades.map(grade), 25);
+  const { bars, ...figures } = pointDistribution(grades.map(grade), 25);
   expect(figures).toEqual({ graded: 4, median: 17.25, late: 1, overdue: 1, absent: 1, undecided: 2 });
   expect(bars.map(({ from, learners }) => `${from}:${learners}`).join(' ')).toBe(
     '0:1 3:0 6:0 9:1 12:0 15:0 18:0 21:0 24:1 25:1',
@@ -26,7 +25,7 @@ it('the distribution holds late and adjusted learners, but neither absent nor un
 });
 
 it('an assignment without points or learners has one empty bar', () => {
-  expect(distributionOf([], 0)).toMatchObject({ bars: [{ from: 0, learners: 0 }], median: null });
+  expect(pointDistribution([], 0)).toMatchObject({ bars: [{ from: 0, learners: 0 }], median: null });
 });
 
 const broke: Deciding = { id: '', language: 'python', passed: false, rule: 'one-leader' };
@@ -43,5 +42,5 @@ it.each<[string, Partial<Grade>, Deciding?]>([
   ['Unfinished, or stopped by an error', {}, { ...broke, rule: null }],
 ])('a learner falls under “%s”', (title, over, deciding?) => {
   const results = [{ id: 'ada', name: 'Ada', grade: grade(over), deciding }];
-  expect(mistakesOf(results, (_, rule) => rule)).toMatchObject([{ title, lost: 25 }]);
+  expect(costlyMistakes(results, (_, rule) => rule)).toMatchObject([{ title, lost: 25 }]);
 });

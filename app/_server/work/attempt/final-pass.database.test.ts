@@ -3,7 +3,7 @@ import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { withClock } from '#domain/clock.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
-import { applyVerdicts } from '#domain/work/regrade/apply.ts';
+import { applyVerdicts } from '#domain/work/regrade/waiting.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '#server/database.ts';

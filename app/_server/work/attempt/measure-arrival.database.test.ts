@@ -5,7 +5,7 @@ import { submitRest } from '#domain/work/attempt/end.ts';
 import { database } from '#server/database.ts';
 import { after, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { estimatePasting } from '#worker/jobs/estimate-pasting.ts';
+import { estimatePasting } from '#worker/jobs/judge-job.ts';
 
 withServerDatabase();
 

@@ -13,7 +13,7 @@ import { asCohort, asViewer } from '#server/readers.ts';
 import * as streams from '#server/requests/event-stream/answer-with-stream.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
-import { ownLists } from '#server/summaries/own-data/lists.ts';
+import { ownLists } from '#server/summaries/own-data/download.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { attemptEvents } from '../attempt/events.ts';

@@ -12,7 +12,7 @@ import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
-import { ownLists } from '#server/summaries/own-data/lists.ts';
+import { ownLists } from '#server/summaries/own-data/download.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { cohortOf, learnerIn } from '../review/testing/classroom.ts';
 import { selectStanding } from '../standing/testing/own-work.ts';

@@ -9,7 +9,7 @@ import { listCohorts, selectOptionalCohort } from '#server/cohorts/cohort/querie
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { listAtWork } from '#server/summaries/board/at-work.ts';
+import { listAtWork } from '#server/summaries/board/select-board.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { start } from '../attempt/requests.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';

@@ -7,7 +7,7 @@ import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { createJobStore } from '#domain/work/judging/job-store.ts';
-import { applyVerdicts } from '#domain/work/regrade/apply.ts';
+import { applyVerdicts } from '#domain/work/regrade/waiting.ts';
 import { readItemTries, readTries } from '#domain/work/standing/tries.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
 import { compareLessons } from '#domain/work/submission/comparison.ts';

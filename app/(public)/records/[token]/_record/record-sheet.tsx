@@ -2,7 +2,7 @@
 import { CircleCheck, Info } from 'lucide-react';
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { CheckedRecord } from '#server/summaries/record/queries.ts';
+import type { CheckedRecord } from '#server/summaries/record/records.ts';
 import type { RecordEntry } from '#server/summaries/record/snapshot.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { PrintButton } from '#ui/controls/print-button.tsx';

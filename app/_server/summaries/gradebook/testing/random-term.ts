@@ -11,8 +11,8 @@ import { dismissMember, joinCohort, leaveCohort } from '#server/cohorts/cohort/m
 import { analysisOf, someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { undo } from '#server/summaries/adjustment/adjust.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
-import { undo } from '#server/summaries/adjustment/undo.ts';
 import { removeWindow, setWindow, type WindowChanged } from '#server/summaries/other-window/windows.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';

@@ -16,7 +16,7 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { etcd, explain, pass, someTerm } from '#server/summaries/gradebook/testing/term.ts';
-import { listAbsences } from '#server/summaries/learner/absences.ts';
+import { listAbsences } from '#server/summaries/learner/sheet.ts';
 import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { earlierVersions } from '#server/work/review/testing/classroom.ts';
 import { jobEvents } from '#server/work/submission/events.ts';

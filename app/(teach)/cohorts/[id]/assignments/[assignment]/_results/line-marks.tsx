@@ -1,6 +1,6 @@
 /** How many texts got each mark on each rubric line, and how each reviewer marks. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Written } from '#server/summaries/results/written.ts';
+import type { Written } from '#server/summaries/results/select-results.ts';
 import { type Column, LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { markNames, markOrder } from '#ui/prose/review/marks.ts';
 

@@ -3,7 +3,7 @@ import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { now } from '#domain/clock.ts';
-import type { Result } from '#server/summaries/results/mistakes.ts';
+import type { Result } from '#server/summaries/results/results.ts';
 import type { Results } from '#server/summaries/results/select-results.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';

@@ -1,8 +1,7 @@
 /** How long learners took to pass. */
 import { Histogram } from '#app/(teach)/cohorts/_panel/histogram.tsx';
 import { minuteMs } from '#contract/time-units.ts';
-import { barsOf } from '#server/summaries/results/distribution.ts';
-import type { Times } from '#server/summaries/results/times.ts';
+import { histogramBars, type Times } from '#server/summaries/results/results.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 
 const barsMax = 12;
@@ -19,7 +18,7 @@ export function PassTimes({ limitMs, timesMs, medianMs }: Times) {
       <p className="pt-2 text-13 text-ink-2">
         Median {clockText(medianMs)}, limit {clockText(limitMs)}
       </p>
-      <Histogram label="Learners by minutes" bars={barsOf(minutes, starts)} spanOf={spanOf} />
+      <Histogram label="Learners by minutes" bars={histogramBars(minutes, starts)} spanOf={spanOf} />
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** The claims that a class most often got wrong, each with the key's reason. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { WrongClaim } from '#server/summaries/results/written.ts';
+import type { WrongClaim } from '#server/summaries/results/select-results.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 

@@ -14,8 +14,8 @@ import { counted } from '#contract/text/counted.ts';
 import { selectClearestViolation } from '#domain/work/summary/board.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { asCohort } from '#server/readers.ts';
-import type { CohortRule } from '#server/summaries/board/rule.ts';
-import { barsOf } from '#server/summaries/results/distribution.ts';
+import type { CohortRule } from '#server/summaries/board/broken-rules.ts';
+import { histogramBars } from '#server/summaries/results/results.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { needsNoPass } from '#server/work/solution/policy.ts';
 import { Fact } from '#ui/history/fact.tsx';
@@ -79,7 +79,7 @@ export default async function RulePage(props: RulePageProps) {
             </Panel>
             {median !== null && (
               <Panel title="Tries to fix" note="learners who fixed it">
-                <Histogram label="Learners by tries" bars={barsOf(mended, tryCounts)} spanOf={triesWords} />
+                <Histogram label="Learners by tries" bars={histogramBars(mended, tryCounts)} spanOf={triesWords} />
               </Panel>
             )}
           </div>

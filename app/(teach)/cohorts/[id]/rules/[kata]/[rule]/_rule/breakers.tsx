@@ -1,6 +1,6 @@
 /** Lists the learners who still break a rule, most tries first. Each name links to the learner. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Breaker } from '#server/summaries/board/rule.ts';
+import type { Breaker } from '#server/summaries/board/broken-rules.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';

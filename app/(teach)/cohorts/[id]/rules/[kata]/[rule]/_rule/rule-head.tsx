@@ -1,6 +1,6 @@
 /** A rule's title, explanation and source, and the way to show it in class. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { CohortRule } from '#server/summaries/board/rule.ts';
+import type { CohortRule } from '#server/summaries/board/broken-rules.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { AuthorText, WithCode } from '#ui/text/with-code.tsx';
 import { ClassLink } from './class-link.tsx';

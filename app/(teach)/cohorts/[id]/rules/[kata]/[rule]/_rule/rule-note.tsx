@@ -1,6 +1,6 @@
 /** The cohort's note on this rule, and the way to its notes on the kata's other rules. */
 import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
-import type { CohortRule } from '#server/summaries/board/rule.ts';
+import type { CohortRule } from '#server/summaries/board/broken-rules.ts';
 import { listRuleNotes } from '#server/work/announcement/announcements.ts';
 import { readRuleTitles } from '#server/work/submission/rule-titles.ts';
 import { Link } from '#ui/controls/link.tsx';

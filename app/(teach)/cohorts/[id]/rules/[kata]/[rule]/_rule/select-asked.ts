@@ -1,6 +1,6 @@
 /** The rule that the address names. A page and its title share one read. Server only. */
 import { cache } from 'react';
-import { type CohortRule, selectOptionalRule } from '#server/summaries/board/rule.ts';
+import { type CohortRule, selectOptionalRule } from '#server/summaries/board/broken-rules.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
 

@@ -1,4 +1,8 @@
-/** The columns of the exports of attempts and of submissions. Neither holds a source. */
+/**
+ * The tables of a cohort's exports. Each has one row per piece of work, but no source. A learner who does not share
+ * theirs gets one row that says so. Columns keep their names and meanings, because instructors' spreadsheets and
+ * scripts depend on them. If a meaning changes, give the column a new name.
+ */
 import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { inTime } from '#domain/attempt/state.ts';
@@ -9,8 +13,60 @@ import {
   type ExportedAttempt,
   type ExportedSubmission,
 } from '#domain/work/summary/exports.ts';
-import { asCohort } from '#server/readers.ts';
-import { secondsOf, type Table } from './table.ts';
+import type { Member } from '#server/cohorts/cohort/queries.ts';
+
+/** Dates are written as ISO 8601 in UTC, and null as an empty cell. Columns that end in `_seconds` are durations. */
+export type Cell = string | number | boolean | Date | null;
+
+export interface Table<Work> {
+  columns: Readonly<Record<string, (work: Work) => Cell>>;
+  /** Reads these accounts' work, each one's in row order. */
+  read(cohort: CohortReader, learners: string[]): Promise<(Work & { accountId: string })[]>;
+}
+
+/** The first columns of every table. */
+const learnerColumns = {
+  /** Stays the same when the name or email changes. */
+  account_id: ({ id }) => id,
+  name: ({ name }) => name,
+  email: ({ email }) => email,
+  /** `shared`, `exams only` or `not shared`. In the last case, all later columns are empty. */
+  work: ({ shares, examined }) => (shares ? 'shared' : examined ? 'exams only' : 'not shared'),
+} satisfies Record<string, (learner: Member) => Cell>;
+
+/** How many learners' work is in memory at a time. Most cohorts fit into one round of queries. */
+const batchLearners = 200;
+
+/** A table's header row: the learner's columns, then the table's own. */
+export const columnNames = ({ columns }: Pick<Table<never>, 'columns'>): string[] => [
+  ...Object.keys(learnerColumns),
+  ...Object.keys(columns),
+];
+
+const showsWork = ({ shares, examined }: Member): boolean => shares || examined;
+
+/** Yields the rows in batches. Reads work only for those `learners` who show some. */
+export async function* rowBatches<Work>(
+  table: Table<Work>,
+  learners: readonly Member[],
+  cohort: CohortReader,
+): AsyncGenerator<Cell[][]> {
+  const columns = Object.values(table.columns);
+  const empty = columns.map(() => null);
+  for (let start = 0; start < learners.length; start += batchLearners) {
+    const batch = learners.slice(start, start + batchLearners);
+    const ids = batch.filter(showsWork).map(({ id }) => id);
+    const work = Map.groupBy(await table.read(cohort, ids), ({ accountId }) => accountId);
+    yield batch.flatMap((learner) => {
+      const cells = Object.values(learnerColumns).map((cellOf) => cellOf(learner));
+      if (!showsWork(learner)) return [[...cells, ...empty]];
+      return (work.get(learner.id) ?? []).map((one) => [...cells, ...columns.map((cellOf) => cellOf(one))]);
+    });
+  }
+}
+
+/** Rounds to whole seconds. Null stays null, which becomes an empty cell. */
+export const wholeSeconds = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 1000));
 
 export const attempts: Table<ExportedAttempt> = {
   columns: {
@@ -36,7 +92,7 @@ export const attempts: Table<ExportedAttempt> = {
     /** When the first passing submission was made. This column and the next three are empty if none passed. */
     passed_at: ({ passedAt }) => passedAt,
     /** The time on the attempt's clock at that submission. */
-    passed_after_seconds: (row) => row.passedAt && secondsOf(usedMs(row, row.passedAt)),
+    passed_after_seconds: (row) => row.passedAt && wholeSeconds(usedMs(row, row.passedAt)),
     passed_in_time: (row) => row.passedAt && inTime(row, row.passedAt),
     /** How much of that submission's text arrived at once. Also empty if that was not recorded. */
     passed_pasted_percent: ({ pastedPercent }) => pastedPercent,
@@ -64,7 +120,7 @@ export const attempts: Table<ExportedAttempt> = {
     /** The slug in kata.json, if the kata is this cohort's own. */
     kata_name: ({ kataName }) => kataName,
   },
-  read: byLearner(listExportedAttempts),
+  read: listExportedAttempts,
 };
 
 export const submissions: Table<ExportedSubmission> = {
@@ -81,7 +137,7 @@ export const submissions: Table<ExportedSubmission> = {
     language: ({ language }) => language,
     submitted_at: ({ at }) => at,
     /** The time on the attempt's clock. */
-    used_seconds: (row) => secondsOf(usedMs(row, row.at)),
+    used_seconds: (row) => wholeSeconds(usedMs(row, row.at)),
     /** Whether it arrived within the attempt's limit. Always true for practice. */
     in_time: (row) => inTime(row, row.at),
     /** `learner`, or `deadline` if the last draft was submitted when time ran out. */
@@ -103,14 +159,5 @@ export const submissions: Table<ExportedSubmission> = {
     kata_name: ({ kataName }) => kataName,
     kata_version: ({ version }) => version,
   },
-  read: byLearner(listExportedSubmissions),
+  read: listExportedSubmissions,
 };
-
-function byLearner<Row extends { accountId: string }>(
-  list: (cohort: CohortReader, learners: string[]) => Promise<Row[]>,
-): Table<Row>['read'] {
-  return async (learners, cohortId) => {
-    const ids = learners.map(({ id }) => id);
-    return Map.groupBy(await list(asCohort(cohortId), ids), ({ accountId }) => accountId);
-  };
-}
