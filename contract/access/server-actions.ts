@@ -96,7 +96,7 @@ export const serverActions = {
   'review/saveRemark': doneBy([...instructors, 'stranger']),
   'review/removeRemark': doneBy([...instructors, 'stranger']),
 
-  // Conversations on a submission, only while it is shared: conversation/access.ts and conversation/policy.ts.
+  // Conversations on a submission, only while it is shared: access/conversations.ts and conversation/policy.ts.
   'conversation/sendComment': doneBy(readers),
   'conversation/endWait': doneBy(readers),
   'conversation/noteSeen': doneBy(['owner']),

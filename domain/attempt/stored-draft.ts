@@ -18,7 +18,7 @@ export interface StoredDraft {
 export type NewDraft = Omit<StoredDraft, 'revision'> & { unsavedMs: number };
 
 /** The size of source and prose together, in bytes. */
-export const sizeOf = ({ source, prose }: Pick<StoredDraft, 'source' | 'prose'>): number =>
+export const draftBytes = ({ source, prose }: Pick<StoredDraft, 'source' | 'prose'>): number =>
   source.byteLength + (prose?.byteLength ?? 0);
 
 /** Converts a revision to the form that editors receive. Throws if its language is unknown. */

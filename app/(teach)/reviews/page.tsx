@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { takeNextText, type QueueFilter } from '#domain/work/writing/queue.ts';
 import { asViewer } from '#server/readers.ts';
-import { filterOf, reviewAddress, type Query } from '#server/work/review/queue-filter.ts';
+import { parseQueueFilter, reviewAddress, type Query } from '#server/work/review/queue-filter.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -18,7 +18,7 @@ export const metadata: Metadata = { title: 'Reviews' };
 
 export default async function ReviewsPage({ searchParams }: { searchParams: Promise<Query> }) {
   const actor = await requireTeacher();
-  const filter = filterOf(await searchParams) ?? notFound();
+  const filter = parseQueueFilter(await searchParams) ?? notFound();
   const next = await takeNextText(asViewer(actor), filter);
   if (next.kind === 'free') redirect(reviewAddress(next.id, filter));
   const facts = await selectQueueFacts(actor);

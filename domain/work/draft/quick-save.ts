@@ -3,7 +3,7 @@
  * each attempt's history, so that a save need not read it.
  */
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { holdsSame, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
+import { draftBytes, holdsSame, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { Viewer } from '../access/reader.ts';
 import { sessionHolds, type SessionClaim } from '../access/session.ts';
@@ -28,7 +28,7 @@ let old = new Map<string, Head>();
 let youngBytes = 0;
 
 const cachedBytes = (head: Head | undefined): number =>
-  head === undefined ? 0 : overheadBytes + sizeOf(head.last) + (head.before ? sizeOf(head.before) : 0);
+  head === undefined ? 0 : overheadBytes + draftBytes(head.last) + (head.before ? draftBytes(head.before) : 0);
 
 function rememberHead(id: string, head: Head): void {
   youngBytes += cachedBytes(head) - cachedBytes(young.get(id));
@@ -121,7 +121,7 @@ const saveRecord = ({ session, attemptId, head, next, merging }: QuickSave, plac
   attemptId,
   source: Buffer.from(next.source).toString('base64'),
   prose: next.prose && Buffer.from(next.prose).toString('base64'),
-  bytes: sizeOf(next),
+  bytes: draftBytes(next),
   sessionId: session.id,
   accountId: session.accountId,
   version: session.version,

@@ -8,7 +8,7 @@ import { decodeText } from '#contract/text/codec.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
-import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
+import { draftBytes, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
@@ -85,7 +85,7 @@ export async function planMerge(
 }
 
 const measured = (draft: Revision | NewDraft): Pick<Saved, 'bytes' | 'fits'> => ({
-  bytes: sizeOf(draft),
+  bytes: draftBytes(draft),
   fits: draft.source.byteLength <= sourceLimitBytes,
 });
 

@@ -14,7 +14,7 @@ import type {
 import { usedMs } from '#contract/attempt/used-time.ts';
 import { dateOf, ms } from '#domain/bulk-sql.ts';
 import { Prisma, type Miss } from '#prisma/generated/client.ts';
-import { summaryOf, type Gist } from '../submission/gist.ts';
+import { listSummary, type Gist } from '../submission/gist.ts';
 import { selfAcceptance, withMiss, writingState, type ReviewSummary } from '../writing/state.ts';
 
 const { sql } = Prisma;
@@ -102,7 +102,7 @@ export function verdictDetails(
 ): VerdictDetails {
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
-  const { shown, headway, steps, summary } = summaryOf({ ...row, outcome }, rules);
+  const { shown, headway, steps, summary } = listSummary({ ...row, outcome }, rules);
   return {
     ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
     ...(headway && { headway }),

@@ -42,9 +42,9 @@ export const stepsColumn = (attempt: Prisma.Sql): Prisma.Sql => Prisma.sql`
 type Summary = Pick<SubmissionRow, 'shown' | 'headway' | 'steps' | 'summary'>;
 
 /** `rules`: the kata's rules today, for a verdict that stores no headlines. */
-export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Summary {
+export function listSummary(gist: Gist, rules: readonly RuleWords[] = []): Summary {
   const result = { ...gist, kind: gist.outcome };
-  const whole = summaryOfWhole(gist, rules);
+  const whole = summaryWithoutSteps(gist, rules);
   const steps = stepsPassed(result);
   if (steps === null) return whole;
   const shortfall = shortfallOf(result);
@@ -58,7 +58,7 @@ export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Summary
   };
 }
 
-function summaryOfWhole(gist: Gist, rules: readonly RuleWords[]): Summary {
+function summaryWithoutSteps(gist: Gist, rules: readonly RuleWords[]): Summary {
   const { outcome, part, unfinished, stages, lead } = gist;
   if (outcome !== null && unfinished && stages)
     return { shown: shownOutcome({ kind: outcome, unfinished, stages }), summary: notStartedSentence(stages) };

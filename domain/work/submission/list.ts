@@ -12,7 +12,7 @@ import { isBeforeClock, listHidings, readUnhidden } from '../access/read-hidings
 import type { Viewer } from '../access/reader.ts';
 import { showsSteps } from '../access/verdicts.ts';
 import { isSharedWith } from '../access/visibility.ts';
-import { leadColumn, stepsColumn, summaryOf, type Gist } from './gist.ts';
+import { leadColumn, listSummary, stepsColumn, type Gist } from './gist.ts';
 
 const { sql, empty } = Prisma;
 
@@ -66,7 +66,7 @@ export async function listSubmissions(
   return rows.map(({ part, unfinished, stages, steps, lead, gainedStep, isRestart, ...row }) => ({
     ...row,
     ...(isRestart && { isRestart }),
-    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, steps, lead, gainedStep }, today[row.kata]),
+    ...listSummary({ outcome: row.outcome, part, unfinished, stages, steps, lead, gainedStep }, today[row.kata]),
   }));
 }
 

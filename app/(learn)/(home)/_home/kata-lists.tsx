@@ -9,7 +9,7 @@ import type { NextBestStep } from '#content/standing/standing.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { withOr } from '#contract/text/lists.ts';
-import { nextDateOf } from '#server/cohorts/assignment/next-date.ts';
+import { pickNextDate } from '#server/cohorts/assignment/next-date.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { KataDate } from './kata/kata-date.tsx';
 import { Points, Total } from './kata/kata-points.tsx';
@@ -54,7 +54,7 @@ export function KataLists({ home }: { home: Home }) {
 const SecretAssignments = ({ home: { course } }: { home: Home }) =>
   [...course.unopened, ...course.exams.filter(({ kata }) => kata === null)].map((grade) => {
     const untitled = { ...grade, label: null };
-    const date = grade.exam ? null : nextDateOf([grade], null, grade.readMs);
+    const date = grade.exam ? null : pickNextDate([grade], null, grade.readMs);
     return (
       <div key={keyOf(grade)} className="grid gap-1.5 border-b border-line py-5 pl-8 wide:pl-11">
         <h2 className="text-17 wrap-anywhere">

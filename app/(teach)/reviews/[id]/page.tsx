@@ -10,7 +10,7 @@ import { listEarlierVersions } from '#domain/work/writing/versions.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { asViewer } from '#server/readers.ts';
 import { quotedIn } from '#server/work/publication/queries.ts';
-import { filterOf, type Query } from '#server/work/review/queue-filter.ts';
+import { parseQueueFilter, type Query } from '#server/work/review/queue-filter.ts';
 import { listReturnCosts } from '#server/work/review/return-costs.ts';
 import { listSavedRemarks } from '#server/work/review/saved-remarks.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
@@ -50,7 +50,7 @@ export default async function ReviewPage({ params, searchParams }: ReviewPagePro
   const { actor, work, writing, name } = (await selectReviewed((await params).id)) ?? notFound();
   const query = await searchParams;
   const [queue, earlier, draft, quoted, code, savedRemarks, returnCosts, isFree] = await Promise.all([
-    selectQueueView(actor, writing, filterOf(query) ?? notFound(), query['page']),
+    selectQueueView(actor, writing, parseQueueFilter(query) ?? notFound(), query['page']),
     listEarlierVersions(asViewer(actor), work),
     selectOptionalStandaloneDraft(actor, writing.nextReview),
     quotedIn(actor, writing),

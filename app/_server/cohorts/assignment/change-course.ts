@@ -17,7 +17,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
 import { overtakenByCourse } from '../other-dates/holders.ts';
-import { asUnconfirmed, readChanges, requireConfirmation, scoringOf, type Unconfirmed } from './preview.ts';
+import { asUnconfirmed, readChanges, requireConfirmation, scoredCourseJson, type Unconfirmed } from './preview.ts';
 import { readEditable, type EditableCourse } from './select-course.ts';
 
 export interface Changing {
@@ -47,7 +47,7 @@ export async function changeCourse<Answer>(
     const log = (entry: ChangeOf) => keepChange(transaction, { ...entry, by: actor.id, cohort });
     const answer = await write({ transaction, cohort, before, log });
     const change = { cohort, before, after: await readCourse(transaction, cohort), former };
-    const scorings = [before, change.after].map(scoringOf);
+    const scorings = [before, change.after].map(scoredCourseJson);
     if (scorings[0] !== scorings[1])
       await requireConfirmation(transaction, edit, scorings, () => readChanges(transaction, change));
     return finish ? finish(answer, transaction, change) : answer;

@@ -14,7 +14,7 @@ import {
   type Turn,
 } from '#domain/work/access/own-courses.ts';
 import { bestLanguages } from './earning-languages.ts';
-import { nextDateOf, type NextDate } from './next-date.ts';
+import { pickNextDate, type NextDate } from './next-date.ts';
 import { ownGrades, type ExamProgress, type OwnGrade } from './own-grade.ts';
 
 export interface Score {
@@ -68,7 +68,7 @@ export function courseProgress(
     .filter(({ opens, due }) => opens !== null || due !== null);
   const dates = [...Map.groupBy(dated, ({ kata }) => kata)].flatMap(([kata, some]) => {
     if (kata === null) return [];
-    const date = nextDateOf(some, lockedUntil(courses, kata, nowMs), nowMs);
+    const date = pickNextDate(some, lockedUntil(courses, kata, nowMs), nowMs);
     return date === null ? [] : [[kata, date] as const];
   });
   const exams = ownExams(courses, nowMs);

@@ -3,7 +3,7 @@ import { isOwed } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
 import type { DateAt } from '#domain/work/access/own-courses.ts';
-import { inOrderOfDates, nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
+import { inOrderOfDates, pickNextDate, type DatedWork, type NextDate } from './next-date.ts';
 
 type CohortDates = Pick<DatedWork, 'opens' | 'due'>;
 
@@ -22,7 +22,7 @@ const owing = (now: number, one: CohortDates): DatedWork => ({
   lateness: one.due !== null && one.due.atMs <= now ? 'overdue' : 'not-late',
 });
 const told = (now: number, ...all: (CohortDates & Partial<DatedWork>)[]) => {
-  const next = nextDateOf(
+  const next = pickNextDate(
     all.map((one) => ({ ...owing(now, one), ...one })),
     null,
     now,
@@ -38,7 +38,7 @@ describe('a kata’s next date', () => {
   });
 
   it('a learner sees the due date before the kata opens', () => {
-    expect([5, 15].map((now) => nextDateOf([owing(now, dates(10, 20))], null, now)?.due?.atMs)).toEqual([
+    expect([5, 15].map((now) => pickNextDate([owing(now, dates(10, 20))], null, now)?.due?.atMs)).toEqual([
       20,
       undefined,
     ]);

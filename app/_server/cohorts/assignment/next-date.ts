@@ -23,7 +23,7 @@ export type NextDate = {
  * The earliest date that still concerns a learner in a kata's assignments: missing work first, then work ahead, then
  * what is past mending. `lock` is the end of the kata's lock, if it has one.
  */
-export function nextDateOf(all: readonly DatedWork[], lock: DateAt | null, nowMs: number): NextDate | null {
+export function pickNextDate(all: readonly DatedWork[], lock: DateAt | null, nowMs: number): NextDate | null {
   const owed = all.filter((one) => one.owed);
   const ahead = owed.filter(({ lateness }) => lateness === 'not-late');
   const due = earliest(ahead.map((one) => one.due));

@@ -54,12 +54,12 @@ export async function requireConfirmation(
   subject: unknown,
   listChanges: () => PointChange[] | Promise<PointChange[]>,
 ): Promise<void> {
-  const change = fingerprintOf([cohort, subject]);
+  const change = fingerprint([cohort, subject]);
   const [seenChange, seenList, untilMs] = confirmation?.split('.') ?? [];
   if (seenChange === change && now().getTime() < Number(untilMs)) return;
 
   const changes = await listChanges();
-  const list = fingerprintOf(changes);
+  const list = fingerprint(changes);
   if (seenChange === change && seenList === list) return;
   const moved = await nameChanges(reading, cohort, changes);
   if (moved.length === 0) return;
@@ -72,10 +72,10 @@ export async function requireConfirmation(
   });
 }
 
-const fingerprintOf = (value: unknown): string => hash('sha256', JSON.stringify(value), 'base64url');
+const fingerprint = (value: unknown): string => hash('sha256', JSON.stringify(value), 'base64url');
 
 /** It names the terms that decide no points, so that a term which is added later is previewed unless it is listed. */
 const unscored = new Set(['title', 'examMinutes', 'examFromMemory', 'examHints', 'examNamed']);
 
-export const scoringOf = (course: Course): string =>
+export const scoredCourseJson = (course: Course): string =>
   JSON.stringify(course, (term, value: unknown) => (unscored.has(term) ? undefined : value));

@@ -24,7 +24,7 @@ export interface LearnerPlace {
   reads: boolean;
 }
 
-/** Returns null for anyone else, and if the cohort is archived or the learner has left on the earlier terms. */
+/** Returns null for anyone else, and if the cohort is archived or the learner left under an earlier consent. */
 export async function selectOptionalPlace(
   actor: Actor,
   cohortId: string,

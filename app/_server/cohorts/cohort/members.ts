@@ -35,7 +35,7 @@ export const enrol = (cohortId: string, learner: Pick<Actor, 'id'>): Promise<boo
     return true;
   });
 
-/** Adds a learner on today's terms, which every page that offers to join states. */
+/** Adds a learner with today's consent, which every page that offers to join states. */
 export async function addLearner(
   transaction: Prisma.TransactionClient,
   cohortId: string,

@@ -23,11 +23,11 @@ import { quotaExceeded } from '#server/requests/limit/quota.ts';
 import { maySubmit } from '#server/work/submission/policy.ts';
 import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
 import { namesOf, selectNamedKata } from './named-kata.ts';
-import { urlOf } from './submissions.ts';
+import { submissionUrl } from './submissions.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-const receipt = ({ id, attempt }: { id: string; attempt: string }) => ({ id, attempt, url: urlOf(id) });
+const receipt = ({ id, attempt }: { id: string; attempt: string }) => ({ id, attempt, url: submissionUrl(id) });
 
 export const submitPractice: Handler<'submitPractice'> = async ({ actor }, sent) => {
   const { language, source } = sent;

@@ -13,7 +13,7 @@ import { publicUrl } from '#server/settings.ts';
 import { failure, type Handler } from './handler.ts';
 import { selectNamedKata } from './named-kata.ts';
 
-export const urlOf = (id: string): string => `${publicUrl()}/submissions/${id}`;
+export const submissionUrl = (id: string): string => `${publicUrl()}/submissions/${id}`;
 
 /** The token in an instructor's editor must not open their learners' work. */
 const isInScope = ({ actor, token }: Bearer, owner: string): boolean => owner === actor.id || token.scope === 'read';
@@ -40,7 +40,12 @@ export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query)
   const rows = await queries.listSubmissions(viewer, { owner: account, kata, before, limit: limit + 1 });
   const { items, next } = pageOf(rows, limit, (row) => `${row.createdAt.getTime()}_${row.id}`);
   return {
-    items: items.map((row) => ({ ...row, account, url: urlOf(row.id), createdAt: row.createdAt.toISOString() })),
+    items: items.map((row) => ({
+      ...row,
+      account,
+      url: submissionUrl(row.id),
+      createdAt: row.createdAt.toISOString(),
+    })),
     next,
   };
 };
@@ -56,7 +61,7 @@ export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) =>
   const verdict = state.kind === 'done' ? state.verdict : null;
   return {
     ...found,
-    url: urlOf(id),
+    url: submissionUrl(id),
     account: owner,
     createdAt: createdAt.toISOString(),
     attempt: attempt.id,

@@ -19,7 +19,7 @@ import {
   asUnconfirmed,
   readChanges,
   requireConfirmation,
-  scoringOf,
+  scoredCourseJson,
   type Unconfirmed,
 } from '#server/cohorts/assignment/preview.ts';
 import { refusalToLead, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
@@ -195,7 +195,7 @@ async function replace(actor: Actor, held: Held, dates: NewDates | null, change:
   if (assignment.supervised) return done(await extendClocks(transaction, made, actor.id));
   const changes = await readChanges(transaction, made, among);
   if (changes.every(({ from, to }) => to > from)) return done(raisedWords(changes, section));
-  const subject = [scoringOf(course), where, dates];
+  const subject = [scoredCourseJson(course), where, dates];
   await requireConfirmation(transaction, { cohort: cohortId, confirmation }, subject, () => changes);
   return done();
 }

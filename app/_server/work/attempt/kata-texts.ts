@@ -73,7 +73,7 @@ export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleG
  */
 const inertPolicy = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:";
 
-/** A picture is as private as the texts that name it. One that the reader may not see is answered as if it did not exist. */
+/** A picture is as private as the texts that name it. A hidden one gets the same answer as a missing one. */
 export async function answerPicture(
   session: Session | null,
   { slug, hash }: Record<'slug' | 'hash', string>,

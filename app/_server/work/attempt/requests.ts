@@ -1,4 +1,4 @@
-/** What a learner asks about an attempt: to start it, to end it, to note a hint, and whether a browser's text was saved. */
+/** What a learner asks about an attempt: to start or end it, to note a hint, and whether a browser's text was saved. */
 import { z } from 'zod';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes, obstacles } from '#contract/attempt/attempt.ts';

@@ -4,7 +4,7 @@
  */
 import { draftSaveSchema } from '#contract/attempt/draft.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import { encodeDraft, sizeOf } from '#domain/attempt/stored-draft.ts';
+import { draftBytes, encodeDraft } from '#domain/attempt/stored-draft.ts';
 import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -30,15 +30,15 @@ const retryMs = 2000;
 let held: Held[] = [];
 let timer: NodeJS.Timeout | undefined;
 
-const bytesOf = (saves: Held[]): number => saves.reduce((sum, { bytes }) => sum + bytes, 0);
+const totalBytes = (saves: Held[]): number => saves.reduce((sum, { bytes }) => sum + bytes, 0);
 
 /** Only the database knows the deadline, so this holds late saves and practice too. */
 export function holdSave(save: ArrivedSave): void {
   const given = draftSaveSchema.safeParse(save.given).data;
   if (given === undefined) return;
-  const bytes = Math.max(saveBytesMin, sizeOf(encodeDraft(given, save.savedAt)));
+  const bytes = Math.max(saveBytesMin, draftBytes(encodeDraft(given, save.savedAt)));
   const own = held.filter(({ session }) => session.accountId === save.session.accountId);
-  if (bytesOf(own) + bytes > heldBytesMax.account || bytesOf(held) + bytes > heldBytesMax.all) return;
+  if (totalBytes(own) + bytes > heldBytesMax.account || totalBytes(held) + bytes > heldBytesMax.all) return;
   held.push({ ...save, given, bytes });
   timer ??= setTimeout(writeAll, retryMs).unref();
 }

@@ -15,10 +15,10 @@ import {
 import { takesWork } from '#domain/attempt/state.ts';
 import {
   decodeDraft,
+  draftBytes,
   encodeDraft,
   holdsSame,
   largestPart,
-  sizeOf,
   type StoredDraft,
 } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
@@ -115,7 +115,7 @@ export async function saveDraft(
         `${quotaExceeded} For the next ${inWords(quota.renewsInMs)}, your changes will be saved once a minute.`,
       );
     await transaction.$executeRaw(
-      countDrafts(Prisma.sql`select ${actor.id}::uuid, ${savedAt}::timestamptz, ${sizeOf(next)}::int`),
+      countDrafts(Prisma.sql`select ${actor.id}::uuid, ${savedAt}::timestamptz, ${draftBytes(next)}::int`),
     );
     if (isBehind && slow) {
       written = { attempt, highest: await slow.fitIn(next) };

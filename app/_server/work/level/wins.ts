@@ -3,7 +3,7 @@ import type { KataScores } from '#content/standing/level-scores.ts';
 import { now } from '#domain/clock.ts';
 import type { Win } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { scoresOf } from '../standing/scores.ts';
+import { levelScores } from '../standing/scores.ts';
 
 /**
  * Keeps a confirmed win unless an earlier one is as short, and returns the fewest moves so far. It is one statement, so
@@ -28,7 +28,7 @@ export async function listScores(ids: readonly string[]): Promise<Map<string, Ka
   const wins = await database().$select<Pick<Win, 'accountId' | 'kata' | 'level' | 'moveCount'>[]>`
     select "accountId", kata, level, "moveCount" from "Win" where "accountId" = any(${ids}::uuid[])`;
   const byAccount = Map.groupBy(wins, ({ accountId }) => accountId);
-  return new Map(ids.map((id) => [id, scoresOf(byAccount.get(id) ?? [])]));
+  return new Map(ids.map((id) => [id, levelScores(byAccount.get(id) ?? [])]));
 }
 
 export const selectScores = async ({ id }: { id: string }): Promise<KataScores[]> => (await listScores([id])).get(id)!;

@@ -23,7 +23,7 @@ export const filterSchema = z.object({
 });
 
 /** Null if a value is malformed. Without a kind, an incident means its analyses and a kata its explanations. */
-export function filterOf(query: Query): QueueFilter | null {
+export function parseQueueFilter(query: Query): QueueFilter | null {
   const filter = filterSchema.safeParse(query).data;
   if (filter === undefined) return null;
   return { ...filter, kind: filter.kind ?? (filter.incident ? 'analysis' : filter.kata ? 'explanation' : undefined) };

@@ -42,7 +42,7 @@ export function accessToSolutions(
   if (hiding && examBehind(hiding)) return { kind: 'exam', until: howLong(hiding) };
   const attempt = clockInFamily(kata, attempts, hidings);
   if (attempt) return { kind: 'attempt-open', attempt };
-  const pass = passesOf(kata, work).findLast(({ part }) => part === null) ?? null;
+  const pass = keptPasses(kata, work).findLast(({ part }) => part === null) ?? null;
   if (pass || needsNoPass(places)) return { kind: 'shown', pass };
   return { kind: mustPass(kata, places) ? 'not-passed' : 'on-request' };
 }
@@ -52,7 +52,7 @@ export type AskedAccess = Exclude<SolutionAccess, { kind: 'on-request' }>;
 export const onceAsked = (access: SolutionAccess): AskedAccess =>
   access.kind === 'on-request' ? { kind: 'shown', pass: null } : access;
 
-const familyOf = (kata: string): string => publicKatas.find(kata)?.variantOf ?? kata;
+const familySlug = (kata: string): string => publicKatas.find(kata)?.variantOf ?? kata;
 
 /**
  * An attempt runs until its row says that it has ended, so a last-moment grant of time finds nothing revealed. One from
@@ -61,13 +61,13 @@ const familyOf = (kata: string): string => publicKatas.find(kata)?.variantOf ?? 
 function clockInFamily(kata: string, attempts: readonly AttemptItem[], hidings: readonly Hiding[]) {
   const trials = hidings.flatMap((one) => (one.kind === 'trial' ? one.attempt : []));
   const open = attempts.filter(
-    (one) => one.end === null && familyOf(one.kata) === familyOf(kata) && !trials.includes(one.id),
+    (one) => one.end === null && familySlug(one.kata) === familySlug(kata) && !trials.includes(one.id),
   );
   return open.find(({ mode }) => mode === 'from-memory') ?? open.find(({ mode }) => mode === 'timed');
 }
 
 /** The passes whose attempt was not given up. */
-export const passesOf = (kata: string, work: readonly WorkItem[]): SubmissionItem[] =>
+export const keptPasses = (kata: string, work: readonly WorkItem[]): SubmissionItem[] =>
   work.filter(
     (item): item is SubmissionItem =>
       item.kind === 'submission' && item.kata === kata && item.outcome === 'passed' && !isGivenUp(item.attempt),

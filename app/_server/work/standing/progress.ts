@@ -17,7 +17,7 @@ import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { asOffered } from '#server/people/account/offered-languages.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { scoresOf } from './scores.ts';
+import { levelScores } from './scores.ts';
 
 /** The standing that one of a learner's cohorts counts. */
 export interface CohortStanding {
@@ -56,7 +56,7 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
   }));
   const course = courseProgress(courses, read, at.getTime(), katas);
   const studyPlan = studyPlanOf(courses, course, read.work, katas);
-  const scores = scoresOf(wins);
+  const scores = levelScores(wins);
   return { read, scores, katas, standing: standingOf(read.work, ours), cohorts, course, studyPlan, at };
 }
 

@@ -3,7 +3,7 @@ import { levelSets } from '#content/level-sets.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import type { WinRow } from '#domain/work/standing/learner-work.ts';
 
-export const scoresOf = (wins: readonly WinRow[]): KataScores[] =>
+export const levelScores = (wins: readonly WinRow[]): KataScores[] =>
   levelSets.map(({ kata, name, levels }) => ({
     kata,
     name,

@@ -15,7 +15,7 @@ import { callerOf, closedByExam, isActor } from '#server/requests/session/caller
 import type { Session } from '#server/requests/session/session-token.ts';
 import { submitJobFrom } from './submit.ts';
 
-function statusOf(answer: SubmitAnswer): number {
+function httpStatus(answer: SubmitAnswer): number {
   if (answer.kind === 'accepted') return 202;
   return gateStatus(answer) ?? 422;
 }
@@ -34,7 +34,7 @@ export async function answerSubmit(session: Session | null, kind: Job['kind'], r
   try {
     const given: unknown = await request.json().catch(() => undefined);
     const answer = await submitJobFrom(session, kind, given, arrivedAt);
-    return json(statusOf(answer), answer);
+    return json(httpStatus(answer), answer);
   } catch (error) {
     console.error(`judging: a ${kind} was not accepted: ${error instanceof Error ? error.message : String(error)}`);
     return json(503, refused('The server couldn’t take your code. It’s still in the editor, so try again.'));

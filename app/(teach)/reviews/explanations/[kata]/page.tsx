@@ -7,7 +7,7 @@ import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExplanationsPage } from '#server/work/review/explanations.ts';
 import {
   explanationsAddress,
-  filterOf,
+  parseQueueFilter,
   queueAddress,
   reviewAddress,
   type Query,
@@ -39,7 +39,7 @@ export default async function ExplanationsPage({ params, searchParams }: Explana
   const actor = await requireTeacher();
   const [{ kata }, query] = await Promise.all([params, searchParams]);
   const title = titleOf(kata) ?? notFound();
-  const filter = filterOf({ cohort: query['cohort'], section: query['section'], kata }) ?? notFound();
+  const filter = parseQueueFilter({ cohort: query['cohort'], section: query['section'], kata }) ?? notFound();
   const after = query['after'] === undefined ? undefined : (z.uuid().safeParse(query['after']).data ?? notFound());
   await leaveForExam(actor, kata);
   const { total, shown } = await selectExplanationsPage(actor, { ...filter, kata, after });

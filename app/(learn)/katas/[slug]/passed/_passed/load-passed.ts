@@ -11,7 +11,7 @@ import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectPracticeWork } from '#server/work/attempt/kata-texts.ts';
-import { needsNoPass, passesOf } from '#server/work/solution/policy.ts';
+import { keptPasses, needsNoPass } from '#server/work/solution/policy.ts';
 import {
   selectSolutions,
   type KataSolution,
@@ -65,7 +65,7 @@ export async function loadPassed(
 ): Promise<Passed | Unpassed | RefusedSolutions> {
   const [seen, progress] = await Promise.all([selectSolutions(actor, kata, { asked }), selectProgress(actor)]);
   if (seen.kind === 'attempt-open' || seen.kind === 'exam') return seen;
-  const pass = passesOf(kata.slug, progress.read.work).at(-1);
+  const pass = keptPasses(kata.slug, progress.read.work).at(-1);
   if (pass === undefined) {
     if (seen.kind !== 'shown') return seen;
     const teaches = kata.own ? kata.own.access === 'staff' : needsNoPass(await listOwnMemberships(actor.id));
