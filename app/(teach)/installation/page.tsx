@@ -5,7 +5,7 @@ import { signOnStatus } from '#server/people/sign-on/status.ts';
 import { requireOperator } from '#server/requests/session/session.ts';
 import { readFigures } from '#server/summaries/installation/figures.ts';
 import { selectInstallationSteps } from '#server/summaries/installation/first-steps.ts';
-import { warningsOf } from '#server/summaries/installation/warnings.ts';
+import { installationWarnings } from '#server/summaries/installation/warnings.ts';
 import { Checklist } from '#ui/controls/checklist.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { spanWords } from './_installation/figure-words.ts';
@@ -29,7 +29,7 @@ export default async function InstallationPage() {
   const actor = await requireOperator();
   const [figures, signOn] = await Promise.all([readFigures(), signOnStatus()]);
   const platforms = figures?.migrations.missing === 0 ? await listPlatforms() : [];
-  const warnings = figures ? warningsOf(figures, signOn, platforms) : [];
+  const warnings = figures ? installationWarnings(figures, signOn, platforms) : [];
   const steps = figures && (await selectInstallationSteps(actor));
   return (
     <>

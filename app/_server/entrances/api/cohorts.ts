@@ -5,7 +5,7 @@ import { pageOf } from '#contract/api/paging.ts';
 import { pageCohorts } from '#server/cohorts/cohort/queries.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
-import { downloadOf } from '#server/summaries/export/exported-file.ts';
+import { downloadResponse } from '#server/summaries/export/exported-file.ts';
 import { selectCohortFile } from '#server/summaries/gradebook/files.ts';
 import { isGraded, type GradebookRow, type GradedRow, type Ungraded } from '#server/summaries/gradebook/gradebook.ts';
 import { exportedTotalOf, isWithheld } from '#server/summaries/gradebook/marks.ts';
@@ -78,5 +78,5 @@ export const getExport: Handler<'getExport'> = async ({ actor }, { id, file }) =
   const tooMany = await failureOfLimit(limits.apiExports, actor.id, 'exports');
   if (tooMany !== null) return tooMany;
   const found = await selectCohortFile(actor, id, file);
-  return found === null || 'message' in found ? failureOf(found) : downloadOf(found);
+  return found === null || 'message' in found ? failureOf(found) : downloadResponse(found);
 };

@@ -10,7 +10,7 @@ import { database } from '#server/database.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
 import { readFigures } from '#server/summaries/installation/figures.ts';
-import { warningsOf } from '#server/summaries/installation/warnings.ts';
+import { installationWarnings } from '#server/summaries/installation/warnings.ts';
 import { someActor } from '#server/testing/database.ts';
 import { cohortOf } from '#server/work/review/testing/classroom.ts';
 import { readMailFigures } from './queries.ts';
@@ -139,7 +139,7 @@ it('the mail worker gives up on a refusal at once, and on anything else after a 
 
 it('the mail worker tells the operator of a server that refuses everybody, until a mail goes', async () => {
   const { invite } = await someCohort();
-  const warnings = async () => warningsOf((await readFigures())!).filter(({ kind }) => kind === 'mail-fails');
+  const warnings = async () => installationWarnings((await readFigures())!).filter(({ kind }) => kind === 'mail-fails');
   const refuse = async (names: string[]) => {
     await invite(names);
     await deliver({ kind: 'refused', reason: 'Refused.', reply: 'Relay access denied' });

@@ -17,7 +17,7 @@ import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { adjustmentsIn, gradeIn, isAdjustable, markOf, readLearners, type Learner } from './read-learners.ts';
+import { adjustmentMark, adjustmentsIn, gradeIn, isAdjustable, readLearners, type Learner } from './read-learners.ts';
 
 /** Sets an assignment's points for all of the learners or for none. Refuses if the dialog showed outdated figures. */
 export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> {
@@ -36,7 +36,7 @@ export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> 
 
     const changed = chosen.filter((learner, index) => {
       const seen = given.learners[index]!;
-      return seen.mark !== markOf(learner, assignment) || seen.points !== gradeIn(learner, assignment)!.points;
+      return seen.mark !== adjustmentMark(learner, assignment) || seen.points !== gradeIn(learner, assignment)!.points;
     });
     if (changed.length === 0) await write(transaction, actor, given, assignment, chosen);
     else if (!chosen.every((learner) => hasAlready(learner, assignment, given)))

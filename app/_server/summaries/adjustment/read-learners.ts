@@ -51,7 +51,7 @@ export const adjustmentsIn = (learner: Learner, { id, points }: Assignment): Adj
   gradeAdjustments({ assignment: id, outOf: points }, learner);
 
 /** Changes with the learner's adjustments, and with the worth, which gives typed points their meaning. */
-export function markOf(learner: Learner, assignment: Assignment): string {
+export function adjustmentMark(learner: Learner, assignment: Assignment): string {
   const ids = adjustmentsIn(learner, assignment).map(({ id }) => id);
   return hash('sha256', JSON.stringify([assignment.points, ids]), 'base64url').slice(0, 10);
 }

@@ -10,7 +10,7 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listStudents } from '../gradebook/select-gradebook.ts';
 import { archived } from './adjust.ts';
-import { adjustmentsIn, gradeIn, isAdjustable, markOf, readLearners, type Learner } from './read-learners.ts';
+import { adjustmentMark, adjustmentsIn, gradeIn, isAdjustable, readLearners, type Learner } from './read-learners.ts';
 
 /** What a learner has in one assignment. */
 interface Present {
@@ -85,7 +85,7 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
     today: wallAt(now().getTime(), course.zone),
     assignments: course.assignments.map((assignment) => {
       const { id, title, points, supervised } = assignment;
-      return { id, title, points, supervised, batches: batchesOf(others, assignment, course.zone) };
+      return { id, title, points, supervised, batches: savedBatches(others, assignment, course.zone) };
     }),
     learners: others.filter(isAdjustable).map((learner) => ({
       id: learner.id,
@@ -95,22 +95,22 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
       section: rostered.get(learner.id)?.section ?? null,
       left: learner.leftMs !== null,
       grades: Object.fromEntries(
-        course.assignments.map((assignment) => [assignment.id, presentOf(learner, assignment)]),
+        course.assignments.map((assignment) => [assignment.id, presentPoints(learner, assignment)]),
       ),
     })),
   };
 }
 
-const presentOf = (learner: Learner, assignment: Assignment): Present => ({
+const presentPoints = (learner: Learner, assignment: Assignment): Present => ({
   points: gradeIn(learner, assignment)?.points ?? null,
   adjusted: (gradeIn(learner, assignment)?.adjustments ?? adjustmentsIn(learner, assignment)).some(
     ({ points }) => points !== null,
   ),
-  mark: markOf(learner, assignment),
+  mark: adjustmentMark(learner, assignment),
 });
 
 /** They include learners who have gone, or a mistake would come back when one of those rejoins. */
-function batchesOf(learners: readonly Learner[], assignment: Assignment, zone: string): Batch[] {
+function savedBatches(learners: readonly Learner[], assignment: Assignment, zone: string): Batch[] {
   const rows = learners.flatMap((learner) => adjustmentsIn(learner, assignment).map((one) => ({ ...one, learner })));
   const batches = [...Map.groupBy(rows, ({ atMs }) => atMs).values()].map((together): Batch => {
     const { points, dueMs, reason, atMs } = together[0]!;

@@ -7,7 +7,7 @@ export interface ExportedFile {
   body: ReadableStream<Uint8Array<ArrayBuffer>>;
 }
 
-export const downloadOf = ({ name, type, body }: ExportedFile): Response =>
+export const downloadResponse = ({ name, type, body }: ExportedFile): Response =>
   new Response(body, {
     headers: {
       'Content-Type': type,
@@ -18,9 +18,9 @@ export const downloadOf = ({ name, type, body }: ExportedFile): Response =>
   });
 
 /** For "Distributed systems, autumn", `matrix.csv` is saved as `distributed-systems-autumn-matrix.csv`. */
-export const fileNameOf = (cohortName: string, file: string): string => `${slugOf(cohortName)}-${file}`;
+export const downloadName = (cohortName: string, file: string): string => `${slugged(cohortName)}-${file}`;
 
-const slugOf = (name: string): string =>
+const slugged = (name: string): string =>
   name
     .normalize('NFKD')
     .replaceAll(/\p{M}/gu, '')

@@ -3,7 +3,7 @@ import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts'
 import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readCohortCourse } from '../board/select-board.ts';
-import { fileNameOf, textStream, type ExportedFile } from './exported-file.ts';
+import { downloadName, textStream, type ExportedFile } from './exported-file.ts';
 import { formats } from './formats.ts';
 import { matrixTable } from './matrix.ts';
 import { attempts, columnNames, rowBatches, submissions, type Table } from './tables.ts';
@@ -40,5 +40,5 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
   const table = (await tables[what as keyof typeof tables](cohortId)) as Table<unknown>;
   const { type, write } = formats[form as keyof typeof formats];
   const text = write(columnNames(table), rowBatches(table, learners, asCohort(cohortId)));
-  return { name: fileNameOf(cohort.name, file), type, body: textStream(text) };
+  return { name: downloadName(cohort.name, file), type, body: textStream(text) };
 }

@@ -1,7 +1,7 @@
 /** The files in which a cohort's managers download its gradebook. */
 import type { Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
+import { downloadName, type ExportedFile } from '../export/exported-file.ts';
 import { formats } from '../export/formats.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
@@ -28,7 +28,7 @@ export async function selectGradebookFile(
   const found = await selectGradebook(actor, cohortId);
   if (found.kind === 'refused') return found;
   const { type, write } = files[file];
-  return { name: fileNameOf(found.cohortName, file), type, body: new Blob([await write(found.gradebook)]).stream() };
+  return { name: downloadName(found.cohortName, file), type, body: new Blob([await write(found.gradebook)]).stream() };
 }
 
 /** A gradebook or any other export, by its file's name. */

@@ -2,7 +2,7 @@
 import { Counter, Gauge, Registry } from '@prometheus-io/client';
 import type { Figures } from './figures.ts';
 import { readinessOf } from './readiness.ts';
-import { backupAgeSeconds, warningsOf, worstFirst } from './warnings.ts';
+import { backupAgeSeconds, installationWarnings, worstFirst } from './warnings.ts';
 
 export const metricsType = Registry.PROMETHEUS_CONTENT_TYPE;
 
@@ -23,7 +23,7 @@ export function metricsOf(figures: Figures | null, servesPages = true): Promise<
   if (figures === null) return registry.metrics();
 
   const { queue, recent, workers, verdicts, disk } = figures;
-  const kinds = warningsOf(figures).map(({ kind }) => kind);
+  const kinds = installationWarnings(figures).map(({ kind }) => kind);
   // Only the page reports on other servers, so that a scrape never waits for one.
   const scraped = worstFirst.filter((kind) => kind !== 'sign-on-fails' && kind !== 'platform-fails');
   const warnings = Object.fromEntries(scraped.map((kind) => [kind, Number(kinds.includes(kind))]));

@@ -3,7 +3,7 @@
  * no figures.
  */
 import { readFigures, type Figures } from './figures.ts';
-import { warningsOf, type Warning } from './warnings.ts';
+import { installationWarnings, type Warning } from './warnings.ts';
 
 const failsOn = {
   database: 'cannot-write',
@@ -22,7 +22,7 @@ export interface Readiness {
 
 /** `figures` is null if the database did not answer. */
 export function readinessOf(figures: Figures | null): Readiness {
-  const kinds = figures && warningsOf(figures).map(({ kind }) => kind);
+  const kinds = figures && installationWarnings(figures).map(({ kind }) => kind);
   const resultOf = (check: Check): Readiness['checks'][Check] => {
     if (kinds === null) return check === 'database' ? 'failing' : 'unknown';
     if (kinds.includes(failsOn[check])) return 'failing';

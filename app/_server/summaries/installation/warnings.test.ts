@@ -3,10 +3,10 @@ import type { KataWork } from '#domain/work/queue/figures.ts';
 import { hoursAgo, waitingFor, well } from '#server/testing/figures.ts';
 import type { Figures } from './figures.ts';
 import { readinessOf } from './readiness.ts';
-import { warningsOf, whySlow } from './warnings.ts';
+import { installationWarnings, whySlow } from './warnings.ts';
 
 type Spoilt = Partial<Figures>;
-const kindsOf = (over: Spoilt): string[] => warningsOf({ ...well, ...over }).map(({ kind }) => kind);
+const kindsOf = (over: Spoilt): string[] => installationWarnings({ ...well, ...over }).map(({ kind }) => kind);
 const backup = (over: Partial<Figures['backup']>): Spoilt => ({ backup: { ...well.backup, ...over } });
 const disk = (freeBytes: number): Spoilt => ({ disk: { freeBytes, totalBytes: 250e9, filling: true } });
 
@@ -46,8 +46,10 @@ test('a starved worker raises a warning although no job waits, and leaves the si
     ...well,
     workers: all.map((cpuShare) => ({ ...well.workers[0]!, cpuShare })),
   });
-  expect(warningsOf(getting(null, 0.07, 0.2))).toEqual([{ kind: 'judge-starved', worker: 2, cpuShare: 0.07 }]);
-  expect(warningsOf(getting(null, 0.5))).toEqual([]);
+  expect(installationWarnings(getting(null, 0.07, 0.2))).toEqual([
+    { kind: 'judge-starved', worker: 2, cpuShare: 0.07 },
+  ]);
+  expect(installationWarnings(getting(null, 0.5))).toEqual([]);
   expect(readinessOf(getting(0.07)).status).toBe('ready');
 });
 

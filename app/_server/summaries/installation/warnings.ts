@@ -73,7 +73,11 @@ const fullBytes = 100e6;
 const backupOldSeconds = 36 * hourSeconds;
 
 /** Returns the worst warning first, and an empty list if all is well. */
-export function warningsOf(figures: Figures, signOn?: SignOnStatus, platforms: ListedPlatform[] = []): Warning[] {
+export function installationWarnings(
+  figures: Figures,
+  signOn?: SignOnStatus,
+  platforms: ListedPlatform[] = [],
+): Warning[] {
   const { database, migrations, disk, verdicts, accounts, mail } = figures;
   const found: (Warning | false | null)[] = [
     !database.writable && { kind: 'cannot-write' },

@@ -6,7 +6,7 @@ import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjust } from '../adjust.ts';
-import { gradeIn, markOf, readLearners } from '../read-learners.ts';
+import { adjustmentMark, gradeIn, readLearners } from '../read-learners.ts';
 
 type Typed = Partial<Pick<TypedAdjustment, 'assignment' | 'points' | 'reason'>>;
 type People = readonly { id: string }[];
@@ -20,7 +20,7 @@ export async function typedFor(cohort: string, people: People, typed: Typed): Pr
   const seen = people.map(({ id }) => {
     const learner = learners.get(id);
     if (!learner || !assignment) return { id, mark: '', points: null };
-    return { id, mark: markOf(learner, assignment), points: gradeIn(learner, assignment)?.points ?? null };
+    return { id, mark: adjustmentMark(learner, assignment), points: gradeIn(learner, assignment)?.points ?? null };
   });
   return { ...fields, learners: seen };
 }

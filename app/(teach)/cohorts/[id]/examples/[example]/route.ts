@@ -1,7 +1,7 @@
 import { turnAway } from '#server/requests/request/answers.ts';
 import { isActor } from '#server/requests/session/caller.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { downloadOf } from '#server/summaries/export/exported-file.ts';
+import { downloadResponse } from '#server/summaries/export/exported-file.ts';
 import { selectOptionalCopy } from '#server/work/solution/copyable-katas.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
@@ -17,5 +17,5 @@ export async function GET(_request: Request, { params }: Context): Promise<Respo
   if (actor === null) return missingFile();
   if (!isActor(actor)) return turnAway(actor);
   const file = await selectOptionalCopy(actor, id, example);
-  return file ? downloadOf(file) : missingFile();
+  return file ? downloadResponse(file) : missingFile();
 }

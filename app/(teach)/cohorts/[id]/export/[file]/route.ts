@@ -1,7 +1,7 @@
 import { turnAway } from '#server/requests/request/answers.ts';
 import { isActor } from '#server/requests/session/caller.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { downloadOf } from '#server/summaries/export/exported-file.ts';
+import { downloadResponse } from '#server/summaries/export/exported-file.ts';
 import { selectCohortFile } from '#server/summaries/gradebook/files.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
@@ -17,5 +17,5 @@ export async function GET(_request: Request, { params }: Context): Promise<Respo
   if (actor === null) return missingFile();
   if (!isActor(actor)) return turnAway(actor);
   const found = await selectCohortFile(actor, id, file);
-  return found === null || 'message' in found ? missingFile(found?.message) : downloadOf(found);
+  return found === null || 'message' in found ? missingFile(found?.message) : downloadResponse(found);
 }

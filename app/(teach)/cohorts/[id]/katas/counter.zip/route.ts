@@ -2,7 +2,7 @@ import { selectOptionalTemplate } from '#server/cohorts/kata/select-folder.ts';
 import { turnAway } from '#server/requests/request/answers.ts';
 import { isActor } from '#server/requests/session/caller.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { downloadOf } from '#server/summaries/export/exported-file.ts';
+import { downloadResponse } from '#server/summaries/export/exported-file.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
@@ -13,5 +13,5 @@ export async function GET(_request: Request, { params }: { params: Promise<{ id:
   if (actor === null) return missingFile();
   if (!isActor(actor)) return turnAway(actor);
   const file = await selectOptionalTemplate(actor, id);
-  return file ? downloadOf(file) : missingFile();
+  return file ? downloadResponse(file) : missingFile();
 }

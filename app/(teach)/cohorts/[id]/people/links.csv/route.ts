@@ -1,7 +1,7 @@
 import { turnAway } from '#server/requests/request/answers.ts';
 import { isActor } from '#server/requests/session/caller.ts';
 import { currentCaller } from '#server/requests/session/session.ts';
-import { downloadOf } from '#server/summaries/export/exported-file.ts';
+import { downloadResponse } from '#server/summaries/export/exported-file.ts';
 import { selectOptionalLinks } from '#server/summaries/export/invitation-links.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
@@ -14,5 +14,5 @@ export async function GET({ headers }: Request, { params }: { params: Promise<{ 
   if (!isActor(actor)) return turnAway(actor);
   const file = await selectOptionalLinks(actor, id, headers);
   if (!file) return missingFile();
-  return downloadOf({ name: 'links.csv', type: 'text/csv; charset=utf-8', body: new Blob([file]).stream() });
+  return downloadResponse({ name: 'links.csv', type: 'text/csv; charset=utf-8', body: new Blob([file]).stream() });
 }
