@@ -6,7 +6,7 @@ import { hidingOfComments, type Hiding } from './hiding.ts';
 import { learnsIn, listMemberships } from './own-courses.ts';
 import { knowsSubject } from './private-work.ts';
 import { listHidings } from './read-hidings.ts';
-import type { Viewer } from './reader.ts';
+import type { Seen, Viewer } from './reader.ts';
 import { isManagedBy, sharesWork } from './sharing.ts';
 
 export interface ConversationAccess {
@@ -19,14 +19,14 @@ export interface ConversationAccess {
 }
 
 /** Null if there is no such submission, or its author shares nothing with the viewer. `id` may be any string. */
-export async function selectConversationAccess(viewer: Viewer, id: string): Promise<ConversationAccess | null> {
+export async function selectConversationAccess(viewer: Viewer, id: string): Promise<Seen<ConversationAccess> | null> {
   const select = { id: true, accountId: true, kata: true };
   const submission = isUuid(id) ? await viewer.database.submission.findUnique({ where: { id }, select }) : null;
   if (submission === null) return null;
   const side = submission.accountId === viewer.id ? 'learner' : 'instructor';
   const [cohorts, hidings] = await Promise.all([listCohorts(viewer, submission), listHidings(viewer)]);
   if (side === 'instructor' && (cohorts.length === 0 || !(await knowsSubject(viewer, submission)))) return null;
-  return { submission, side, cohorts, hiding: hidingOfComments(hidings, submission.kata) };
+  return { submission, side, cohorts, hiding: hidingOfComments(hidings, submission.kata) } as Seen<ConversationAccess>;
 }
 
 /** Those that the viewer instructs come first, then the one that the learner joined last. An own kata has only its own. */

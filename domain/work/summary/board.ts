@@ -8,7 +8,9 @@ import type { Language } from '#contract/language/languages.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
+import { uuids } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { CohortReader } from '../access/reader.ts';
 import { isLearning, sharesWork, sharingIds } from '../access/sharing.ts';
@@ -139,4 +141,27 @@ export async function readPulse(cohort: CohortReader): Promise<string> {
       (select count(*)::int from "Change" where "cohortId" = ${cohort.id}::uuid) as changes,
       ${examPulse(cohort, since, now().getTime())} as exams`;
   return [...Object.values(counts), tick].join(' ');
+}
+
+/** Who granted an attempt time and which hints were opened, oldest first, and when its draft was last saved. */
+export interface AttemptContext {
+  granted: readonly { minutes: number; by: string; at: Date }[];
+  hints: readonly { hint: number; at: Date }[];
+  /** Null before the first save and after the attempt has ended. */
+  savedAt: Date | null;
+}
+
+/** By id, for those of the attempts that belong to the cohort's learners. It shows none of their work. */
+export async function readAttemptContexts(cohort: CohortReader, ids: string[]): Promise<Map<string, AttemptContext>> {
+  const rows = await cohort.select<(AttemptContext & { id: string })[]>`
+    select a.id, (select max("savedAt") from "Draft" where "attemptId" = a.id and a."endedAt" is null) as "savedAt",
+      to_json(array(select json_build_object('minutes', minutes, 'by', coalesce(name, ${erasedName}), 'at', "grantedAt")
+        from "Grant" left join "Account" on "Account".id = "grantedById" where "attemptId" = a.id order by "grantedAt")) as granted,
+      to_json(array(select json_build_object('hint', hint, 'at', "openedAt")
+        from "HintUse" where "attemptId" = a.id order by "openedAt")) as hints
+    from "Attempt" a join "Membership" m using ("accountId")
+    where a.id = any(${uuids(ids)}) and m."cohortId" = ${cohort.id}::uuid`;
+  // JSON carries dates as text.
+  for (const event of rows.flatMap(({ granted, hints }) => [...granted, ...hints])) event.at = new Date(event.at);
+  return new Map(rows.map(({ id, ...context }) => [id, context]));
 }

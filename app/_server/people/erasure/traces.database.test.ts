@@ -10,23 +10,23 @@ import { policiesFor, tableOf } from '#domain/erasure/policies.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
 import { selectOptionalAttempt } from '#domain/work/attempt/detail.ts';
 import { selectAttemptNews } from '#domain/work/summary/attempt-news.ts';
+import { readAttemptContexts } from '#domain/work/summary/board.ts';
 import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { listChanges } from '#server/cohorts/change/queries.ts';
 import { database } from '#server/database.ts';
-import { asViewer } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import { emailKey } from '#server/requests/limit/limits.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { selectOptionalExport } from '#server/summaries/export/select-export.ts';
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { explain, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
-import { readAround } from '#server/summaries/learner/sheet.ts';
 import { ownLists } from '#server/summaries/own-data/download.ts';
 import { started, startedAt } from '#server/testing/attempt.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { listUnread, selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { ownClass } from '#server/work/exam/testing/own-class.ts';
 import { listPublications } from '#server/work/publication/queries.ts';
-import { selectLearnerWork, selectStanding } from '#server/work/standing/testing/own-work.ts';
+import { selectStanding } from '#server/work/standing/testing/own-work.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { backUp, erase } from './testing/erasing.ts';
 import { recordOf, someScene } from './testing/scene.ts';
@@ -54,7 +54,7 @@ async function classmatesViews({ classmate, colleague, cohortId, kept, operator 
     await selectOptionalWriting(classmate, kept.review.writingId),
     await selectOptionalAttempt(asViewer(classmate), kept.attemptId),
     await selectAttemptNews(asViewer(classmate), kept.attemptId),
-    (await readAround((await selectLearnerWork(classmate)).attempts))(kept.attemptId),
+    (await readAttemptContexts(asCohort(cohortId), [kept.attemptId])).get(kept.attemptId),
     await selectDiscussion(classmate, kept.submissionId),
     await listUnread(classmate.id),
     await ownLists['conversations']!(asViewer(classmate)),

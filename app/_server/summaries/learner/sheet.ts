@@ -8,7 +8,7 @@ import { passesThatCount } from '#content/standing/evidence.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import type { SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { stageAt, stageReached, type StageReached } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
@@ -16,7 +16,6 @@ import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { ChangeKind } from '#domain/change/changes.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
-import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { closingHidings, findHiding, type Hiding } from '#domain/work/access/hiding.ts';
@@ -25,6 +24,7 @@ import type { Viewer } from '#domain/work/access/reader.ts';
 import { listLearnerFacts } from '#domain/work/standing/activity.ts';
 import { readSharedWork, type ExamAttempt } from '#domain/work/standing/learner-work.ts';
 import { readItemTries } from '#domain/work/standing/tries.ts';
+import { readAttemptContexts, type AttemptContext } from '#domain/work/summary/board.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/extra-time.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
@@ -45,7 +45,7 @@ export interface SheetSubmission extends SubmissionItem, Pick<Try, 'rules'> {
 }
 
 /** An attempt with everything that belongs to it. Each list is oldest first. */
-export interface SheetAttempt extends ExamAttempt, Around {
+export interface SheetAttempt extends ExamAttempt, AttemptContext {
   submissions: readonly SheetSubmission[];
   writings: readonly WritingItem[];
 }
@@ -126,17 +126,23 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     kept: leftAt && submitted.toReversed(),
   };
   if (leftAt !== null) return { ...about, attempts: [] };
-  const around = await readAround(attempts);
+  const contexts = await readAttemptContexts(
+    asCohort(place.cohort.id),
+    attempts.map(({ id }) => id),
+  );
   if (!shares) {
     // Every member shares that an attempt is open, and until when.
     const nothing = { submissions: [], writings: [], hints: [], savedAt: null };
-    return { ...about, attempts: attempts.map((one) => ({ ...one, ...around(one.id), ...nothing })).toReversed() };
+    return {
+      ...about,
+      attempts: attempts.map((one) => ({ ...one, ...contexts.get(one.id)!, ...nothing })).toReversed(),
+    };
   }
   const [today, results] = await Promise.all([readTodaysStages(katas, submitted), readItemTries(viewer, submitted)]);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
   const sheet = attempts.toReversed().map((attempt): SheetAttempt => ({
     ...attempt,
-    ...around(attempt.id),
+    ...contexts.get(attempt.id)!,
     submissions: submissions.filter((submission) => submission.attempt.id === attempt.id),
     writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
   }));
@@ -239,51 +245,6 @@ function stageIn(kata: string, learner: Measured, today: StageNames): StageReach
   const isPassed =
     own.length > 0 ? own.some(({ state }) => state !== 'open') : passesThatCount(learner.work, kata).length > 0;
   return isPassed ? 'passed' : stageReached(triesAt(kata, learner), today);
-}
-
-interface Granted {
-  minutes: number;
-  /** The name of the person who granted it. */
-  by: string;
-  at: Date;
-}
-
-/** The context of an attempt: who granted it time, which hints were opened, and when its draft was last saved. */
-export interface Around {
-  granted: readonly Granted[];
-  hints: readonly { hint: number; at: Date }[];
-  /** When its draft was last saved. Null before the first save and after the attempt has ended. */
-  savedAt: Date | null;
-}
-
-/** By attempt id. Each list is oldest first. */
-export async function readAround(attempts: readonly AttemptItem[]): Promise<(attempt: string) => Around> {
-  const ofAttempts = { attemptId: { in: attempts.map(({ id }) => id) } };
-  const open = attempts.filter(({ endedAt }) => endedAt === null).map(({ id }) => id);
-  const [grants, hints, drafts] = await Promise.all([
-    database().grant.findMany({
-      where: ofAttempts,
-      orderBy: { grantedAt: 'asc' },
-      select: { attemptId: true, minutes: true, grantedAt: true, grantedBy: { select: { name: true } } },
-    }),
-    database().hintUse.findMany({ where: ofAttempts, orderBy: { openedAt: 'asc' } }),
-    database().draft.groupBy({
-      by: 'attemptId',
-      where: { attemptId: { in: open } },
-      _max: { savedAt: true },
-    }),
-  ]);
-  const of = <Row extends { attemptId: string }>(rows: readonly Row[], attempt: string): Row[] =>
-    rows.filter(({ attemptId }) => attemptId === attempt);
-  return (attempt) => ({
-    granted: of(grants, attempt).map(({ minutes, grantedAt: at, grantedBy }) => ({
-      minutes,
-      by: nameOrErased(grantedBy),
-      at,
-    })),
-    hints: of(hints, attempt).map(({ hint, openedAt: at }) => ({ hint, at })),
-    savedAt: of(drafts, attempt)[0]?._max.savedAt ?? null,
-  });
 }
 
 export interface Absence {

@@ -8,9 +8,10 @@ import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { queueAnswerNotice } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
 import { selectConversationAccess, type ConversationAccess } from '#domain/work/access/conversations.ts';
-import type { Viewer } from '#domain/work/access/reader.ts';
+import type { Seen, Viewer } from '#domain/work/access/reader.ts';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { countWaitingRequests, storedPlace, tellOpenAttempts } from '#domain/work/conversation/conversations.ts';
+import { oldestFirst, readDiscussion } from '#domain/work/conversation/discussion.ts';
 import { readSourceAndVerdict } from '#domain/work/submission/submission.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -19,7 +20,6 @@ import { refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { oldestFirst, readDiscussion } from './discussion.ts';
 import { mayAdd, mayRead, mayStartAt, mayWrite, missingConversation, missingSubmission } from './policy.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -29,7 +29,8 @@ type Transaction = Prisma.TransactionClient;
  * `change` denies, this tells the open pages and answers with the conversations as they now are.
  */
 async function changeDiscussion(
-  access: ConversationAccess,
+  actor: Actor,
+  access: Seen<ConversationAccess>,
   change: (transaction: Transaction) => Promise<Decision>,
 ): Promise<Discussed> {
   const { id, accountId } = access.submission;
@@ -42,7 +43,7 @@ async function changeDiscussion(
     return allowed;
   });
   if (decision.kind === 'denied') return refused(decision.message);
-  return { kind: 'done', discussion: await readDiscussion(access) };
+  return { kind: 'done', discussion: await readDiscussion(asViewer(actor), access) };
 }
 
 const writtenSchema = z.object({
@@ -68,7 +69,7 @@ export const writeComment = (caller: Caller, given: unknown): Promise<Discussed>
       may: (_actor, { cohort }, access) => mayWrite(access, cohort),
       limit: 'comments',
       act: (actor, written, access) =>
-        changeDiscussion(access, (transaction) => add(transaction, actor, written, access)),
+        changeDiscussion(actor, access, (transaction) => add(transaction, actor, written, access)),
     },
     caller,
     given,
@@ -160,7 +161,7 @@ export const closeRequest = (caller: Caller, given: unknown): Promise<Discussed>
       may: (_actor, _mark, found) => mayWrite(found, found.cohort),
       limit: 'conversationMarks',
       act: (actor, mark, found) =>
-        changeDiscussion(found, async (transaction) => {
+        changeDiscussion(actor, found, async (transaction) => {
           if (!(await isUpToDate(transaction, mark))) return denied('A new comment has arrived. Read it first.');
           const { count } = await transaction.conversation.updateMany({
             where: { id: mark.conversation, waitingSince: { not: null } },
@@ -184,8 +185,8 @@ export const markRead = (caller: Caller, given: unknown): Promise<Discussed> =>
       ...markRequest,
       may: (_actor, _mark, found) => (found.side === 'learner' ? mayRead(found) : denied(missingConversation)),
       limit: 'conversationMarks',
-      act: (_actor, mark, found) =>
-        changeDiscussion(found, async (transaction) => {
+      act: (actor, mark, found) =>
+        changeDiscussion(actor, found, async (transaction) => {
           if (await isUpToDate(transaction, mark))
             await transaction.conversation.update({ where: { id: mark.conversation }, data: { unreadSince: null } });
           return allowed;

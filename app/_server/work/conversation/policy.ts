@@ -13,14 +13,10 @@ import { executionOf, traceOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { ConversationAccess } from '#domain/work/access/conversations.ts';
-import { examBehind, howLong } from '#domain/work/access/hiding.ts';
+import { hiddenByExamWords } from '#domain/work/conversation/discussion.ts';
 
 export const missingSubmission = 'Submission not found.';
 export const missingConversation = 'Conversation not found.';
-
-/** Undefined unless an exam hides the comments. */
-export const hiddenByExamWords = ({ hiding }: ConversationAccess): string | undefined =>
-  hiding && examBehind(hiding) ? `Comments are hidden ${howLong(hiding)}.` : undefined;
 
 export const mayRead = (access: ConversationAccess): Decision =>
   access.hiding ? denied(hiddenByExamWords(access) ?? hiddenWords) : allowed;
