@@ -93,7 +93,8 @@ const isDay = (text: string, day: Date): boolean =>
 /** A running site has migrated the database only to its own version, which may be older. */
 async function requireSchema(database: PrismaClient): Promise<void> {
   const [row] = await database.$queryRaw<{ there: boolean }[]>`
-    select exists (select from pg_attribute where attrelid = to_regclass('"Regrade"') and attname = 'sharesCompared') as there`;
+    select exists (select from information_schema.columns
+      where table_schema = current_schema() and table_name = 'Submission' and column_name = 'comparison') as there`;
   if (!row!.there) throw new OperatorError('the site is running an older version. Restart it with this version first.');
 }
 
