@@ -151,6 +151,7 @@ export default {
       excludeFiles: ['domain/work/access/**', ...tests],
       rules: errors('dojo/work-readers'),
     },
+    { files: ['app/**'], excludeFiles: tests, rules: errors('dojo/site-readers') },
     { files: ['prisma/queue/**', 'ops/checks/lint-rules.ts'], rules: { 'dojo/queue-tables': 'off' } },
     { files: ['ops/**/*.ts'], excludeFiles: ['**/*.test.ts', '**/testing/**'], rules: errors('dojo/one-flag-parser') },
     // A folder's suite can import only the kit.

@@ -23,15 +23,24 @@ it('the linter refuses each way to query learners’ work from outside its modul
     'transaction.submission.updateMany({});',
     'database.$queryRaw`select from "Writing"`;',
     `database.$queryRawUnsafe('select from "Attempt"');`,
-    'database.draft.findMany({ where: { attempt: { accountId } } });',
+    'database.draft.findMany({ where: { attemptId } });',
+    'database.grant.findMany({ where: { attempt: { accountId } } });',
+    'database.account.findUnique({ where: { id } }).submissions();',
+    'const { writing } = database();',
     'const include = { submissions: true };',
     'const forged = row as Seen<Attempt>;',
+    'const alsoForged = row as SeenAttempt;',
   ];
-  const others = ['code.submission.createdAt.getTime();', 'database.draft.findMany({ where: { attemptId } });'];
+  const others = ['code.submission.createdAt.getTime();', 'database.grant.findMany({ where: { attemptId } });'];
   expect(refusedBy('work-tables', [...queries, ...others])).toEqual(queries);
 });
 
 it('the linter refuses a read without a reader, and a condition for consent outside access', () => {
   const reads = ['function read(database: Database) {}', 'sql`where m."sharesSince" is not null`;'];
   expect(refusedBy('work-readers', [...reads, 'function list(viewer: Viewer) {}'])).toEqual(reads);
+});
+
+it('the linter keeps the workers’ reader from the site', () => {
+  const read = "unrestricted(database(), 'worker');";
+  expect(refusedBy('site-readers', [read, "unrestricted(database(), 'queue');"])).toEqual([read]);
 });

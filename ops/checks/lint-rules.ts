@@ -41,19 +41,24 @@ const queueTables = refusing({
     'Only prisma/queue may name pg-boss’s schema. Use pg-boss’s API, or add the statement there with its reason.',
 });
 
-const workModels = '/^(attempt|submission|writing)s?$/';
+/** Drafts, runs and regrades hold sources and verdicts too. */
+const workModels = '/^(attempt|submission|writing|draft|spareDraft|run|regrade)s?$/';
 const prismaMethod = '/^(find(Unique|First|Many)|(create|update|delete)(Many|$)|(count|aggregate|groupBy|upsert)$)/';
 const argumentName = '/^(where|select|include|orderBy|data)$/';
 const prismaArgument = `:matches(Property[key.name=${argumentName}], VariableDeclarator[id.name=${argumentName}])`;
-const workTable = '/"(Attempt|Submission|Writing)"/';
+const workTable = '/"(Attempt|Submission|Writing|Draft|SpareDraft|Run|Regrade)"/';
 const askTheModule = 'Only domain/work reads and writes attempts, submissions and writings. Add the query there.';
 
 const workTables = refusing({
   [`Literal[value=${workTable}], TemplateElement[value.raw=${workTable}]`]: askTheModule,
   [`MemberExpression[object.property.name=${workModels}][property.name=${prismaMethod}]`]: askTheModule,
+  [`CallExpression[callee.object.callee.property.name=${prismaMethod}][callee.property.name=${workModels}]`]:
+    askTheModule,
+  [`VariableDeclarator[init.callee.name="database"] Property[key.name=${workModels}]`]: askTheModule,
   // A relation, as in `where: { attempt: { accountId } }` or `include: { submissions: true }`.
   [`${prismaArgument} Property[key.name=${workModels}]`]: askTheModule,
-  'TSAsExpression TSTypeReference[typeName.name="Seen"]': 'Only domain/work decides what a reader has seen.',
+  'TSAsExpression TSTypeReference[typeName.name=/^Seen(Attempt)?$/]':
+    'Only domain/work decides what a reader has seen.',
 });
 
 const workReaders = refusing({
@@ -61,6 +66,11 @@ const workReaders = refusing({
     'A read takes a reader (domain/work/access/reader.ts), and a write takes a transaction.',
   'Identifier[name=/^(sharesSince|gradesStaySince)$/], TemplateElement[value.raw=/sharesSince|gradesStaySince/]':
     'Take the condition for consent from domain/work/access/sharing.ts.',
+});
+
+const siteReaders = refusing({
+  'CallExpression[callee.name="unrestricted"] > Literal[value=/^(worker|regrade|backfill)$/]':
+    'A page reads as a viewer or a cohort (app/_server/readers.ts).',
 });
 
 const useTheParser = 'Read flags with contract/command/flags.ts.';
@@ -78,6 +88,7 @@ export default {
     'queue-tables': queueTables,
     'work-tables': workTables,
     'work-readers': workReaders,
+    'site-readers': siteReaders,
     'one-flag-parser': oneFlagParser,
   },
 };
