@@ -79,7 +79,7 @@ test('a beginner builds Raft step by step, and sees red only for a step that the
     await takeScreenshots(page, 'lesson-step');
   });
 
-  // In CI, headway.database.test.ts and use-lesson.test.ts start over.
+  // In CI, comparison.database.test.ts and use-lesson.test.ts start over.
   if (!isFull) return;
   await test.step('starting over begins the lesson again, and a reload does not undo that', async () => {
     await page.setViewportSize({ width: 1440, height: 900 });

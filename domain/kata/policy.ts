@@ -19,7 +19,7 @@ export interface Ties {
 }
 
 /** An operator who learns in the cohort is a learner there. */
-export const isStaff = ({ operator, role }: Pick<Ties, 'operator' | 'role'>): boolean =>
+const isStaff = ({ operator, role }: Pick<Ties, 'operator' | 'role'>): boolean =>
   role === 'instructor' || (operator && role !== 'learner');
 
 /** Null if the reader may not know that it exists. */

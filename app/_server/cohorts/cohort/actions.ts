@@ -116,7 +116,7 @@ export const leaveCohortByForm = cohortAction(
   () => 'You’ve left the cohort.',
 );
 
-/** Fields `cohort` and `shares`, "yes" or "no": whether the learner accepts today's terms. */
+/** Fields `cohort` and `shares`, "yes" or "no": whether the learner consents to today's sharing. */
 export const answerSharingByForm = cohortAction(
   z.object({ cohort, shares: yesOrNo }),
   (actor, { cohort, shares }) => answerSharing(actor, cohort, shares === 'yes'),

@@ -81,7 +81,7 @@ export function mayDismiss(actor: Actor, own: StaffPlace, member: Departing): De
   return member.place.role === 'learner' ? allowed : mayDemote(actor, own, member);
 }
 
-/** Whether a learner may accept today's terms, or decline for now. `place` is null if they are not in the cohort. */
+/** Whether a learner may consent to today's sharing, or decline for now. `place` is null if they are not in the cohort. */
 export function mayAnswerSharing(
   place: { role: Role; gradesStaySince: Date | null; cohort: { archivedAt: Date | null } } | null,
   answer: boolean,

@@ -30,7 +30,7 @@ export type NamedKata = z.output<typeof ownKataSchema>;
 
 export type Managed = { kind: 'done'; message: string } | Refused;
 
-export const done = (message: string): Managed => ({ kind: 'done', message });
+const done = (message: string): Managed => ({ kind: 'done', message });
 export const isArchived = refused('This cohort is archived. Restore it first.');
 
 type Row = Omit<OwnKata, 'listing'> & { listing: Listing };
@@ -44,7 +44,7 @@ interface Managing {
 }
 
 /** Runs `change` if the actor leads the kata's open cohort. New attempts, assignments and versions wait meanwhile. */
-export async function manageKata<Answer>(
+async function manageKata<Answer>(
   actor: Actor,
   { cohort, kata }: NamedKata,
   change: (managing: Managing) => Promise<Answer>,

@@ -82,7 +82,7 @@ async function stepIntoCohort({ message }: Launch, inside: Inside): Promise<Laun
       ? refused('You’re no longer in this cohort. Ask an instructor to appoint you.')
       : { kind: 'assist', ...inside };
   }
-  // A member from before the terms included sharing would get no grades.
+  // A member whose consent does not include sharing would get no grades.
   if (message.role === 'learner' && !teaches && !place?.sharesSince && !cohort.archivedAt)
     return { kind: 'join', ...inside };
   const openings = await database().otherWindow.findMany({ where: { cohortId: cohort.id, opens: { not: null } } });

@@ -20,7 +20,7 @@ export type Actor = {
   seat?: Seat | null;
 };
 
-export interface Seat {
+interface Seat {
   attempt: string;
   kata: string;
   /** Whether the attempt belongs to the session that made the request. */

@@ -1,4 +1,4 @@
-/** What every `DraftTable` must guarantee. Each test runs against both tables, over HTTP. */
+/** What every save must guarantee. Each test runs against both kinds of draft, over HTTP. */
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it, vi } from 'vitest';

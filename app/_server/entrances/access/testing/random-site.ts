@@ -9,7 +9,7 @@ import { someActor } from '#server/testing/database.ts';
 import { failure, judged, minuteOf, pastAttempt } from '#server/testing/stored-work.ts';
 import { cohortOf, writtenBy } from '#server/work/review/testing/classroom.ts';
 
-export interface Cohort {
+interface Cohort {
   id: string;
   archived: boolean;
   ownKata: string;
@@ -17,7 +17,7 @@ export interface Cohort {
   katas: string[];
 }
 
-export interface Work {
+interface Work {
   attempt: Attempt;
   submissions: { id: string; at: Date }[];
 }
