@@ -2,15 +2,15 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Discussion, Side } from '#contract/teaching/conversation.ts';
 import { isUuid } from '#domain/uuid.ts';
+import { seesAttempt } from './content.ts';
 import { hidingOfComments, type Hiding } from './hiding.ts';
 import { learnsIn, listMemberships } from './own-courses.ts';
-import { knowsSubject } from './private-work.ts';
 import { listHidings } from './read-hidings.ts';
 import type { Seen, Viewer } from './reader.ts';
 import { isManagedBy, sharesWork } from './sharing.ts';
 
 export interface ConversationAccess {
-  submission: { id: string; accountId: string; kata: string };
+  submission: { id: string; accountId: string; kata: string; attemptId: string };
   side: Side;
   /** Those with which the learner shares their work. An instructor gets only their own, and an operator all. */
   cohorts: Discussion['cohorts'];
@@ -20,12 +20,13 @@ export interface ConversationAccess {
 
 /** Null if there is no such submission, or its author shares nothing with the viewer. `id` may be any string. */
 export async function selectConversationAccess(viewer: Viewer, id: string): Promise<Seen<ConversationAccess> | null> {
-  const select = { id: true, accountId: true, kata: true };
+  const select = { id: true, accountId: true, kata: true, attemptId: true };
   const submission = isUuid(id) ? await viewer.database.submission.findUnique({ where: { id }, select }) : null;
   if (submission === null) return null;
   const side = submission.accountId === viewer.id ? 'learner' : 'instructor';
   const [cohorts, hidings] = await Promise.all([listCohorts(viewer, submission), listHidings(viewer)]);
-  if (side === 'instructor' && (cohorts.length === 0 || !(await knowsSubject(viewer, submission)))) return null;
+  if (side === 'instructor' && (cohorts.length === 0 || !(await seesAttempt(viewer, submission.attemptId))))
+    return null;
   return { submission, side, cohorts, hiding: hidingOfComments(hidings, submission.kata) } as Seen<ConversationAccess>;
 }
 

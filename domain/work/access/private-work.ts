@@ -3,28 +3,26 @@
  * retells it, so the learner's other cohorts learn only that the work exists, and its state.
  */
 import { isPersonalIncident, ownIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
-import { isOwnKata, ownPrefix } from '#contract/folder/own-slug.ts';
+import { ownPrefix } from '#contract/folder/own-slug.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import type { Person, Viewer } from './reader.ts';
+import type { CohortReader, Person, Viewer } from './reader.ts';
 import { seesAllWork } from './sharing.ts';
 
-/** Whether `kata` is one of ours, or the person is staff in its cohort, as `isStaff` in domain/kata/policy.ts has it. */
-export const isKataKnownTo = ({ id, operator }: Person, kata: Prisma.Sql): Prisma.Sql => Prisma.sql`(
-  not starts_with(${kata}, ${ownPrefix}) or ${kata} in (
-    select slug from "OwnKata" k
-    left join "Membership" own on own."cohortId" = k."cohortId" and own."accountId" = ${id}::uuid and own."leftAt" is null
-    where coalesce(own.role = 'instructor', ${operator}::boolean)))`;
+/** Whether `kata` is one of ours or the cohort's. A viewer must be staff there, as `isStaff` in domain/kata/policy.ts has it. */
+export function isKataKnownTo(reader: Viewer | CohortReader, kata: Prisma.Sql): Prisma.Sql {
+  const isKnown =
+    reader.kind === 'cohort'
+      ? Prisma.sql`k."cohortId" = ${reader.id}::uuid`
+      : Prisma.sql`coalesce((select role = 'instructor' from "Membership"
+        where "cohortId" = k."cohortId" and "accountId" = ${reader.id}::uuid and "leftAt" is null), ${reader.operator}::boolean)`;
+  return Prisma.sql`(not starts_with(${kata}, ${ownPrefix}) or ${kata} in (select slug from "OwnKata" k where ${isKnown}))`;
+}
 
-/** Whether its kata and its incident let the viewer read another person's work that is shared with them. */
-export async function knowsSubject(
+/** Whether its incident lets the viewer read another person's work that is shared with them. */
+export async function knowsIncident(
   viewer: Viewer,
-  { accountId, kata, incident = null }: { accountId: string; kata: string; incident?: string | null },
+  { accountId, incident }: { accountId: string; incident: string | null },
 ): Promise<boolean> {
-  if (isOwnKata(kata)) {
-    const [{ isKnown }] = await viewer.select<[{ isKnown: boolean }]>`
-      select ${isKataKnownTo(viewer, Prisma.sql`${kata}::text`)} as "isKnown"`;
-    return isKnown;
-  }
   // Only reviewers read work on a personal incident, and an operator reviews only the cohorts that they instruct.
   if (isPersonalIncident(incident)) return !viewer.operator || seesAllWork({ ...viewer, operator: false }, accountId);
   return ownIdOf(incident) === null || managesIncident(viewer, incident);

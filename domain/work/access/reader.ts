@@ -48,9 +48,11 @@ export interface Unrestricted extends Connection {
 }
 
 declare const seen: unique symbol;
+/** An id has it too, or `{ ...row, id: other }` would count as seen. */
+type Brand = { readonly [seen]: true };
 
 /** A row that a reader was allowed to see. Only domain/work makes one, and the reads that follow from it demand one. */
-export type Seen<Row> = Row & { readonly [seen]: true };
+export type Seen<Row> = Row & Brand & (Row extends { id: string } ? { id: Brand } : unknown);
 
 function connection(database: Prisma.TransactionClient): Connection {
   // A transaction inherits its pool's `$select`, which would run outside it. Only a pool can disconnect.

@@ -82,7 +82,7 @@ export interface WorkOwner {
 }
 
 /** An attempt. A text leaves out the exam, because an argument's later versions are no part of a sitting. */
-export type SharedWork = Pick<Attempt, 'accountId' | 'kata'> &
+type SharedWork = Pick<Attempt, 'accountId' | 'kata'> &
   Partial<Pick<Attempt, 'examCohortId' | 'assignment' | 'sitting'>>;
 
 /**

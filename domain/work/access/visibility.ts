@@ -4,12 +4,13 @@
  */
 import { isUuid } from '#domain/uuid.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
+import { isTextShared, seesAttempt } from './content.ts';
 import { awaitsOthers, findHiding, maySeeOldWork, type Hiding } from './hiding.ts';
-import { isKataKnownTo, knowsSubject } from './private-work.ts';
+import { knowsIncident } from './private-work.ts';
 import { listHidings } from './read-hidings.ts';
 import type { Seen, Viewer } from './reader.ts';
 import { reviewingCohorts, type ReviewingCohort } from './reviewers.ts';
-import { isManagedBy, isShown, joinShown, selectWorkOwner, type SharedWork, type WorkOwner } from './sharing.ts';
+import { selectWorkOwner, type WorkOwner } from './sharing.ts';
 
 /** `learner` is null for the viewer's own work. */
 export type Shown<Work> = { kind: 'shown'; work: Seen<Work>; learner: WorkOwner | null };
@@ -67,7 +68,10 @@ async function visibility<Work>(
 ): Promise<Visibility<Work>> {
   const { id, accountId, kata } = attempt;
   const learner = accountId === viewer.id ? null : await selectWorkOwner(viewer, attempt, at);
-  if (accountId !== viewer.id && (learner === null || !(await knowsSubject(viewer, attempt))))
+  if (
+    accountId !== viewer.id &&
+    !(learner && (await seesAttempt(viewer, id, at)) && (await knowsIncident(viewer, attempt)))
+  )
     return { kind: at === null && learner && !learner.exam ? 'withheld' : 'unknown' };
   // The viewer's hidings cover their learners' work as well as their own.
   const hidings = await listHidings(viewer);
@@ -79,29 +83,17 @@ async function visibility<Work>(
 /** Whether the viewer may hear of an attempt's state and clock. They hold none of the work, so its incident is no bar. */
 export async function mayFollowAttempt(
   viewer: Viewer,
-  attempt: SharedWork & Pick<Attempt, 'id' | 'endedAt'>,
+  attempt: Pick<Attempt, 'id' | 'accountId' | 'kata' | 'endedAt'>,
 ): Promise<boolean> {
   const { id, accountId, kata, endedAt } = attempt;
   const isOwn = accountId === viewer.id;
   // A learner has one open attempt of a kata, so no other can hide it. An exam that is due hides only its text.
   if (isOwn && endedAt === null) return true;
-  if (!isOwn && !((await selectWorkOwner(viewer, attempt, null)) && (await knowsSubject(viewer, { accountId, kata }))))
-    return false;
+  if (!isOwn && !(await seesAttempt(viewer, id))) return false;
   // An exam's page must hear of the end that closes its kata.
   const hidings = (await listHidings(viewer)).filter((hiding) => !awaitsOthers(hiding));
   return maySeeOldWork(hidings, { kata, attempt: id }).kind === 'allowed';
 }
-
-/**
- * For a list of `owner`'s work: whether sharing and private katas let the viewer see a row. `attempt` and `at` are its
- * columns, and a list of attempts has no `at`. The list must apply the hidings too.
- */
-export const isSharedWith = (viewer: Viewer, owner: string, attempt: Prisma.Sql, at: Prisma.Sql | null): Prisma.Sql =>
-  owner === viewer.id
-    ? Prisma.sql`true`
-    : Prisma.sql`exists (
-      select from "Attempt" a join "Membership" m on m."accountId" = ${owner}::uuid and ${isManagedBy(viewer)} ${joinShown}
-      where a.id = ${attempt} and ${isShown(at)} and ${isKataKnownTo(viewer, Prisma.sql`a.kata`)})`;
 
 export type WritingHead = Pick<Writing, 'id' | 'accountId' | 'kind' | 'kata' | 'incident' | 'attemptId' | 'createdAt'>;
 
@@ -113,21 +105,27 @@ export type WritingVisibility =
 /** `id` may be any string. A former learner's versions of one text differ in this, so ask about each one. */
 export async function visibilityOfWriting(viewer: Viewer, id: string): Promise<WritingVisibility> {
   if (!isUuid(id)) return { kind: 'unknown' };
-  const [row] = await viewer.select<(WritingHead & { cohorts: ReviewingCohort[] })[]>`
-    select id, "accountId", kind::text, kata, incident, "attemptId", "createdAt", ${reviewingCohorts(viewer)} as cohorts
+  const [row] = await viewer.select<(WritingHead & { cohorts: ReviewingCohort[]; isShared: boolean })[]>`
+    select id, "accountId", kind::text, kata, incident, "attemptId", "createdAt", ${reviewingCohorts(viewer)} as cohorts,
+      ${isTextShared(viewer)} as "isShared"
     from "Writing" w where id = ${id}::uuid`;
   if (row === undefined) return { kind: 'unknown' };
-  const { cohorts, ...text } = row;
-  const { accountId, kata, attemptId, createdAt } = text;
+  const { cohorts, isShared, ...text } = row;
+  const { accountId, createdAt } = text;
   const relationship =
     accountId === viewer.id ? 'writer' : cohorts.some(({ taught }) => taught) ? 'reviewer' : 'shared';
   if (relationship === 'shared') {
     if ((await selectWorkOwner(viewer, text, createdAt)) === null) return { kind: 'unknown' };
-    if (!(await knowsSubject(viewer, text))) return { kind: 'withheld' };
+    if (!isShared || !(await knowsIncident(viewer, text))) return { kind: 'withheld' };
   }
-  // An instructor may go on reviewing during an attempt from memory.
-  const hidings = (await listHidings(viewer)).filter(({ kind }) => kind !== 'from-memory' || relationship === 'writer');
-  if (maySeeOldWork(hidings, { kata, attempt: attemptId }).kind === 'denied')
-    return { kind: 'hidden', kata, by: findHiding(hidings, kata)! };
+  const by = hidingOfText(viewer, await listHidings(viewer), text);
+  if (by) return { kind: 'hidden', kata: text.kata, by };
   return { kind: 'shown', work: text as Seen<WritingHead>, relationship };
+}
+
+/** An instructor may go on reviewing during an attempt from memory. */
+export function hidingOfText(viewer: Viewer, all: readonly Hiding[], text: WritingHead): Hiding | undefined {
+  const { accountId, kata, attemptId: attempt } = text;
+  const hidings = all.filter(({ kind }) => kind !== 'from-memory' || accountId === viewer.id);
+  return maySeeOldWork(hidings, { kata, attempt }).kind === 'denied' ? findHiding(hidings, kata) : undefined;
 }

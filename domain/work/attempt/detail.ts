@@ -20,7 +20,8 @@ import { erasedName } from '#domain/erasure/erased-name.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
+import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { seesWork } from '../access/content.ts';
 import { findHiding, maySeeOldWork } from '../access/hiding.ts';
 import { listMemberships } from '../access/own-courses.ts';
 import { listHidings } from '../access/read-hidings.ts';
@@ -84,6 +85,7 @@ export async function selectOptionalAttempt(viewer: Viewer, id: string): Promise
 
 /** Answers the viewer's start or end of their own attempt, with the `row` that was read under its lock. */
 export async function selectLockedAttempt(viewer: Viewer, row: Attempt): Promise<AttemptDetail> {
+  if (row.accountId !== viewer.id) throw new Error(`Attempt ${row.id} is not the viewer's.`);
   const detail = await readDetail(viewer, row);
   // Anyone may repeat the request to end an attempt, even after a hiding has closed its work.
   const hidings = row.endedAt === null ? [] : await listHidings(viewer);
@@ -203,6 +205,7 @@ async function readWork(viewer: Viewer, kata: Kata, texts: KataTexts, attempt: A
     with among as (
       select id, "examCohortId" is not null as exam from "Attempt"
       where "accountId" = ${accountId}::uuid and kata = ${kata.slug}
+        and ${seesWork(viewer, { attempt: Prisma.sql`id`, owner: accountId })}
         and number between ${first}::int and coalesce(${last}::int, number)
         and (incident is null or incident = (select incident from "Attempt" where id = ${attempt?.id ?? null}::uuid)))
     select language, text from (

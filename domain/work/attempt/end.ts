@@ -85,7 +85,7 @@ export async function submitRest(transaction: Transaction, attempt: Attempt, end
 }
 
 /** The highest revision that was saved by `upTo`, in one of `languages` if they are given. */
-export const selectLastDraft = (transaction: Transaction, { id }: Attempt, upTo: Date, languages?: readonly string[]) =>
+const selectLastDraft = (transaction: Transaction, { id }: Attempt, upTo: Date, languages?: readonly string[]) =>
   transaction.draft.findFirst({
     where: { attemptId: id, language: languages && { in: [...languages] }, savedAt: { lte: upTo } },
     orderBy: { revision: 'desc' },

@@ -5,7 +5,8 @@ import { wellFormed } from '#contract/text/sanitise.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { hidingOfComments } from '../access/hiding.ts';
+import { seesSubmission } from '../access/content.ts';
+import { closingHidings, hidingOfComments } from '../access/hiding.ts';
 import { listHidings } from '../access/read-hidings.ts';
 import type { CohortReader, Viewer } from '../access/reader.ts';
 import { isManagedBy, sharesWork, sharingIds } from '../access/sharing.ts';
@@ -94,7 +95,7 @@ export async function listConversations(
     cross join lateral (
       select text, "createdAt" from "Comment" where "conversationId" = c.id order by "createdAt" desc, id desc limit 1
     ) as last
-    where c."cohortId" = ${cohortId}::uuid and s."accountId" = ${learnerId}::uuid and exists (
+    where c."cohortId" = ${cohortId}::uuid and s."accountId" = ${learnerId}::uuid and ${seesSubmission(viewer, learnerId)} and exists (
       select from "Membership" m where m."cohortId" = c."cohortId" and m."accountId" = s."accountId" and ${sharesWork}
         and (m."accountId" = ${viewer.id}::uuid or ${isManagedBy(viewer)}))
     order by waiting desc, at desc, c.id
@@ -117,20 +118,23 @@ export interface OpenRequest {
 type RequestRow = StoredPlace & Omit<OpenRequest, 'question' | 'href'> & { submissionId: string; text: string | null };
 
 /** The requests for help that wait for a cohort's instructors, oldest first. */
-export async function listOpenRequests(cohort: CohortReader): Promise<OpenRequest[]> {
+export async function listOpenRequests(viewer: Viewer, cohort: CohortReader): Promise<OpenRequest[]> {
+  // An instructor may be a learner too, and reads no comment during their own attempt from memory.
+  const isHidden = closingHidings(await listHidings(viewer)).length > 0;
   const rows = await cohort.select<RequestRow[]>`
     select c.id, c."submissionId", c.line, c.execution, c.step, c."waitingSince" as since, s."accountId", s.kata, (
       select text from "Comment" where "conversationId" = c.id and "createdAt" >= c."waitingSince"
       order by "createdAt", id limit 1)
     from "Conversation" c join "Submission" s on s.id = c."submissionId"
     where c."cohortId" = ${cohort.id}::uuid and c."waitingSince" is not null and s."accountId" in (${sharingIds(cohort)})
+      and ${seesSubmission(cohort)}
     order by c."waitingSince", c.id`;
   return rows.flatMap(({ line, execution, step, text, submissionId, ...row }) =>
     text === null
       ? []
       : {
           ...row,
-          question: opening(text),
+          question: isHidden ? '…' : opening(text),
           href: placePath(submissionId, conversationPlace({ line, execution, step })),
         },
   );

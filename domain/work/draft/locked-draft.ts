@@ -7,7 +7,7 @@ import { holdsSame, type NewDraft, type StoredDraft } from '#domain/attempt/stor
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
-import { selectLastDraft, submitRest } from '../attempt/end.ts';
+import { submitRest } from '../attempt/end.ts';
 import { keepRevision } from './revisions.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -106,7 +106,10 @@ async function isLastInTime(
 ): Promise<boolean> {
   const { deadlineAt } = attempt;
   if (deadlineAt === null || now() < deadlineAt || !inTime(attempt, next.savedAt)) return false;
-  const timely = await selectLastDraft(transaction, attempt, closesAt(deadlineAt)!);
+  const timely = await transaction.draft.findFirst({
+    where: { attemptId: attempt.id, savedAt: { lte: closesAt(deadlineAt)! } },
+    orderBy: { revision: 'desc' },
+  });
   if (timely === null) return true;
   // Even with the same text: it may undo a save that is still waiting, and must then outrank it.
   if (timely.tab === next.tab && timely.savedAt < next.savedAt) return true;

@@ -5,6 +5,7 @@ import { graceMs } from '#contract/attempt/attempt.ts';
 import { silentAfterMs, waitingForMs } from '#contract/exam/presence.ts';
 import { ms, readBulk } from '#domain/bulk-sql.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { seesWork } from '../access/content.ts';
 import { enrolmentColumns, parseEnrolments, type EnrolmentRow } from '../access/enrolments.ts';
 import type { CohortReader } from '../access/reader.ts';
 import { isLearning, isSittingIn } from '../access/sharing.ts';
@@ -44,6 +45,7 @@ export async function readExamLearners(cohort: CohortReader, assignment: string,
         (select to_json(best) from (
           select outcome, "brokenRules", progress, outline, "judgedPart" from "Submission"
           where "attemptId" = a.id and a."endedAt" is null and (outcome = 'passed' or progress is not null)
+            and ${seesWork(cohort, { attempt: Prisma.sql`a.id` })}
           order by outcome = 'passed' desc, "createdAt" desc, id desc limit 1) as best) as verdict
       from "Membership" m
       join "Account" learner on learner.id = m."accountId"

@@ -13,10 +13,11 @@ import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { isUuid } from '#domain/uuid.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { seesWork } from '../access/content.ts';
 import { closingHidings, maySeeOldWork, unhidden, type Hiding } from '../access/hiding.ts';
 import { listHidings } from '../access/read-hidings.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
-import { attemptColumns, isSharedWith } from '../access/visibility.ts';
+import { attemptColumns } from '../access/visibility.ts';
 import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
 import { listOwnAttempts } from '../attempt/own-attempts.ts';
 import { isProse } from '../draft/read-drafts.ts';
@@ -192,7 +193,7 @@ export async function listComparable(viewer: Viewer, attempt: Seen<Attempt>): Pr
         order by "createdAt" desc limit ${worksMax}) as one) as submitted
     where "accountId" = ${accountId}::uuid and kata = ${kata} and incident is not distinct from ${incident}::text
       and id <> ${id}::uuid and coalesce(drafts, submissions) is not null
-      and ${isSharedWith(viewer, accountId, sql`other.id`, null)} and ${unhidden(await listHidings(viewer), sql`kata`, sql`id`)}
+      and ${seesWork(viewer, { attempt: sql`other.id`, owner: accountId })} and ${unhidden(await listHidings(viewer), sql`kata`, sql`id`)}
     order by number desc limit ${attemptsMax}`;
   return rows.map((row) => ({
     ...row,

@@ -9,7 +9,7 @@ import { now } from '#domain/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { CohortReader } from '../access/reader.ts';
 import { readGrades, type GradedLearner } from './grades.ts';
-import { readTries } from './tries.ts';
+import { readLearnerTries, type LearnerTries } from './tries.ts';
 import { readVersions, type Versions } from './versions.ts';
 
 /**
@@ -24,7 +24,7 @@ export async function listLearnerFacts(
   const versions = readVersions(cohort, ids);
   const [{ learners }, tries, activity] = await Promise.all([
     readGrades(cohort, ids, { course, versions }),
-    versions.then(readTries),
+    versions.then(readLearnerTries),
     versions.then(readActivity),
   ]);
   const at = now();
@@ -39,11 +39,11 @@ export async function listLearnerFacts(
 function learnerActivity(
   { grades, work, leftMs, examsOnly }: GradedLearner,
   { activeMs, unended }: ActivityRow,
-  katas: readonly Tried[],
+  { katas, lastMs }: LearnerTries,
   at: Date,
 ): Activity {
   if (leftMs !== null || examsOnly) return { grades, work, katas: [], open: [], seenAt: null };
-  const seenMs = Math.max(activeMs ?? -Infinity, ...katas.map(({ triedAt }) => triedAt.getTime()), latestMs(work));
+  const seenMs = Math.max(activeMs ?? -Infinity, lastMs, latestMs(work));
   return {
     grades,
     work,
@@ -86,10 +86,10 @@ interface ActivityRow {
  * Returns one row per learner. It looks up only the drafts that can be newer than the start of their latest attempt: an
  * attempt that has ended takes no more drafts, unless it expired.
  */
-export function readActivity({ database, byLearner }: Versions): Promise<ActivityRow[]> {
+export function readActivity({ reader, byLearner }: Versions): Promise<ActivityRow[]> {
   const ids = uuids([...byLearner.keys()]);
   return readBulk(
-    database,
+    reader.database,
     Prisma.sql`
     with latest as (
       select "accountId", max("startedAt") as at from "Attempt" where "accountId" = any(${ids}) group by 1

@@ -10,6 +10,7 @@ import { publicKatas } from '#domain/kata/known-katas.ts';
 import { isUuid } from '#domain/uuid.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import { Prisma, type Attempt, type Win } from '#prisma/generated/client.ts';
+import { isTextShared, seesSubmission } from '../access/content.ts';
 import { maySeeOldWork, type Hiding } from '../access/hiding.ts';
 import { isKataKnownTo } from '../access/private-work.ts';
 import { hidingColumn, listHidings, type HidingRow } from '../access/read-hidings.ts';
@@ -80,6 +81,8 @@ interface Membership extends Stay {
   /** The cohort's own katas that the viewer may know. */
   ownKatas: string[];
   exams: { id: string; title: string | null }[];
+  /** The ids of the submissions and texts whose content the cohort does not see. */
+  unseen: string[];
 }
 
 /** What a cohort sees of a learner. It is empty unless the viewer manages the cohort or is that learner. */
@@ -95,7 +98,10 @@ export async function readSharedWork(
     select "cohortId", ${ms('"joinedAt"')} as "joinedMs", ${ms('"leftAt"')} as "leftMs", ${sharesWork} as shares,
       ${sharesGrades} as stays, ${isOwn} or ${sharesWork} or ${isManagedBy({ ...viewer, operator: false })} as "showsTexts",
       array(select kata from ${set} and (${isOwn} or ${isKataKnownTo(viewer, sql`kata`)})) as "ownKatas",
-      ${asJson(sql`select id, title from ${set}`)} as exams
+      ${asJson(sql`select id, title from ${set}`)} as exams,
+      to_json(array(select id from "Submission" s where s."accountId" = m."accountId" and not ${seesSubmission(cohort)}
+        union all select id from "Writing" w
+        where w."accountId" = m."accountId" and not ${belongsToCohort} and not ${isTextShared(cohort)})) as unseen
     from "Membership" m where "cohortId" = ${cohort.id}::uuid and "accountId" = ${accountId}::uuid and role = 'learner'
       and (${isOwn} or ${isManagedBy(viewer)})`;
   const [[row], hidings] = await Promise.all([
@@ -104,7 +110,8 @@ export async function readSharedWork(
   ]);
   if (row === undefined) return { attempts: [], sittings: [], work: [], counted: [], elsewhere: [] };
   const { shares, stays, showsTexts, ownKatas, exams, joinedMs, leftMs } = row;
-  const all = await learnerWork(row, hidings);
+  const unseen = new Set(row.unseen);
+  const all = await learnerWork(row, hidings, unseen);
   const isHere = ({ kata }: { kata: string }): boolean => !isOwnKata(kata) || ownKatas.includes(kata);
   const attempts = all.attempts
     .map((attempt, index): ExamAttempt => {
@@ -114,15 +121,17 @@ export async function readSharedWork(
       return { ...attempt, examKind: examKindOf(stored), sittingOf: isSitting ? title : undefined };
     })
     .filter((attempt) => isHere(attempt) && !isHidden(hidings, attempt.kata, attempt.id));
-  const isConsented = ({ kind, kata, at }: WorkItem): boolean =>
-    leftMs === null
-      ? shares || (showsTexts && kind !== 'submission')
-      : stays && at.getTime() >= joinedMs && assignments.some((one) => one.kata === kata);
+  // A sitting's submissions are listed only with consent, as its marking shows them anyway. A text's state needs none.
+  const isListed = ({ id, kind, kata, at }: WorkItem): boolean => {
+    if (kind === 'submission' && unseen.has(id)) return false;
+    if (leftMs === null) return shares || (showsTexts && kind !== 'submission');
+    return stays && at.getTime() >= joinedMs && assignments.some((one) => one.kata === kata);
+  };
   const counted = forCohort(all.work.filter(isHere), row);
   return {
     attempts: attempts.filter(({ end }) => shares || (leftMs === null && end === null)),
     sittings: attempts.filter(({ sittingOf }) => sittingOf),
-    work: counted.filter((item) => isConsented(item) && !isHidden(hidings, item.kata, item.attempt?.id)),
+    work: counted.filter((item) => isListed(item) && !isHidden(hidings, item.kata, item.attempt?.id)),
     counted: shares ? counted : [],
     elsewhere: all.attempts.flatMap((attempt) => (shares && !isHere(attempt) ? attempt.startedAt : [])),
   };
@@ -199,18 +208,18 @@ function workColumns(accountId: string, kata: string | null = null): Prisma.Sql 
 const isHidden = (hidings: readonly Hiding[], kata: string, attempt: string | null = null): boolean =>
   maySeeOldWork(hidings, { kata, attempt }).kind === 'denied';
 
-async function learnerWork(rows: WorkRows, hidings: readonly Hiding[]): Promise<LearnerWork> {
+async function learnerWork(rows: WorkRows, hidings: readonly Hiding[], unseen?: Set<string>): Promise<LearnerWork> {
   const attempts = rows.attempts.map(attemptItem);
   const byId = new Map<string | null, AttemptItem>(attempts.map((attempt) => [attempt.id, attempt]));
   const rules = await rulesForUntitled(rows.submissions);
   const submissions = rows.submissions.map((row) => ({
     ...submissionItem(row, byId.get(row.attemptId)!),
     ...verdictDetails(row, rules[row.kata]),
-    ...(isHidden(hidings, row.kata, row.attemptId) && { headline: null }),
+    ...((unseen?.has(row.id) || isHidden(hidings, row.kata, row.attemptId)) && { headline: null }),
   }));
   const writings = rows.writings.map((row) => ({
     ...writingItem(row, byId.get(row.attemptId) ?? null),
-    sentence: row.text === null || isHidden(hidings, row.kata) ? null : decodeSentence(row.text),
+    sentence: row.text === null || unseen?.has(row.id) || isHidden(hidings, row.kata) ? null : decodeSentence(row.text),
   }));
   return { attempts, work: [...submissions, ...writings].sort((a, b) => a.at.getTime() - b.at.getTime()) };
 }

@@ -7,10 +7,14 @@ import type { Try } from '#content/trouble/stuck.ts';
 import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
 import { rowsByLearner, type Versions } from './versions.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { seesSubmission, seesWork } from '../access/content.ts';
+import { unhidden } from '../access/hiding.ts';
+import { listHidings } from '../access/read-hidings.ts';
 import type { Viewer } from '../access/reader.ts';
 
 interface Row {
-  kata: string;
+  /** Null for the tries that the reader does not see. That row has only its `triedMs`. */
+  kata: string | null;
   triedMs: number;
   passedMs: number | null;
   /** Each try's hash, with commas between. */
@@ -28,45 +32,68 @@ const knownMax = 50_000;
 const tryHash = Prisma.sql`"resultHash" || "outlineHash" || coalesce("stepsHash" || "gainedStep"::int, '')`;
 const tryColumns = Prisma.sql`language, outcome, "brokenRules", progress, outline, "judgedPart", steps, "gainedStep"`;
 
+/** The index has no attempts, so the few submissions to leave out are found first. `is false` keeps that a lookup by key. */
 const readRows = rowsByLearner<Row>(
-  (ids) => Prisma.sql`
+  (ids, reader) => Prisma.sql`
     select "accountId", own.* from unnest(${ids}) as learner ("accountId"), lateral (
+      select coalesce(array_agg(s.id), '{}') as ids, max(s."createdAt") as at
+      from "Attempt" a join "Submission" s on s."attemptId" = a.id and outcome <> 'internal-error'
+      where a."accountId" = learner."accountId"
+        and ${seesWork(reader, { attempt: Prisma.sql`a.id`, ...(reader.kind === 'viewer' && { owner: reader.id }) })} is false
+    ) as unseen, lateral (
       select kata, ${ms('max("createdAt")')} as "triedMs",
         ${ms(`max("createdAt") filter (where outcome = 'passed')`)} as "passedMs",
         string_agg(${tryHash}, ',' order by "createdAt", id) as hashes,
         array_agg(floor(date_part('epoch', "createdAt") / 60)::int order by "createdAt", id) as minutes
       from "Submission"
-      where "accountId" = learner."accountId" and outcome <> 'internal-error'
-      group by kata) as own`,
+      where "accountId" = learner."accountId" and outcome <> 'internal-error' and id <> all(unseen.ids)
+      group by kata
+      union all select null, ${ms('unseen.at')}, null, null, null where unseen.at is not null) as own`,
+  { perReader: true },
 );
 
-const resolved = new WeakMap<readonly Row[], readonly Tried[]>();
+export interface LearnerTries {
+  /** In the order of their slugs. */
+  katas: readonly Tried[];
+  /** The time of the last try, even if the reader sees nothing else of it. -Infinity if there is none. */
+  lastMs: number;
+}
 
-/**
- * By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures.
- */
-export async function readTries(versions: Versions): Promise<Map<string, readonly Tried[]>> {
+const resolved = new WeakMap<readonly Row[], LearnerTries>();
+
+/** By account id, from the attempts that the reader sees whole. Omits internal errors, which are not learners' failures. */
+export const readTries = async (versions: Versions): Promise<Map<string, readonly Tried[]>> =>
+  new Map([...(await readLearnerTries(versions))].map(([id, { katas }]) => [id, katas]));
+
+export async function readLearnerTries(versions: Versions): Promise<Map<string, LearnerTries>> {
   const rows = await readRows(versions);
   if (known.size > knownMax) known = new Map();
   const results = known;
   const fresh = [...rows].filter(([, own]) => !resolved.has(own));
   const unknown = new Set<string>();
   for (const [, own] of fresh)
-    for (const { hashes } of own) for (const hash of hashes.split(',')) if (!results.has(hash)) unknown.add(hash);
+    for (const { hashes } of own.filter(isSeen))
+      for (const hash of hashes.split(',')) if (!results.has(hash)) unknown.add(hash);
   if (unknown.size > 0) {
     const learners = fresh.map(([id]) => id);
     for (const [hash, result] of await readResults(versions, learners, [...unknown])) results.set(hash, result);
   }
   for (const [, own] of fresh)
-    resolved.set(
-      own,
-      own.map((row) => kataTries(row, results)).sort((one, other) => (one.kata < other.kata ? -1 : 1)),
-    );
+    resolved.set(own, {
+      katas: own
+        .filter(isSeen)
+        .map((row) => kataTries(row, results))
+        .sort((one, other) => (one.kata < other.kata ? -1 : 1)),
+      lastMs: Math.max(...own.map(({ triedMs }) => triedMs)),
+    });
   return new Map([...rows].map(([id, own]) => [id, resolved.get(own)!]));
 }
 
+type SeenRow = Row & { kata: string };
+const isSeen = (row: Row): row is SeenRow => row.kata !== null;
+
 /** A result is unknown only if a regrade has just replaced it, and then the next read brings new rows. */
-function kataTries({ kata, triedMs, passedMs, hashes, minutes }: Row, results: typeof known): Tried {
+function kataTries({ kata, triedMs, passedMs, hashes, minutes }: SeenRow, results: typeof known): Tried {
   const found = hashes.split(',').map((hash) => results.get(hash));
   return {
     kata,
@@ -78,11 +105,11 @@ function kataTries({ kata, triedMs, passedMs, hashes, minutes }: Row, results: t
 }
 
 async function readResults(
-  { database }: Versions,
+  { reader }: Versions,
   ids: readonly string[],
   hashes: string[],
 ): Promise<[string, TryInLanguage][]> {
-  const rows = await database.$queryRaw<(JudgedColumns & { hash: string })[]>`
+  const rows = await reader.database.$queryRaw<(JudgedColumns & { hash: string })[]>`
     select ${tryHash} as hash, ${tryColumns} from "Submission"
     where id in (
       select (array_agg(id))[1] from "Submission"
@@ -91,10 +118,11 @@ async function readResults(
   return rows.map(({ hash, ...row }) => [hash, judgedTryIn(row)]);
 }
 
-/** The rules that each of these submissions broke and how far it got, by id. The viewer has read the `items` before. */
+/** The rules that each of these submissions broke and how far it got, by id, for those that the viewer sees now. */
 export async function readItemTries(viewer: Viewer, items: readonly SubmissionItem[]): Promise<Map<string, Try>> {
   const rows = await viewer.select<(JudgedColumns & { id: string })[]>`
-    select id, ${tryColumns} from "Submission"
-    where id = any(${uuids(items.map(({ id }) => id))}) and outcome <> 'internal-error'`;
+    select id, ${tryColumns} from "Submission" s
+    where id = any(${uuids(items.map(({ id }) => id))}) and outcome <> 'internal-error' and ${seesSubmission(viewer)}
+      and ${unhidden(await listHidings(viewer), Prisma.sql`kata`, Prisma.sql`"attemptId"`)}`;
   return new Map(rows.map(({ id, ...row }) => [id, judgedTryIn(row)]));
 }

@@ -9,9 +9,9 @@ import { minuteMs } from '#contract/time-units.ts';
 import { ms, readBulk } from '#domain/bulk-sql.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { hasGrades } from '../access/enrolments.ts';
+import { seesWork } from '../access/content.ts';
 import type { CohortReader } from '../access/reader.ts';
-import { sharesGrades, sharesWork } from '../access/sharing.ts';
+import { sharesGrades } from '../access/sharing.ts';
 
 /** The submission that decides a learner's grade. */
 export interface Deciding {
@@ -44,10 +44,6 @@ const couldEarnHomework = (cohort: CohortReader, { languages }: Assignment): Pri
   and ("opensMs" is null or ${ms('a."startedAt"')} >= "opensMs")
   and ("closesMs" is null or ${ms('s."createdAt"')} < "closesMs" + ${minuteMs}::int)`;
 
-/** Keeps the learners `asked` whose work for the assignment the cohort sees. */
-const isAskedShown = (cohort: CohortReader, { supervised }: Assignment): Prisma.Sql => Prisma.sql`
-  asked.id in (select m."accountId" from "Membership" m where ${hasGrades(cohort)} and (${supervised} or ${sharesWork}))`;
-
 /**
  * By account id. A grade names the submission behind an exam's points or a homework's shares. Other homework takes the
  * last one that could have earned points.
@@ -67,11 +63,11 @@ export async function readDeciding(
       select asked.id as "accountId", last.*
       from json_to_recordset(${JSON.stringify(asked)}::text::json) as asked (id uuid, named uuid, "opensMs" float8, "closesMs" float8),
       lateral (
-        select s.id, s.language, s.outcome, "brokenRules", progress, outline, "judgedPart"
+        select s.id, s."attemptId", s.language, s.outcome, "brokenRules", progress, outline, "judgedPart"
         from "Submission" s join "Attempt" a on a.id = s."attemptId"
         where s."accountId" = asked.id and s.kata = ${assignment.kata} and (s.id = named or named is null and ${couldEarn})
         order by s."createdAt" desc, s.id desc limit 1) as last
-      where ${isAskedShown(cohort, assignment)}`,
+      where ${seesWork(cohort, { attempt: Prisma.sql`last."attemptId"` })}`,
   );
   return new Map(rows.map((row) => [row.accountId, decidingSubmission(row)]));
 }
@@ -108,7 +104,7 @@ export async function countScoredStrictly(
         as asked (id uuid, "lacksPoints" boolean, sitting uuid, "opensMs" float8, "closesMs" float8)
       join "Submission" s on s."accountId" = asked.id and s.kata = ${assignment.kata}
       join "Attempt" a on a.id = s."attemptId"
-      where ${counts} and ${isAskedShown(cohort, assignment)}`,
+      where ${counts} and ${seesWork(cohort, { attempt: Prisma.sql`a.id` })}`,
   );
   return row?.hasNewer ? row.learners : 0;
 }

@@ -10,8 +10,8 @@ import type { CohortReader, Seen, Viewer } from '../access/reader.ts';
 
 /** Learners whose work a reader may see. Every read of many learners takes these, in place of ids. */
 export type Versions = Seen<{
-  database: Prisma.TransactionClient;
-  /** By account id: a text that changes with any of the learner's attempts, submissions, texts, reviews or departures. */
+  reader: Viewer | CohortReader;
+  /** By account id: a text that changes with any of the learner's attempts, submissions, texts, reviews or memberships. */
   byLearner: ReadonlyMap<string, string>;
 }>;
 
@@ -37,13 +37,13 @@ export async function readVersions(reader: Viewer | CohortReader, among?: readon
       select "accountId", concat('/', count(*), '/', sum(writer::text::bigint)) as written from (
         select "accountId", xmin as writer from "Attempt"
         union all select "accountId", xmin from "Writing"
-        union all select "accountId", xmin from "Membership" where "leftAt" is not null
+        union all select "accountId", xmin from "Membership"
         union all select "accountId", r.xmin from "Review" r join "Writing" w on w.id = r."writingId"
         union all select "accountId", r.xmin from "Regrade" r join "Submission" s on s.id = r."submissionId"
         union all select "accountId", xmin from "Submission" where state in ('queued', 'running') or "rejudgeAt" is not null) as work
       where "accountId" in (select id from learner) group by 1) as rows on "accountId" = learner.id`;
   const found = JSON.parse(versions ?? '{}') as Record<string, string>;
-  return { database: reader.database, byLearner: new Map(Object.entries(found)) as Versions['byLearner'] } as Versions;
+  return { reader, byLearner: new Map(Object.entries(found)) as Versions['byLearner'] } as Versions;
 }
 
 interface Held<Row> {
@@ -56,25 +56,30 @@ const learnersMax = 4000;
 
 /**
  * `query` selects an "accountId" among its columns, for the account ids in a `uuid[]`, and may read only the tables
- * that `readVersions` covers. Each list is in no particular order.
+ * that `readVersions` covers. Each list is in no particular order. Rows that differ between readers
+ * must be held `perReader`.
  */
-export function rowsByLearner<Row>(query: (ids: Prisma.Sql) => Prisma.Sql) {
+export function rowsByLearner<Row>(
+  query: (ids: Prisma.Sql, reader: Versions['reader']) => Prisma.Sql,
+  { perReader = false } = {},
+) {
   const held = new Map<string, Held<Row>>();
-  return async ({ database, byLearner: versions }: Versions): Promise<Map<string, readonly Row[]>> => {
+  return async ({ reader, byLearner: versions }: Versions): Promise<Map<string, readonly Row[]>> => {
+    const key = (id: string): string => (perReader ? reader.id + id : id);
     // Another request may replace an entry while this one waits.
-    const own = new Map([...versions.keys()].map((id) => [id, held.get(id)?.rows ?? []]));
-    const changed = [...versions].filter(([id, version]) => held.get(id)?.version !== version);
+    const own = new Map([...versions.keys()].map((id) => [id, held.get(key(id))?.rows ?? []]));
+    const changed = [...versions].filter(([id, version]) => held.get(key(id))?.version !== version);
     if (changed.length === 0) return own;
-    const found = await database.$queryRaw<{ id: string; rows: string }[]>`
+    const found = await reader.database.$queryRaw<{ id: string; rows: string }[]>`
       select "accountId" as id, json_agg(found)::text as rows
-      from (${query(uuids(changed.map(([id]) => id)))}) as found group by 1`;
+      from (${query(uuids(changed.map(([id]) => id)), reader)}) as found group by 1`;
     const texts = new Map(found.map(({ id, rows }) => [id, rows]));
     if (held.size > learnersMax) held.clear();
     // These rows may be newer than their version. Then the next request just reads them again.
     for (const [id, version] of changed) {
       const entry = { version, rows: JSON.parse(texts.get(id) ?? '[]') as Row[] };
       own.set(id, entry.rows);
-      held.set(id, entry);
+      held.set(key(id), entry);
     }
     return own;
   };

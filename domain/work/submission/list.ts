@@ -7,11 +7,11 @@ import { verdictSchema, violationsOf, type Counterexample, type Verdict } from '
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { isUuid } from '#domain/uuid.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { seesWork } from '../access/content.ts';
 import { unhidden } from '../access/hiding.ts';
 import { isBeforeClock, listHidings, readUnhidden } from '../access/read-hidings.ts';
 import type { Viewer } from '../access/reader.ts';
 import { showsSteps } from '../access/verdicts.ts';
-import { isSharedWith } from '../access/visibility.ts';
 import { leadColumn, listSummary, stepsColumn, type Gist } from './gist.ts';
 
 const { sql, empty } = Prisma;
@@ -36,7 +36,7 @@ export async function listSubmissions(
   { owner = viewer.id, kata, attempt, before, limit, forWorkbench }: Listing,
 ): Promise<SubmissionRow[]> {
   if (attempt !== undefined && !isUuid(attempt)) return [];
-  const isShared = isSharedWith(viewer, owner, sql`"Submission"."attemptId"`, sql`"Submission"."createdAt"`);
+  const isShared = seesWork(viewer, { attempt: sql`"attemptId"`, at: sql`"createdAt"`, owner });
   // Each mention of `verdict` unpacks it again, traces and all, so it is mentioned once, and only for the listed rows.
   const read = (isUnhidden: Prisma.Sql, column: Prisma.Sql) => viewer.database.$queryRaw<ListedRow[]>`
     select id, kata, language, "createdAt", state::text as state, outcome,

@@ -161,7 +161,7 @@ export async function selectInstructorNotes(
 }
 
 /** Hides nothing in the row that it is given. An unreadable verdict is logged and reported as an internal error. */
-export async function submissionState(viewer: Viewer, row: StateRow, placeSince?: number): Promise<SubmissionState> {
+async function submissionState(viewer: Viewer, row: StateRow, placeSince?: number): Promise<SubmissionState> {
   if (row.state === 'queued') return readPlaceInLine(unrestricted(viewer.database, 'queue'), row.id, placeSince);
   if (row.state === 'running') return { kind: 'running', schedules: row.schedulesExplored, of: row.schedulesPlanned };
   const state = submissionStateSchema.safeParse({ kind: 'done', verdict: row.verdict });

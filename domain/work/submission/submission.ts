@@ -11,10 +11,12 @@ import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
+import { maySeeRules } from '../access/hiding.ts';
 import { learnsIn, listMemberships } from '../access/own-courses.ts';
+import { listHidings } from '../access/read-hidings.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
 import type { WorkOwner } from '../access/sharing.ts';
-import { withShownSteps } from '../access/verdicts.ts';
+import { withoutRules, withShownSteps } from '../access/verdicts.ts';
 import { visibilityOfSubmission, type Shown, type SubmissionHead } from '../access/visibility.ts';
 import { stepsColumn, type Gist } from './gist.ts';
 import { shownState } from './state.ts';
@@ -72,7 +74,7 @@ export async function readSubmission(
       inTime: inTime(attempt, createdAt),
     },
     limitMs: attempt.deadlineAt && attempt.deadlineAt.getTime() - attempt.startedAt.getTime(),
-    state: await shownState(viewer, { ...work, ...row, contract: attempt.contract, hasJoined }, learner),
+    state: await shownState(viewer, { ...row, ...work, contract: attempt.contract, hasJoined }, learner),
   } satisfies SubmissionDetail as Seen<SubmissionDetail>;
 }
 
@@ -85,7 +87,10 @@ export async function readSourceAndVerdict(
     where: { id },
     select: { language: true, source: true, verdict: true },
   });
-  const verdict = verdictSchema.safeParse(row.verdict).data ?? null;
+  const stored = verdictSchema.safeParse(row.verdict).data ?? null;
+  const seesRules =
+    maySeeRules(await listHidings(viewer), { kata: attempt.kata, attemptId: attempt.id }).kind === 'allowed';
+  const verdict = seesRules ? stored : stored && withoutRules(stored).verdict;
   const language = languageSchema.parse(row.language);
   return { language, source: decodeText(row.source), verdict: withShownSteps(verdict, attempt) };
 }

@@ -12,7 +12,9 @@ import { uuids } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import type { CohortReader } from '../access/reader.ts';
+import { seesSubmission } from '../access/content.ts';
+import { selectDueExam } from '../access/read-hidings.ts';
+import type { CohortReader, Viewer } from '../access/reader.ts';
 import { isLearning, sharesWork, sharingIds } from '../access/sharing.ts';
 import { examPulse } from '../exam/room.ts';
 
@@ -75,15 +77,17 @@ const stepCandidatesMax = 4;
  * which a class should not see.
  */
 export async function selectClearestViolation(
+  viewer: Viewer,
   cohort: CohortReader,
   { kata, rule, language }: { kata: Kata; rule: RuleWords; language: Language },
 ): Promise<Violation | null> {
+  if (await selectDueExam(viewer, kata.slug)) return null;
   const isTheirs = Prisma.sql`"accountId" = any(array(${sharingIds(cohort)})) and kata = ${kata.slug}
-    and language = any(${familyOf(language)}::text[])`;
+    and language = any(${familyOf(language)}::text[]) and ${seesSubmission(cohort)}`;
   const ofSteps = await cohort.select<{ violation: unknown }[]>`
     select verdict #> '{steps,within,shortfall,violation}' as violation
     from (
-      select verdict from "Submission" where ${isTheirs} and steps #>> '{shortfall,rule}' = ${rule.id}
+      select verdict from "Submission" s where ${isTheirs} and steps #>> '{shortfall,rule}' = ${rule.id}
       order by "createdAt", id limit ${stepCandidatesMax}) as candidates`;
   const ofStages = await cohort.select<{ violation: unknown }[]>`
     select jsonb_path_query_first(verdict, '$.violations[*] ? (@.invariant == $rule)', jsonb_build_object('rule', ${rule.id}::text)) as violation
@@ -91,7 +95,7 @@ export async function selectClearestViolation(
       select id, events, place from (
         select id, broken.events::int as events,
           row_number() over (partition by broken.events order by "createdAt", id) as place
-        from "Submission"
+        from "Submission" s
         cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
         where ${isTheirs} and broken.rule = ${rule.id}) as tries
       where place <= ${candidatesPerLength}

@@ -1,9 +1,9 @@
 /** A cohort's attempts and submissions for its exports. A former learner's appear as they stood when the learner left. */
 import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
-import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { seesSubmission, seesWork } from '../access/content.ts';
 import type { CohortReader } from '../access/reader.ts';
 import { joinShown } from '../access/sharing.ts';
 
@@ -12,9 +12,6 @@ interface NamedWork {
   /** Null unless the kata is this cohort's own. */
   kataName: string | null;
 }
-
-/** Whether it is on another cohort's own kata, so that this one sees only that the attempt exists. */
-const isElsewhere = ({ kata, kataName }: NamedWork): boolean => kataName === null && isOwnKata(kata);
 
 /** Joins the attempts `a` to what the cohort sees of them. An attempt at one of its own katas has `kataName`. */
 const joinExported = ({ id }: CohortReader, learners: readonly string[]): Prisma.Sql => Prisma.sql`
@@ -40,7 +37,7 @@ export type ExportedAttempt = AttemptItem &
     reviewedAt: Date | null;
   };
 
-/** Replaces the results of an attempt at another cohort's own kata. */
+/** Replaces the results of an attempt of which the cohort sees only that it exists. */
 const noResults = { hints: null, submissions: null, passedAt: null, pastedPercent: null, part: null };
 
 /** Oldest first. */
@@ -48,7 +45,7 @@ export async function listExportedAttempts(
   cohort: CohortReader,
   learners: readonly string[],
 ): Promise<ExportedAttempt[]> {
-  const rows = await cohort.select<ExportedAttempt[]>`
+  const rows = await cohort.select<(ExportedAttempt & { isSeen: boolean })[]>`
     select a."accountId", a.id, a.kata, a.incident, a.mode::text as mode, a.number, a."startedAt",
       "ownSitting", "ownExam", "kataName", a."standardDeadlineAt",
       a."deadlineAt" - make_interval(mins => g."laterMinutes") as "deadlineAt", g."grantedMinutes",
@@ -57,7 +54,8 @@ export async function listExportedAttempts(
       (select count(*)::int from "HintUse" where "attemptId" = a.id and "openedAt" < until) as hints,
       s.submissions, s."passedAt", s."pastedPercent",
       (select verdict->>'part' from "Submission" where id = s.passed and a.mode = 'from-memory') as part,
-      w.words, r.outcome::text as review, r.name as reviewer, r."createdAt" as "reviewedAt"
+      w.words, r.outcome::text as review, r.name as reviewer, r."createdAt" as "reviewedAt",
+      ${seesWork(cohort, { attempt: Prisma.sql`a.id`, at: Prisma.sql`shown.since` })} as "isSeen"
     from "Attempt" a
     ${joinExported(cohort, learners)}
     cross join lateral (
@@ -86,7 +84,7 @@ export async function listExportedAttempts(
     ) r on true
     where not "hasLeft" or s.submissions > 0 or w.id is not null
     order by a."startedAt", a.id`;
-  return rows.map((row) => (isElsewhere(row) ? { ...row, ...noResults } : row));
+  return rows.map(({ isSeen, ...row }) => (isSeen ? row : { ...row, ...noResults }));
 }
 
 export type ExportedSubmission = Pick<AttemptItem, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
@@ -101,19 +99,18 @@ export type ExportedSubmission = Pick<AttemptItem, 'mode' | 'number' | 'startedA
     version: number | null;
   };
 
-/** Oldest first, and without those to another cohort's own kata. */
-export async function listExportedSubmissions(
+/** Oldest first. */
+export function listExportedSubmissions(
   cohort: CohortReader,
   learners: readonly string[],
 ): Promise<ExportedSubmission[]> {
-  const rows = await cohort.select<ExportedSubmission[]>`
+  return cohort.select`
     select s."accountId", s.id, s."attemptId", s.kata, a.mode::text as mode, a.number, a."startedAt", a."deadlineAt",
       s.language, s."createdAt" as at, s.by::text as by, coalesce(s.outcome, s.state::text) as outcome,
       s."brokenRules", s."pastedPercent", s."judgedAt", case when a.mode = 'from-memory' then s.verdict->>'part' end as part,
       "ownExam", "kataName", case when "kataName" is not null then (s.verdict->>'version')::int end as version
     from "Submission" s join "Attempt" a on a.id = s."attemptId"
     ${joinExported(cohort, learners)}
-    where s."createdAt" >= since and s."createdAt" < until
+    where ${seesSubmission(cohort)}
     order by s."createdAt", s.id`;
-  return rows.filter((row) => !isElsewhere(row));
 }

@@ -1,8 +1,8 @@
 /** Finds the code that an argument argues about. */
-import { Prisma } from '#prisma/generated/client.ts';
+import { seesSubmission } from '../access/content.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
 import { seesAllWork } from '../access/sharing.ts';
-import { isSharedWith, type WritingHead } from '../access/visibility.ts';
+import type { WritingHead } from '../access/visibility.ts';
 
 export type ArgumentCode =
   | { kind: 'passed' | 'latest'; submission: string }
@@ -18,8 +18,7 @@ export async function selectArgumentCode(
 ): Promise<ArgumentCode | null> {
   if (kind !== 'argument' || attemptId === null) return null;
   const submissions = await viewer.select<{ id: string; outcome: string | null }[]>`
-    select id, outcome from "Submission" s where "attemptId" = ${attemptId}::uuid
-      and ${isSharedWith(viewer, accountId, Prisma.sql`s."attemptId"`, Prisma.sql`s."createdAt"`)}
+    select id, outcome from "Submission" s where "attemptId" = ${attemptId}::uuid and ${seesSubmission(viewer, accountId)}
     order by "createdAt" desc, id desc`;
   if (submissions.length === 0 && !(await seesAllWork(viewer, accountId))) return { kind: 'not-shared' };
   const pass = submissions.find(({ outcome }) => outcome === 'passed');

@@ -1,8 +1,9 @@
 /** Who has started and analysed which incidents, and what they claimed. */
 import { uuids } from '#domain/bulk-sql.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { seesWork } from '../access/content.ts';
 import type { CohortReader, Viewer } from '../access/reader.ts';
-import { isLearning, isShown, joinShown } from '../access/sharing.ts';
+import { isLearning } from '../access/sharing.ts';
 
 /** The slugs of the incidents at which the viewer has an attempt. */
 export async function listStartedIncidents({ database, id: accountId }: Viewer): Promise<string[]> {
@@ -37,7 +38,6 @@ export const listFirstClaims = (cohort: CohortReader, ids: readonly string[]): P
   .$queryRaw`
   select distinct on (w.incident, w."accountId") w.incident, claims
   from "Writing" w, json_extract_path(convert_from(text, 'UTF8')::json, 'claims') as claims
-  where w.id = any(${uuids(ids)}) and claims is not null and exists (
-    select from "Attempt" a join "Membership" m on m."cohortId" = ${cohort.id}::uuid and m."accountId" = a."accountId" ${joinShown}
-    where a.id = w."attemptId" and ${isShown(Prisma.sql`w."createdAt"`)})
+  where w.id = any(${uuids(ids)}) and claims is not null
+    and ${seesWork(cohort, { attempt: Prisma.sql`w."attemptId"`, at: Prisma.sql`w."createdAt"` })}
   order by w.incident, w."accountId", w."createdAt"`;

@@ -1,18 +1,20 @@
 /** Reads texts with their reviews, cohorts and state. A text that answers a return is a new version of the returned one. */
-import { marksSchema } from '#content/prose/rubric.ts';
+import { marksSchema, type Rubric } from '#content/prose/rubric.ts';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
 import { ms, uuids } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { decodeWriting, type WritingText } from '#domain/writing/texts.ts';
+import { countWrittenClaims } from '#domain/writing/written-claims.ts';
 import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
+import { isTextShared } from '../access/content.ts';
 import { maySeeOldWork } from '../access/hiding.ts';
-import { knowsSubject } from '../access/private-work.ts';
+import { knowsIncident } from '../access/private-work.ts';
 import { listHidings } from '../access/read-hidings.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
 import { reviewingCohorts, type ReviewingCohort } from '../access/reviewers.ts';
 import { seesAllWork } from '../access/sharing.ts';
-import { visibilityOfWriting, type WritingHead } from '../access/visibility.ts';
+import { hidingOfText, visibilityOfWriting, type WritingHead } from '../access/visibility.ts';
 import { remarksSchema, withMiss, writersState, type ReviewDetail, type WritingState } from './state.ts';
 
 const { sql } = Prisma;
@@ -100,12 +102,13 @@ export async function listWritings(
   { owner = viewer.id, ...subject }: Partial<Subject> & { owner?: string } = {},
 ): Promise<WritingRow[]> {
   if (owner !== viewer.id && !(await seesAllWork(viewer, owner))) return [];
+  const isShared = owner === viewer.id ? Prisma.empty : sql`and ${isTextShared(viewer)}`;
   const [versions, hidings] = await Promise.all([
-    readVersions(viewer, hasSubject(owner, subject)),
+    readVersions(viewer, sql`${hasSubject(owner, subject)} ${isShared}`),
     listHidings(viewer),
   ]);
   // A state holds its reviewer's reasons, which may retell an own incident.
-  const known = await Promise.all(versions.map(async (one) => owner === viewer.id || knowsSubject(viewer, one)));
+  const known = await Promise.all(versions.map(async (one) => owner === viewer.id || knowsIncident(viewer, one)));
   return versions
     .filter(
       ({ kata, attemptId: attempt }, index) =>
@@ -243,7 +246,7 @@ export interface Judged extends Version {
 }
 
 /** Those of the texts that the viewer wrote or reviews, in the order of `wanted`. A hiding does not stop a judgement. */
-export async function listJudged(viewer: Viewer, wanted: readonly string[]): Promise<Seen<Judged>[]> {
+export async function listJudged(viewer: Viewer, wanted: readonly string[]): Promise<Judged[]> {
   return (await readHistories(viewer, wanted))
     .filter(({ version }) => version.accountId === viewer.id || version.instructs)
     .map(({ version, earlier, later, newestIn }): Judged => ({
@@ -251,14 +254,30 @@ export async function listJudged(viewer: Viewer, wanted: readonly string[]): Pro
       cohortIds: idList(newestIn.filter(({ taught }) => taught)),
       earlierReviews: earlier.flatMap(({ reviews }) => reviews),
       newest: later.findLast(({ instructs }) => instructs)?.id ?? version.id,
-    })) as Seen<Judged>[];
+    }));
+}
+
+/** Those of the texts that the viewer may read now, as well as judge. */
+export async function listReadable(viewer: Viewer, wanted: readonly string[]): Promise<Seen<Judged>[]> {
+  const [judged, hidings] = await Promise.all([listJudged(viewer, wanted), listHidings(viewer)]);
+  return judged.filter((text) => !hidingOfText(viewer, hidings, text)) as Seen<Judged>[];
+}
+
+/** Whether too few claims hold in the viewer's own text for them to accept it. */
+export async function hasTooFewClaims(
+  { database, id: accountId }: Viewer,
+  id: string,
+  rubric: Rubric,
+): Promise<boolean> {
+  const { kind, text } = await database.writing.findUniqueOrThrow({ where: { id, accountId } });
+  return countWrittenClaims(decodeWriting(kind, text), rubric)?.tooFew ?? false;
 }
 
 /**
  * Until the viewer's transaction ends, nobody else can judge these texts and none of the viewer's drafts can be saved.
  * The order keeps two overlapping pages from waiting for each other.
  */
-export async function lockJudged(viewer: Viewer, wanted: readonly string[]): Promise<Seen<Judged>[]> {
+export async function lockJudged(viewer: Viewer, wanted: readonly string[]): Promise<Judged[]> {
   await viewer.select`select id from "Account" where id = ${viewer.id}::uuid for no key update`;
   await viewer.select`select id from "Writing" where id = any(${uuids(wanted)}) order by id for update`;
   return listJudged(viewer, wanted);

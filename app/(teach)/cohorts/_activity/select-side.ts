@@ -1,8 +1,6 @@
 /** Reads what the panels beside the board need, apart from the board itself. Server only. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
-import { closingHidings } from '#domain/work/access/hiding.ts';
-import { listHidings } from '#domain/work/access/read-hidings.ts';
 import { listOpenRequests } from '#domain/work/conversation/conversations.ts';
 import type { AtWork } from '#domain/work/summary/board.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
@@ -23,18 +21,15 @@ export interface Side {
 
 /** The caller must have checked that the actor manages the cohort. */
 export async function selectSide(actor: Actor, cohortId: string): Promise<Side> {
-  const [atWork, asked, unjoined, titles, hidings] = await Promise.all([
+  const [atWork, asked, unjoined, titles] = await Promise.all([
     listAtWork(actor, cohortId),
-    listOpenRequests(asCohort(cohortId)),
+    listOpenRequests(asViewer(actor), asCohort(cohortId)),
     countUnjoined(cohortId),
     selectIncidentTitles(actor),
-    listHidings(asViewer(actor)),
   ]);
   const katas = await selectCohortKatas(actor, cohortId, [...atWork, ...asked]);
-  const open = asked
+  const requests = asked
     .filter((request) => showsWorkOn(katas, request))
     .map(({ kata, ...request }) => ({ ...request, about: katas.find(kata)?.shortTitle ?? kata }));
-  // An instructor may be a learner too, and reads no comment during their own attempt from memory.
-  const requests = closingHidings(hidings).length === 0 ? open : open.map((request) => ({ ...request, question: '…' }));
   return { atWork, requests, unjoined, titles, katas };
 }

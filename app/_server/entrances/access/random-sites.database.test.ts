@@ -3,17 +3,22 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { addresses } from '#contract/access/addresses.ts';
 import { roles, type Role } from '#contract/access/roles.ts';
 import { byDepth } from '#contract/testing/depth.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { visibilityOfAttempt, visibilityOfSubmission, visibilityOfWriting } from '#domain/work/access/visibility.ts';
+import { readSharedWork } from '#domain/work/standing/learner-work.ts';
+import { readTries } from '#domain/work/standing/tries.ts';
+import { readVersions } from '#domain/work/standing/versions.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
 import { listExportedSubmissions } from '#domain/work/summary/exports.ts';
 import type { Attempt, Membership } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionCookie, sessionSecret } from '#server/requests/session/session-cookie.ts';
 import { sealToken } from '#server/requests/session/session-token.ts';
 import { sessionFor, withServerDatabase } from '#server/testing/database.ts';
 import { askRoute } from '../hot/testing/ask-route.ts';
-import { randomSite, type Site } from './testing/random-site.ts';
+import { randomSite, type Cohort, type Site } from './testing/random-site.ts';
 
 withServerDatabase();
 beforeAll(() => void vi.stubEnv('NEXTAUTH_SECRET', 'a secret'));
@@ -115,14 +120,63 @@ describe.each(byDepth([1, 2, 3, 4], [...Array(60).keys()]))('on random site %i',
 
   it('a cohort exports only the submissions that are shared with it', async () => {
     const everyone = site.people.map(({ id }) => id);
-    for (const { id: cohort, ownKata } of site.cohorts) {
-      const shared = submissions().filter(
-        ({ piece }) =>
-          placesOf(piece.accountId).some((place) => place.cohortId === cohort && isShared(place, piece)) &&
-          (piece.contract === null || piece.kata === ownKata),
-      );
-      const exported = await listExportedSubmissions(asCohort(cohort), everyone);
+    for (const cohort of site.cohorts) {
+      const shared = submissions().filter(({ piece }) => cohortSees(cohort, piece));
+      const exported = await listExportedSubmissions(asCohort(cohort.id), everyone);
       expect(exported.map(({ id }) => id).toSorted()).toEqual(shared.map(({ id }) => id).toSorted());
     }
+  });
+
+  /** Whether a cohort sees the content of a piece of work. */
+  const cohortSees = ({ id, ownKata }: Cohort, piece: Piece) =>
+    placesOf(piece.accountId).some((place) => place.cohortId === id && isShared(place, piece)) &&
+    (piece.contract === null || piece.kata === ownKata);
+
+  it('a learner’s sheet lists the submissions that the cohort sees, but a sitting’s only with consent', async () => {
+    for (const place of site.memberships.filter(({ role }) => role === 'learner')) {
+      const cohort = cohortOf(place);
+      const course = await readCourse(database(), cohort.id);
+      for (const person of site.people) {
+        const { work } = await readSharedWork(asViewer(person), asCohort(cohort.id), course, place.accountId);
+        const listed = work.filter(({ kind }) => kind === 'submission').map(({ id }) => id);
+        const isOwn = person.id === place.accountId;
+        const manages = !cohort.archived && (person.operator || placeIn(cohort.id, person)?.role === 'instructor');
+        const allowed = submissions().filter(
+          ({ piece }) =>
+            piece.accountId === place.accountId &&
+            (isOwn || manages) &&
+            cohortSees(cohort, { ...piece, examCohortId: null }) &&
+            maySee('/submissions/[id]', person, piece),
+        );
+        expect(allowed.map(({ id }) => id)).toEqual(expect.arrayContaining(listed));
+        // A sheet leaves out an own kata that the course has no row for.
+        const onOurs = allowed.filter(({ piece }) => piece.contract === null);
+        expect(listed).toEqual(expect.arrayContaining(onOurs.map(({ id }) => id)));
+      }
+    }
+  });
+
+  async function expectOnlySeenTries() {
+    for (const cohort of site.cohorts)
+      for (const [id, katas] of await readTries(await readVersions(asCohort(cohort.id)))) {
+        const seen = submissions().filter(
+          ({ piece }) => piece.accountId === id && cohortSees(cohort, { ...piece, at: null }),
+        );
+        const tried = katas.flatMap(({ kata, tries }) => tries.map(() => kata));
+        expect(tried.toSorted()).toEqual(seen.map(({ piece }) => piece.kata).toSorted());
+      }
+  }
+
+  it('a cohort gets the tries of exactly the attempts that it sees', expectOnlySeenTries);
+
+  it('remembered tries follow a change of consent', async () => {
+    await expectOnlySeenTries();
+    for (const place of site.memberships) {
+      const { cohortId, accountId } = place;
+      const consent = { sharesSince: place.sharesSince ? null : place.joinedAt, gradesStaySince: null };
+      await database().membership.updateMany({ where: { cohortId, accountId }, data: consent });
+      Object.assign(place, consent);
+    }
+    await expectOnlySeenTries();
   });
 });

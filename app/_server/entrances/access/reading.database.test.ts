@@ -148,7 +148,7 @@ describe('an open cohort', () => {
 
   it('a cohort’s lists show work only for learners who share it', async () => {
     expect(namesIn(await listSharing((await selectManagedCohort(cast.instructor, cohort))!))).toEqual(['learner']);
-    expect(ownersOf(await listOpenRequests(asCohort(cohort)))).toEqual(['learner']);
+    expect(ownersOf(await listOpenRequests(asViewer(cast.instructor), asCohort(cohort)))).toEqual(['learner']);
     expect((await selectOptionalBoard(cast.instructor, cohort))!.rows).toMatchObject([
       { name: 'graded leaver', atWork: false, work: { seenMs: null } },
       { name: 'learner', work: expect.anything() },
@@ -218,7 +218,7 @@ describe('an archived cohort', () => {
     const managed = (await selectManagedCohort(cast.instructor, cohort))!;
     expect(managed.archived).toBe(true);
     expect(await listSharing(managed)).toEqual([]);
-    expect(await listOpenRequests(asCohort(cohort))).toEqual([]);
+    expect(await listOpenRequests(asViewer(cast.instructor), asCohort(cohort))).toEqual([]);
     expect(await selectOptionalPulse(cast.instructor, cohort)).toBe('archived');
     expect(await listOffers(cast.learner)).toEqual([]);
     expect(await whoOf(cast, (one) => lookUpJoinCode(one, joinCode))).toEqual([]);

@@ -8,7 +8,7 @@ import type { Violation } from '#contract/verdict/verdict.ts';
 import { selectClearestViolation } from '#domain/work/summary/board.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
-import { asCohort } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalResults } from '../results/select-results.ts';
@@ -86,7 +86,9 @@ it('a rule’s page lists who broke the rule, how often and whether they fixed i
   const counts = Object.fromEntries(breakers.map((one) => [one.learner.id, [one.tries, one.judged, one.mended]]));
   expect(counts).toEqual({ [mended]: [2, 3, true], [still]: [1, 3, false] });
   expect({ judged, submitted }).toEqual({ judged: 8, submitted: 3 });
-  expect((await selectClearestViolation(asCohort(found.cohort.id), found))!.message).toBe('4 events break it.');
+  expect((await selectClearestViolation(asViewer(instructor), asCohort(found.cohort.id), found))!.message).toBe(
+    '4 events break it.',
+  );
 });
 
 it('a rule’s page agrees with a count of the single submissions', async () => {
@@ -133,19 +135,21 @@ it('a rule’s page prefers a short counterexample to a long or one-event one', 
   const tries = [1, 1, 1, 40, 3].map((events) => failed(violation('stamps-never-change', events)));
   await learns(tries);
   const found = (await asked(instructor, 'stamps-never-change'))!;
-  expect((await selectClearestViolation(asCohort(found.cohort.id), found))!.message).toBe('3 events break it.');
+  expect((await selectClearestViolation(asViewer(instructor), asCohort(found.cohort.id), found))!.message).toBe(
+    '3 events break it.',
+  );
 });
 
 it('a rule’s page shows no counterexample for a violation without an execution', async () => {
   await learns([failed(violation('stamps-well-formed', 1, []))]);
   const found = (await asked(instructor, 'stamps-well-formed'))!;
-  expect(await selectClearestViolation(asCohort(found.cohort.id), found)).toBeNull();
+  expect(await selectClearestViolation(asViewer(instructor), asCohort(found.cohort.id), found)).toBeNull();
 });
 
 it('a rule that nobody broke has a page, and an unknown rule has none', async () => {
   const found = (await asked(instructor, 'delivered-once'))!;
   expect(found.board.breakers).toEqual([]);
-  expect(await selectClearestViolation(asCohort(found.cohort.id), found)).toBeNull();
+  expect(await selectClearestViolation(asViewer(instructor), asCohort(found.cohort.id), found)).toBeNull();
   expect(await asked(instructor, 'single-leader-per-term')).toBeNull();
 });
 
@@ -164,7 +168,9 @@ it('a rule’s page takes its names and execution from the language in which mos
   const title = '`handle_payment` is under 30 lines long';
   const found = (await selectOptionalRule(instructor, { id: cohort, kata: payments, rule: long }))!;
   expect(found.rule.title).toBe(title);
-  expect((await selectClearestViolation(asCohort(found.cohort.id), found))!.message).toBe('5 events break it.');
+  expect((await selectClearestViolation(asViewer(instructor), asCohort(found.cohort.id), found))!.message).toBe(
+    '5 events break it.',
+  );
 
   const { rules } = (await selectOptionalResults(instructor, cohort, payments))!.tries!;
   const { rows } = (await selectOptionalBoard(instructor, cohort))!;
@@ -180,7 +186,9 @@ it('a rule’s page shows a counterexample that only a step’s check found', as
   const steps = { perStage: [3, 1, 1], within: { stage: 'Calm', held: 0, shortfall } };
   await learns([{ ...failedAtStep(0), steps }], {}, work);
   const found = (await selectOptionalRule(instructor, { id: cohort, ...work, rule: 'election-not-early' }))!;
-  expect((await selectClearestViolation(asCohort(found.cohort.id), found))?.message).toBe('3 events break it.');
+  expect((await selectClearestViolation(asViewer(instructor), asCohort(found.cohort.id), found))?.message).toBe(
+    '3 events break it.',
+  );
 });
 
 it('a rule’s page exists only for the cohort’s managers, and shows no work once it is archived', async () => {

@@ -61,7 +61,8 @@ async function someClass() {
       const { id, comments } = (await seenBy(learner))![0]!;
       return { conversation: id, seen: comments.at(-1)!.id };
     },
-    waiting: async () => (await listOpenRequests(asCohort(cohort))).map(({ question }) => question),
+    waiting: async () =>
+      (await listOpenRequests(asViewer(instructor), asCohort(cohort))).map(({ question }) => question),
   };
 }
 
@@ -71,7 +72,7 @@ it('a learner asks, the instructor answers, and the learner follows up', async (
   await write(learner, 'Why is\n`term` stale?');
   await write(learner, 'It was 3 before.');
   pulses.push(await selectOptionalPulse(instructor, cohort));
-  expect(await listOpenRequests(asCohort(cohort))).toMatchObject([
+  expect(await listOpenRequests(asViewer(instructor), asCohort(cohort))).toMatchObject([
     { accountId: learner.id, question: 'Why is `term` stale?', href: `/submissions/${submission}?line=2` },
   ]);
 
@@ -213,7 +214,10 @@ it('instructors cannot read a conversation from the learner’s other cohort', a
   const other = await cohortOf(learner);
   expect((await selectDiscussion(learner, submission))?.cohorts.map(({ id }) => id)).toEqual([other.cohort, cohort]);
   await write(learner, 'Why?');
-  expect([await seenBy(other.instructor), await listOpenRequests(asCohort(other.cohort))]).toEqual([[], []]);
+  expect([
+    await seenBy(other.instructor),
+    await listOpenRequests(asViewer(other.instructor), asCohort(other.cohort)),
+  ]).toEqual([[], []]);
   const place = (await selectOptionalPlace(other.instructor, other.cohort, learner.id))!;
   expect(await listConversations(asViewer(other.instructor), place.cohort.id, place.id)).toEqual([]);
   expect(await write(other.instructor, 'Mine')).toBe('Conversation not found.');
@@ -293,13 +297,14 @@ it('the site streams a question to the instructor’s page, and the answer to th
 });
 
 it('one statement lists a cohort’s help requests, oldest first and without removed accounts', async () => {
-  const { learner, cohort, submission, write, waiting } = await someClass();
+  const { learner, instructor, cohort, submission, write, waiting } = await someClass();
   await write(learner, 'First', { place: step(0) });
   await write(learner, `\u202eSecond ${'long '.repeat(100)}`);
-  const [first, second] = await listOpenRequests(asCohort(cohort));
+  const [first, second] = await listOpenRequests(asViewer(instructor), asCohort(cohort));
   expect(first?.href).toBe(`/submissions/${submission}/executions/some-rule?at=0&comments`);
   expect(second?.question).toMatch(/^⟨U\+202E⟩Second .{100,140}…$/);
-  expect(await statementsOf(waiting)).toHaveLength(1);
+  // The other reads the viewer's hidings, which a page reads only once.
+  expect(await statementsOf(waiting)).toHaveLength(2);
   await database().account.update({ where: { id: learner.id }, data: { removedAt: new Date() } });
   expect(await waiting()).toEqual([]);
 });

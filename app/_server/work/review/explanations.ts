@@ -7,7 +7,7 @@ import { now } from '#domain/clock.ts';
 import type { Viewer } from '#domain/work/access/reader.ts';
 import { countWaiting, listWaiting } from '#domain/work/writing/queue.ts';
 import { changeSince, type ChangeSince } from '#domain/work/writing/state.ts';
-import { idList, listJudged, lockJudged, readTexts, type Judged } from '#domain/work/writing/versions.ts';
+import { idList, listReadable, lockJudged, readTexts, type Judged } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { WritingText } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -57,7 +57,7 @@ export async function selectExplanationsPage(
     countWaiting(viewer, filter),
     listWaiting(viewer, filter, { after, take: explanationsPerPage }),
   ]);
-  const judged = await listJudged(viewer, idList(rows));
+  const judged = await listReadable(viewer, idList(rows));
   const [texts, isBegun] = await Promise.all([readTexts(viewer, judged), selectBegun(viewer)]);
   const explanations = judged.map((one) => ({ ...waitingExplanation(one, texts.get(one.id)!), begun: isBegun(one) }));
   if (explanations.length === 0) return { total, shown: null };

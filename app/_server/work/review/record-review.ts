@@ -8,11 +8,9 @@ import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { queueReviewNotices } from '#domain/mail/outbox.ts';
 import { tellAll } from '#domain/queue.ts';
-import type { Seen } from '#domain/work/access/reader.ts';
 import { changeSince, remarksSchema, type Remarks, type ReviewSummary } from '#domain/work/writing/state.ts';
-import { lockJudged, readTexts, type Judged } from '#domain/work/writing/versions.ts';
+import { hasTooFewClaims, lockJudged, type Judged } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import type { WritingText } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
@@ -20,7 +18,6 @@ import { changedElsewhere, missing, refused, type Refused } from '#server/refusa
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { countWrittenClaims } from '../writing/keys.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
 import { listMarking } from '../writing/queries.ts';
 import { dropStandaloneDraft, revisionField, standaloneRevision } from '../writing/standalone-texts.ts';
@@ -102,14 +99,14 @@ const selfAssess = (actor: Actor, given: SelfAssessmentGiven): Promise<Reviewed>
     selfAssessed: true,
     may: (writing) => maySelfAssess(actor, writing),
     async conclude(transaction, writing) {
-      const texts = await readTexts(asViewer(actor, transaction), [writing]);
-      return concludeSelfAssessment(rubricOf(writing), texts.get(writing.id)!, given);
+      const rubric = rubricOf(writing);
+      if (await hasTooFewClaims(asViewer(actor, transaction), writing.id, rubric))
+        return { kind: 'concluded', outcome: 'returned', remarks: [], reasons: 'Too few of your claims hold.' };
+      return concludeSelfAssessment(rubric, given);
     },
   });
 
-function concludeSelfAssessment(rubric: Rubric, text: WritingText, { marks }: SelfAssessmentGiven): Conclusion {
-  if (countWrittenClaims(text, rubric)?.tooFew)
-    return { kind: 'concluded', outcome: 'returned', remarks: [], reasons: 'Too few of your claims hold.' };
+function concludeSelfAssessment(rubric: Rubric, { marks }: SelfAssessmentGiven): Conclusion {
   const assessment = assess(rubric, marks);
   if (assessment.kind === 'unfinished')
     return refused(`Check every line: ${counted(assessment.unmarked.length, 'line')} left.`);
@@ -122,7 +119,7 @@ function concludeSelfAssessment(rubric: Rubric, text: WritingText, { marks }: Se
 interface Procedure {
   selfAssessed: boolean;
   may: (writing: Judged) => Decision;
-  conclude: (transaction: Transaction, writing: Seen<Judged>) => Promise<Conclusion>;
+  conclude: (transaction: Transaction, writing: Judged) => Promise<Conclusion>;
 }
 
 /** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than the given `revision`. */

@@ -7,8 +7,9 @@ import { queueJob } from '#domain/queue.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { readPlaceInLine } from '#domain/work/queue/line.ts';
 import { listSubmissions } from '#domain/work/submission/list.ts';
-import { submissionState } from '#domain/work/submission/state.ts';
+import { shownState } from '#domain/work/submission/state.ts';
 import { selectOptionalSubmission } from '#domain/work/submission/submission.ts';
+import type { Submission } from '#prisma/generated/client.ts';
 import { emptyQueue, markCompleted, whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
@@ -30,6 +31,9 @@ async function submit(actor: Actor, source = solution.source): Promise<string> {
 
 const judged = (id: string, verdict: Verdict): Promise<unknown> =>
   database().submission.update({ where: { id }, data: { state: 'done', verdict } });
+
+const stateFor = (actor: Actor, row: Submission) =>
+  shownState(asViewer(actor), { ...row, contract: null, hasJoined: false } as never, null);
 
 describe('new jobs', () => {
   it('the site writes the submission and its job under one id', async () => {
@@ -138,7 +142,7 @@ describe('a submission', () => {
     for (let run = 0; run < 3; run += 1) await submitJob('run', flooding, solution);
     ids.push(await submit(flooding), await submit(actor));
     const stateOf = async (id: string): Promise<unknown> =>
-      submissionState(asViewer(actor), await database().submission.findUniqueOrThrow({ where: { id } }));
+      stateFor(actor, await database().submission.findUniqueOrThrow({ where: { id } }));
     expect(await Promise.all(ids.map(stateOf))).toEqual([1, 4, 2].map((ahead) => ({ kind: 'queued', ahead })));
     await markCompleted(database(), ids[0]!);
     expect(await stateOf(ids[1]!)).toEqual({ kind: 'queued', ahead: 1 });
@@ -177,7 +181,7 @@ describe('a submission', () => {
     const queued = await database().submission.findUniqueOrThrow({ where: { id } });
     await markCompleted(database(), id);
     await database().submission.update({ where: { id }, data: { state: 'done', verdict: {}, judgedAt: new Date() } });
-    expect(await submissionState(asViewer(actor), queued)).toEqual({ kind: 'queued', ahead: 0 });
+    expect(await stateFor(actor, queued)).toEqual({ kind: 'queued', ahead: 0 });
   });
 
   it('an unreadable verdict shows as an internal error, and is logged', async () => {

@@ -1,8 +1,7 @@
 /** A text's key: whole for a submitted text, or one answered question at a time as feedback in practice. */
 import { z } from 'zod';
 import { closesKey } from '#content/course/incident-choice.ts';
-import { countClaims, meetsBar, type ClaimCount } from '#content/katas/outage-postmortem/claims.ts';
-import { isAddedIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { analysisSchema, isAnswered, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
@@ -12,7 +11,6 @@ import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { noteKeyShown } from '#domain/work/writing/seen-keys.ts';
 import { selectIncidentReviews } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import type { WritingText } from '#domain/writing/texts.ts';
 import type { Writing } from '#prisma/generated/client.ts';
 import { selectOptionalOwnKey } from '#server/cohorts/incident/own.ts';
 import { database } from '#server/database.ts';
@@ -47,18 +45,6 @@ export async function selectRubric(actor: Actor, subject: Subject, { earned, clo
   if (whole || closed) return { ...rubric, ...whole };
   const open = await selectOptionalOwnKey(actor, subject.incident, { earned: true });
   return open ? { ...rubric, keys: open.keys } : rubric;
-}
-
-export interface WrittenClaims extends ClaimCount {
-  /** Its writer cannot accept this version. Only a listed incident has such a bar. */
-  tooFew: boolean;
-}
-
-/** Null without a key, and for a text without claims, such as an earlier version's. */
-export function countWrittenClaims(text: WritingText, rubric: Rubric | null): WrittenClaims | null {
-  if (text.kind !== 'analysis' || text.analysis.claims === undefined || !rubric?.keys) return null;
-  const count = countClaims(text.analysis.claims, rubric.keys);
-  return { ...count, tooFew: !meetsBar(count) && !isAddedIncident(text.analysis.incident) };
 }
 
 type PracticeKey = { kind: 'open'; keys: readonly QuestionKey[] } | { kind: 'closed' } | { kind: 'none' };

@@ -13,10 +13,11 @@ import { selfAcceptance, type ReviewDetail, type ReviewSummary } from '#domain/w
 import { idList, selectVersion, writingRow, type Version, type WritingRow } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { WritingText } from '#domain/writing/texts.ts';
+import { countWrittenClaims, type WrittenClaims } from '#domain/writing/written-claims.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { countWrittenClaims, isKeyClosed, selectRubric, type WrittenClaims } from './keys.ts';
+import { isKeyClosed, selectRubric } from './keys.ts';
 import { maySeeKey, mayReview, maySelfAssess } from './policy.ts';
 
 export type WritingDetail = WritingRow & {

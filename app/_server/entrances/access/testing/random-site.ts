@@ -9,7 +9,7 @@ import { someActor } from '#server/testing/database.ts';
 import { failure, judged, minuteOf, pastAttempt } from '#server/testing/stored-work.ts';
 import { cohortOf, writtenBy } from '#server/work/review/testing/classroom.ts';
 
-interface Cohort {
+export interface Cohort {
   id: string;
   archived: boolean;
   ownKata: string;

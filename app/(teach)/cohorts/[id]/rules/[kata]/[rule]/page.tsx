@@ -13,7 +13,7 @@ import { withoutTypesetting } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { selectClearestViolation } from '#domain/work/summary/board.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
-import { asCohort } from '#server/readers.ts';
+import { asCohort, asViewer } from '#server/readers.ts';
 import type { CohortRule } from '#server/summaries/board/broken-rules.ts';
 import { histogramBars } from '#server/summaries/results/results.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
@@ -38,7 +38,7 @@ export default async function RulePage(props: RulePageProps) {
   if (asked === null) notFound();
   const { cohort, kata, rule } = asked;
   const { breakers, judged, learners } = asked.board;
-  const example = await selectClearestViolation(asCohort(asked.cohort.id), asked);
+  const example = await selectClearestViolation(asViewer(actor), asCohort(cohort.id), asked);
   const mended = breakers.filter((one) => one.mended).map(({ tries }) => tries);
   const median = medianOf(mended);
   return (
