@@ -62,5 +62,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270105120000_released_numbers': 'Marks the uploaded katas whose hints and steps the start may have to renumber.',
   '20270105120100_pictures': 'Adds the pictures in uploaded katas’ texts.',
   '20270105150000_comparisons':
-    'Keeps whether each submission in practice gained a step. The start works that out for earlier ones.',
+    'Keeps whether each submission in practice gained a step, which the start works out for earlier ones.',
 };
