@@ -23,7 +23,7 @@ type AttemptRow = Prisma.AttemptCreateManyInput & {
   endedAt: Date | null;
 };
 
-export interface SubmissionRow {
+export interface DemoSubmission {
   id: string;
   accountId: string;
   attemptId: string;
@@ -33,7 +33,7 @@ export interface SubmissionRow {
   createdAt: Date;
 }
 
-export interface DraftRow {
+export interface DemoDraft {
   attemptId: string;
   revision: number;
   tab: string;
@@ -57,9 +57,9 @@ export const noRows = () => ({
   changes: [] as Prisma.ChangeCreateManyInput[],
   attempts: [] as AttemptRow[],
   grants: [] as Prisma.GrantCreateManyInput[],
-  drafts: [] as DraftRow[],
+  drafts: [] as DemoDraft[],
   hintUses: [] as Prisma.HintUseCreateManyInput[],
-  submissions: [] as SubmissionRow[],
+  submissions: [] as DemoSubmission[],
   writings: [] as Prisma.WritingCreateManyInput[],
   reviews: [] as Prisma.ReviewCreateManyInput[],
   spottings: [] as Prisma.SpottingCreateManyInput[],
@@ -116,7 +116,7 @@ async function writePrograms(transaction: Transaction, { submissions, drafts }: 
 
 async function writeSubmissions(
   transaction: Transaction,
-  rows: readonly SubmissionRow[],
+  rows: readonly DemoSubmission[],
   numbers: ReadonlyMap<Program, number>,
 ): Promise<void> {
   const given = JSON.stringify(rows.map(({ program, ...row }) => ({ ...row, number: numbers.get(program) })));
@@ -133,7 +133,7 @@ async function writeSubmissions(
 
 async function writeDrafts(
   transaction: Transaction,
-  rows: readonly DraftRow[],
+  rows: readonly DemoDraft[],
   numbers: ReadonlyMap<Program, number>,
 ): Promise<void> {
   const given = JSON.stringify(

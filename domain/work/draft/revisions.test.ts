@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keptPerMinute, mergedUnsavedMs, replaces, type Saved, type Surroundings } from './revisions.ts';
+import { keptPerMinute, mergedUnsavedMs, replaces, type MergeContext, type Saved } from './revisions.ts';
 
 const at = (seconds: number): Date => new Date(Date.UTC(2026, 2, 1, 10) + seconds * 1000);
 const saved = (seconds: number, over: Partial<Saved> = {}): Saved => ({
@@ -12,7 +12,7 @@ const saved = (seconds: number, over: Partial<Saved> = {}): Saved => ({
   unsavedMs: 1000,
   ...over,
 });
-const surroundings: Surroundings = { since: at(0), lastSubmissionAt: null, deadlineAt: null, fullSince: null };
+const surroundings: MergeContext = { since: at(0), lastSubmissionAt: null, deadlineAt: null, fullSince: null };
 
 describe('continued typing', () => {
   it('a revision replaces the last one if the same tab kept typing within half a minute', () => {
@@ -22,7 +22,7 @@ describe('continued typing', () => {
 });
 
 describe('a minute that is full of revisions', () => {
-  const full: Surroundings = { ...surroundings, fullSince: at(5) };
+  const full: MergeContext = { ...surroundings, fullSince: at(5) };
 
   it('at the limit per minute, a revision replaces the last one even from another tab', () => {
     const over = [{ tab: 'b' }, { language: 'javascript' }, { bytes: 1 }, { atOnce: true }];
@@ -105,7 +105,7 @@ it('forty saves a second from new tabs leave ten drafts a minute, including the 
 });
 
 it('the history keeps the last revision that could be submitted, even if the minute is full', () => {
-  const full: Surroundings = { ...surroundings, fullSince: at(5) };
+  const full: MergeContext = { ...surroundings, fullSince: at(5) };
   expect(replaces(saved(12, { fits: false }), saved(10), full)).toBe(false);
   expect(replaces(saved(12, { fits: false }), saved(10, { fits: false }), full)).toBe(true);
   expect(replaces(saved(12), saved(10, { fits: false }), full)).toBe(true);

@@ -16,7 +16,7 @@ import { Prisma, type Attempt, type Draft } from '#prisma/generated/client.ts';
 import { keepingReplaced } from '../attempt/spare-drafts.ts';
 
 type Transaction = Prisma.TransactionClient;
-type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;
+type Times = Pick<MergeContext, 'lastSubmissionAt' | 'fullSince'>;
 
 export type Revision = Omit<Draft, 'attemptId'>;
 export type AttemptFacts = Pick<Attempt, 'kata' | 'contract' | 'mode' | 'startedAt' | 'deadlineAt'>;
@@ -112,7 +112,7 @@ export interface Saved {
   unsavedMs: number;
 }
 
-export interface Surroundings {
+export interface MergeContext {
   /** When the revision before the older one was saved, or else when the attempt began. */
   since: Date;
   /** The attempt's last submission; null if there is none. */
@@ -135,7 +135,7 @@ export const keptPerMinute = 10;
  * Whether `newer` replaces `older`, the revision just before it. It does if the learner simply kept typing, or if the
  * minute is full. A late or oversized revision never replaces one that the deadline would submit.
  */
-export function replaces(newer: Saved, older: Saved, surroundings: Surroundings): boolean {
+export function replaces(newer: Saved, older: Saved, surroundings: MergeContext): boolean {
   const { deadlineAt, fullSince } = surroundings;
   if (arrivedInTime(deadlineAt, older.savedAt) !== arrivedInTime(deadlineAt, newer.savedAt)) return false;
   if (older.fits && !newer.fits) return false;
@@ -148,7 +148,7 @@ export function replaces(newer: Saved, older: Saved, surroundings: Surroundings)
  * steady typing would leave no trace. False if merging would lose something: a submitted text, another language, a
  * paste, or a text that is now mostly deleted.
  */
-function isTypedOn(newer: Saved, older: Saved, { since, lastSubmissionAt }: Surroundings): boolean {
+function isTypedOn(newer: Saved, older: Saved, { since, lastSubmissionAt }: MergeContext): boolean {
   const from = older.savedAt;
   const to = newer.savedAt;
   if (newer.tab !== older.tab || newer.language !== older.language) return false;

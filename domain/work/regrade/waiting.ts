@@ -22,8 +22,8 @@ import {
   attemptItem,
   attemptItemColumns,
   submissionItem,
-  type AttemptRow,
-  type SubmissionRow,
+  type AttemptItemRow,
+  type SubmissionItemRow,
 } from '../standing/items.ts';
 import { readVersions } from '../standing/versions.ts';
 import { compareStored } from '../submission/comparison.ts';
@@ -43,8 +43,8 @@ export interface Waiting {
   submission: SubmissionItem;
 }
 
-type Row = AttemptRow &
-  Omit<SubmissionRow, 'outcome'> & { accountId: string; stored: Result; today: Result; isMisled: boolean };
+type Row = AttemptItemRow &
+  Omit<SubmissionItemRow, 'outcome'> & { accountId: string; stored: Result; today: Result; isMisled: boolean };
 
 /** Selects a verdict as a `Result`. `column` is SQL, never input. */
 export const resultIn = (column: string): Prisma.Sql =>

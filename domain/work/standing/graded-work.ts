@@ -16,9 +16,9 @@ import {
   submissionItemColumns,
   writingItem,
   writingItemColumns,
-  type AttemptRow,
-  type SubmissionRow,
-  type WritingRow,
+  type AttemptItemRow,
+  type SubmissionItemRow,
+  type WritingItemRow,
 } from './items.ts';
 import { rowsByLearner, type Versions } from './versions.ts';
 
@@ -83,9 +83,9 @@ const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: 
   ),
 );
 
-type Row = SubmissionRow & AttemptRow;
+type Row = SubmissionItemRow & AttemptItemRow;
 type Rows = readonly Row[];
-type Texts = readonly (WritingRow & (AttemptRow | { attemptId: null }))[];
+type Texts = readonly (WritingItemRow & (AttemptItemRow | { attemptId: null }))[];
 
 const submissionItems = remembered((rows: Rows) => rows.map((row) => submissionItem(row, attemptItem(row))));
 

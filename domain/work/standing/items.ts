@@ -19,7 +19,7 @@ import { selfAcceptance, withMiss, writingState, type ReviewSummary } from '../w
 
 const { sql } = Prisma;
 
-export interface AttemptRow extends Pick<AttemptItem, 'kata' | 'incident' | 'mode' | 'number' | 'end'> {
+export interface AttemptItemRow extends Pick<AttemptItem, 'kata' | 'incident' | 'mode' | 'number' | 'end'> {
   attemptId: string;
   startedMs: number;
   deadlineMs: number | null;
@@ -27,12 +27,12 @@ export interface AttemptRow extends Pick<AttemptItem, 'kata' | 'incident' | 'mod
   endedMs: number | null;
 }
 
-/** An `AttemptRow` for the attempt `a`, without the kata and the incident, which its work has too. */
+/** An `AttemptItemRow` for the attempt `a`, without the kata and the incident, which its work has too. */
 export const attemptItemColumns = sql`a.id as "attemptId", a."end"::text, a.mode::text, a.number,
   ${ms('a."startedAt"')} as "startedMs", ${ms('a."deadlineAt"')} as "deadlineMs", ${ms('a."endedAt"')} as "endedMs",
   ${ms('a."standardDeadlineAt"')} as "standardMs"`;
 
-export const attemptItem = (row: AttemptRow): AttemptItem => ({
+export const attemptItem = (row: AttemptItemRow): AttemptItem => ({
   id: row.attemptId,
   kata: row.kata,
   incident: row.incident,
@@ -45,7 +45,10 @@ export const attemptItem = (row: AttemptRow): AttemptItem => ({
   end: row.end,
 });
 
-export interface SubmissionRow extends Pick<SubmissionItem, 'id' | 'language' | 'outcome' | 'part' | 'pastedPercent'> {
+export interface SubmissionItemRow extends Pick<
+  SubmissionItem,
+  'id' | 'language' | 'outcome' | 'part' | 'pastedPercent'
+> {
   atMs: number;
   /** The ids of a failure's stages, and their outcomes in the same order. */
   stageIds?: string[] | null;
@@ -54,13 +57,13 @@ export interface SubmissionRow extends Pick<SubmissionItem, 'id' | 'language' | 
   earnedStages?: number | null;
 }
 
-/** A `SubmissionRow` for the submission `s`. A failure also needs the `stageColumns`. */
+/** A `SubmissionItemRow` for the submission `s`. A failure also needs the `stageColumns`. */
 export const submissionItemColumns = sql`s.id, ${ms('s."createdAt"')} as "atMs", s.language,
   coalesce(s.outcome, s.state::text) as outcome, s."judgedPart" as part, s."pastedPercent"`;
 
 export const stageColumns = sql`s.outline->'stages' as "stageIds", s.progress->'stages' as outcomes, s."earnedStages"`;
 
-export function submissionItem(row: SubmissionRow, attempt: AttemptItem): SubmissionItem {
+export function submissionItem(row: SubmissionItemRow, attempt: AttemptItem): SubmissionItem {
   const { id, language, outcome, part, pastedPercent } = row;
   const { kata } = attempt;
   const at = new Date(row.atMs);
@@ -122,7 +125,7 @@ interface ReviewRow extends Pick<ReviewSummary, 'id' | 'outcome' | 'selfAssessed
   name: string | null;
 }
 
-export interface WritingRow extends Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' | 'words'> {
+export interface WritingItemRow extends Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' | 'words'> {
   atMs: number;
   complete: boolean;
   sameAs: string | null;
@@ -134,7 +137,7 @@ export interface WritingRow extends Pick<WritingItem, 'id' | 'kind' | 'kata' | '
 }
 
 /**
- * A `WritingRow` for the writing `w`. A sentence's marks earn no points. `sameAs` changes only along with a new attempt,
+ * A `WritingItemRow` for the writing `w`. A sentence's marks earn no points. `sameAs` changes only along with a new attempt,
  * so `readVersions` covers it. It does not cover the reviewers' names.
  */
 export const writingItemColumns = (reviewerName = sql`null::text`): Prisma.Sql => sql`
@@ -145,7 +148,7 @@ export const writingItemColumns = (reviewerName = sql`null::text`): Prisma.Sql =
       'marks', case when w.kind <> 'explanation' then marks end, 'atMs', ${ms('r."createdAt"')}, 'name', ${reviewerName})
     from "Review" r where "writingId" = w.id order by r."createdAt", r.id) as reviews`;
 
-export function writingItem(row: WritingRow, attempt: AttemptItem | null): WritingItem {
+export function writingItem(row: WritingItemRow, attempt: AttemptItem | null): WritingItem {
   const { kind, id, kata, incident, sameAs, words } = row;
   const at = new Date(row.atMs);
   return {
@@ -171,7 +174,7 @@ export function writingItem(row: WritingRow, attempt: AttemptItem | null): Writi
 }
 
 /** As its writer's own standing counts it. Each cohort picks among the instructors' reviews for itself. */
-function reviewState({ complete, miss = null, reviewedIn, ...row }: WritingRow): ReviewState {
+function reviewState({ complete, miss = null, reviewedIn, ...row }: WritingItemRow): ReviewState {
   const reviews = row.reviews.map((review) => ({ ...review, at: new Date(review.atMs) }));
   const hasReviewer = reviewedIn?.length !== 0;
   const state = withMiss(writingState(complete, reviews), miss, hasReviewer);

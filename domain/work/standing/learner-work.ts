@@ -28,10 +28,10 @@ import {
   verdictDetails,
   writingItem,
   writingItemColumns,
-  type AttemptRow,
-  type SubmissionRow,
+  type AttemptItemRow,
+  type SubmissionItemRow,
   type VerdictRow,
-  type WritingRow,
+  type WritingItemRow,
 } from './items.ts';
 
 const { sql } = Prisma;
@@ -173,10 +173,10 @@ export const lockReviewers = (transaction: Prisma.TransactionClient, accountId: 
 
 /** Each list has its oldest row first. They come from one statement, so no work ever lacks its attempt. */
 interface WorkRows {
-  attempts: (AttemptRow & Pick<Attempt, 'examCohortId' | 'assignment' | 'sitting'>)[];
-  submissions: (SubmissionRow & VerdictRow & { attemptId: string; kata: string })[];
+  attempts: (AttemptItemRow & Pick<Attempt, 'examCohortId' | 'assignment' | 'sitting'>)[];
+  submissions: (SubmissionItemRow & VerdictRow & { attemptId: string; kata: string })[];
   /** Only an explanation has its `text`, in base64. */
-  writings: (WritingRow & { attemptId: string | null; text: string | null })[];
+  writings: (WritingItemRow & { attemptId: string | null; text: string | null })[];
 }
 
 const asJson = (query: Prisma.Sql): Prisma.Sql => sql`to_json(array(select found from (${query}) as found))`;

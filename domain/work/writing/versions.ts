@@ -50,7 +50,7 @@ interface StoredVersion extends Omit<Version, 'state' | 'hasReviewer' | 'reviews
 }
 
 /** Oldest first. `condition` is on the text `w`. An exam's window may have cut its attempt's limit short. */
-async function readVersions(viewer: Viewer, condition: Prisma.Sql): Promise<Version[]> {
+async function readTextVersions(viewer: Viewer, condition: Prisma.Sql): Promise<Version[]> {
   const rows = await viewer.select<StoredVersion[]>`
     select w.id, w."accountId", kind::text, kata, incident, "attemptId", words, complete, miss::text, "createdAt",
       (select name from "Account" where id = w."accountId") as writer, ${reviewingCohorts(viewer)} as cohorts,
@@ -104,7 +104,7 @@ export async function listWritings(
   if (owner !== viewer.id && !(await seesAllWork(viewer, owner))) return [];
   const isShared = owner === viewer.id ? Prisma.empty : sql`and ${isTextShared(viewer)}`;
   const [versions, hidings] = await Promise.all([
-    readVersions(viewer, sql`${hasSubject(owner, subject)} ${isShared}`),
+    readTextVersions(viewer, sql`${hasSubject(owner, subject)} ${isShared}`),
     listHidings(viewer),
   ]);
   // A state holds its reviewer's reasons, which may retell an own incident.
@@ -143,7 +143,7 @@ export type LatestVersion = Pick<Version, 'id'> & { state: Pick<WritingState, 'k
 
 /** Of the viewer's own text; null before the first version. An unfinished one replaces no finished one. */
 export async function selectLatestVersion(viewer: Viewer, subject: Subject): Promise<LatestVersion | null> {
-  const versions = await readVersions(viewer, hasSubject(viewer.id, subject));
+  const versions = await readTextVersions(viewer, hasSubject(viewer.id, subject));
   const latest = versions.findLast(({ complete }) => complete) ?? versions.at(-1);
   return latest ? { id: latest.id, state: { kind: latest.state.kind } } : null;
 }
@@ -151,7 +151,7 @@ export async function selectLatestVersion(viewer: Viewer, subject: Subject): Pro
 /** The cohorts that review the viewer's analyses of an incident, or would review the next, and whether one was accepted. */
 export async function selectIncidentReviews(viewer: Viewer, kata: string, incident: string) {
   const [texts, [next]] = await Promise.all([
-    readVersions(viewer, hasSubject(viewer.id, { kind: 'analysis', kata, incident })),
+    readTextVersions(viewer, hasSubject(viewer.id, { kind: 'analysis', kata, incident })),
     viewer.select<[{ cohorts: ReviewingCohort[] }]>`select ${reviewingCohorts(viewer)} as cohorts
       from (values (${viewer.id}::uuid, ${incident}::text, ${now()}::timestamptz)) as w ("accountId", incident, "createdAt")`,
   ]);
@@ -176,7 +176,7 @@ interface History {
 
 /** In the order of `wanted`, without those that name no text. */
 async function readHistories(viewer: Viewer, wanted: readonly string[]): Promise<History[]> {
-  const all = await readVersions(
+  const all = await readTextVersions(
     viewer,
     sql`w.id = any(array(select v.id from "Writing" w join "Writing" v on ${isVersion} where w.id = any(${uuids(wanted)})))`,
   );
