@@ -40,6 +40,13 @@ export function seesWork(reader: Reader, { attempt, at = null, owner }: WorkColu
   return sql`(${attempt} in (select id from "Attempt" where "accountId" = ${reader.id}::uuid) or ${isShared})`;
 }
 
+/** A query for the ids of those of the `owner`'s attempts that fail `seesWork`. It costs less than asking about each. */
+export function unseenAttempts(reader: Reader, owner: Prisma.Sql): Prisma.Sql {
+  const attempts = sql`(select * from "Attempt" where "accountId" = ${owner})`;
+  return sql`select id from ${attempts} as own ${reader.kind === 'viewer' ? sql`where ${owner} <> ${reader.id}::uuid` : Prisma.empty}
+    except select "sharedId" from ${sharedAmong(reader, attempts)} where ${isShown(null)}`;
+}
+
 /** `seesWork` for the submission `s`. */
 export const seesSubmission = (reader: Reader, owner?: string): Prisma.Sql =>
   seesWork(reader, { attempt: sql`s."attemptId"`, at: sql`s."createdAt"`, owner });

@@ -5,12 +5,12 @@ import type { TryInLanguage } from '#content/trouble/rule-language.ts';
 import { judgedTryIn, type JudgedColumns } from '#content/trouble/stored-try.ts';
 import type { Try } from '#content/trouble/stuck.ts';
 import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
-import { rowsByLearner, type Versions } from './versions.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { seesSubmission, seesWork } from '../access/content.ts';
+import { seesSubmission, unseenAttempts } from '../access/content.ts';
 import { unhidden } from '../access/hiding.ts';
 import { listHidings } from '../access/read-hidings.ts';
 import type { Viewer } from '../access/reader.ts';
+import { rowsByLearner, type Versions } from './versions.ts';
 
 interface Row {
   /** Null for the tries that the reader does not see. That row has only its `triedMs`. */
@@ -32,14 +32,13 @@ const knownMax = 50_000;
 const tryHash = Prisma.sql`"resultHash" || "outlineHash" || coalesce("stepsHash" || "gainedStep"::int, '')`;
 const tryColumns = Prisma.sql`language, outcome, "brokenRules", progress, outline, "judgedPart", steps, "gainedStep"`;
 
-/** The index has no attempts, so the few submissions to leave out are found first. `is false` keeps that a lookup by key. */
+/** The index has no attempts, so the few submissions to leave out are found first. */
 const readRows = rowsByLearner<Row>(
   (ids, reader) => Prisma.sql`
     select "accountId", own.* from unnest(${ids}) as learner ("accountId"), lateral (
       select coalesce(array_agg(s.id), '{}') as ids, max(s."createdAt") as at
-      from "Attempt" a join "Submission" s on s."attemptId" = a.id and outcome <> 'internal-error'
-      where a."accountId" = learner."accountId"
-        and ${seesWork(reader, { attempt: Prisma.sql`a.id`, ...(reader.kind === 'viewer' && { owner: reader.id }) })} is false
+      from "Submission" s where outcome <> 'internal-error'
+        and s."attemptId" = any(array(${unseenAttempts(reader, Prisma.sql`learner."accountId"`)}))
     ) as unseen, lateral (
       select kata, ${ms('max("createdAt")')} as "triedMs",
         ${ms(`max("createdAt") filter (where outcome = 'passed')`)} as "passedMs",
