@@ -40,10 +40,10 @@ export function seesWork(reader: Reader, { attempt, at = null, owner }: WorkColu
   return sql`(${attempt} in (select id from "Attempt" where "accountId" = ${reader.id}::uuid) or ${isShared})`;
 }
 
-/** A query for the ids of those of the `owner`'s attempts that fail `seesWork`. It costs less than asking about each. */
-export function unseenAttempts(reader: Reader, owner: Prisma.Sql): Prisma.Sql {
-  const attempts = sql`(select * from "Attempt" where "accountId" = ${owner})`;
-  return sql`select id from ${attempts} as own ${reader.kind === 'viewer' ? sql`where ${owner} <> ${reader.id}::uuid` : Prisma.empty}
+/** A query for the ids of the `owners`' attempts that fail `seesWork`. It costs less than asking about each. */
+export function unseenAttempts(reader: Reader, owners: Prisma.Sql): Prisma.Sql {
+  const attempts = sql`(select * from "Attempt" where "accountId" = any(${owners}))`;
+  return sql`select id from ${attempts} as a ${reader.kind === 'viewer' ? sql`where "accountId" <> ${reader.id}::uuid` : Prisma.empty}
     except select "sharedId" from ${sharedAmong(reader, attempts)} where ${isShown(null)}`;
 }
 

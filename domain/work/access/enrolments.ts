@@ -92,7 +92,7 @@ export function parseEnrolments(cohortId: string, zone: string, rows: readonly E
  */
 export const hasGrades = (cohort: CohortReader, among?: readonly string[]): Prisma.Sql => sql`
   m."cohortId" = ${cohort.id}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}
-  and (${sharesGrades} or m."accountId" in (${examinedIn(cohort, among)}))`;
+  and (${sharesGrades} or exists (${examinedIn(cohort)} and "accountId" = m."accountId"))`;
 
 /** By account id, for the learners who have grades. */
 export async function readEnrolments(

@@ -35,17 +35,16 @@ const tryColumns = Prisma.sql`language, outcome, "brokenRules", progress, outlin
 /** The index has no attempts, so the few submissions to leave out are found first. */
 const readRows = rowsByLearner<Row>(
   (ids, reader) => Prisma.sql`
-    select "accountId", own.* from unnest(${ids}) as learner ("accountId"), lateral (
-      select coalesce(array_agg(s.id), '{}') as ids, max(s."createdAt") as at
-      from "Submission" s where outcome <> 'internal-error'
-        and s."attemptId" = any(array(${unseenAttempts(reader, Prisma.sql`learner."accountId"`)}))
-    ) as unseen, lateral (
+    with unseen as materialized (
+      select "accountId", array_agg(id) as ids, max("createdAt") as at from "Submission"
+      where outcome <> 'internal-error' and "attemptId" = any(array(${unseenAttempts(reader, ids)})) group by 1)
+    select "accountId", own.* from unnest(${ids}) as learner ("accountId") left join unseen using ("accountId"), lateral (
       select kata, ${ms('max("createdAt")')} as "triedMs",
         ${ms(`max("createdAt") filter (where outcome = 'passed')`)} as "passedMs",
         string_agg(${tryHash}, ',' order by "createdAt", id) as hashes,
         array_agg(floor(date_part('epoch', "createdAt") / 60)::int order by "createdAt", id) as minutes
       from "Submission"
-      where "accountId" = learner."accountId" and outcome <> 'internal-error' and id <> all(unseen.ids)
+      where "accountId" = learner."accountId" and outcome <> 'internal-error' and (unseen.ids is null or id <> all(unseen.ids))
       group by kata
       union all select null, ${ms('unseen.at')}, null, null, null where unseen.at is not null) as own`,
   { perReader: true },

@@ -28,7 +28,7 @@ export async function readVersions(reader: Viewer | CohortReader, among?: readon
     reader.kind === 'viewer'
       ? Prisma.sql`select ${reader.id}::uuid as id`
       : Prisma.sql`select m."accountId" as id from "Membership" m where ${hasGrades(reader, among)}`;
-  const [{ versions }] = await reader.database.$queryRaw<[{ versions: string | null }]>`
+  const [{ versions }] = await reader.select<[{ versions: string | null }]>`
     with learner as materialized (${learners})
     select json_object_agg(id, concat((
       select concat(count(*), '/', count(*) filter (where outcome = 'internal-error'))
@@ -70,7 +70,7 @@ export function rowsByLearner<Row>(
     const own = new Map([...versions.keys()].map((id) => [id, held.get(key(id))?.rows ?? []]));
     const changed = [...versions].filter(([id, version]) => held.get(key(id))?.version !== version);
     if (changed.length === 0) return own;
-    const found = await reader.database.$queryRaw<{ id: string; rows: string }[]>`
+    const found = await reader.select<{ id: string; rows: string }[]>`
       select "accountId" as id, json_agg(found)::text as rows
       from (${query(uuids(changed.map(([id]) => id)), reader)}) as found group by 1`;
     const texts = new Map(found.map(({ id, rows }) => [id, rows]));
