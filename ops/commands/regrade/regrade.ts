@@ -10,7 +10,16 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { unrestricted, type Unrestricted } from '#domain/work/access/reader.ts';
 import { someoneWaits } from '#domain/work/queue/line.ts';
 import type { Gain } from '#domain/work/regrade/gain.ts';
-import { hasSubmissions, judgeOnceMore, listLeft, listRejudged, type Scope, type StoredFailure, type TodaysSuite, type Worth } from '#domain/work/regrade/stored-failures.ts';
+import {
+  hasSubmissions,
+  judgeOnceMore,
+  listLeft,
+  listRejudged,
+  type Scope,
+  type StoredFailure,
+  type TodaysSuite,
+  type Worth,
+} from '#domain/work/regrade/stored-failures.ts';
 import { pointEffects, readGraded, readWaiting, type PointEffect } from '#domain/work/regrade/waiting.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import type { Judge } from '#grader/judge.ts';

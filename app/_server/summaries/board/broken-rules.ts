@@ -13,7 +13,12 @@ import { showsOthersWork } from '#domain/kata/policy.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { readTries } from '#domain/work/standing/tries.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
-import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from '#server/cohorts/cohort/managed.ts';
+import {
+  listSharing,
+  selectManagedCohort,
+  type ManagedCohort,
+  type SharingLearner,
+} from '#server/cohorts/cohort/managed.ts';
 import { selectKata } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
@@ -59,7 +64,11 @@ const mostStill = ({ rules }: Lesson): number => rules[0]?.still ?? -1;
 const brokenIn = remembered((tries: Tried['tries']) => brokenRulesOf(tries));
 
 /** A class needs the rules that most learners still break. How many ever broke one only decides ties. */
-export function commonBrokenRules(kata: string, learners: readonly Tried['tries'][], titleOf: TitleOfRule): BrokenRule[] {
+export function commonBrokenRules(
+  kata: string,
+  learners: readonly Tried['tries'][],
+  titleOf: TitleOfRule,
+): BrokenRule[] {
   const broken = learners.flatMap((tries) => brokenIn(tries));
   return [...Map.groupBy(broken, ({ rule }) => rule)]
     .map(([rule, breakers]): BrokenRule => {

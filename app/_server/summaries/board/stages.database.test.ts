@@ -79,7 +79,9 @@ async function after(verdicts: readonly object[], mode: Attempt['mode'] = 'timed
       rules: board.lesson!.rules,
       work: board.rows[0]!.work!,
       sheet: await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort.id, learner.id))!),
-      exported: (await matrixTable(await readCourse(database(), cohort.id)).read(asCohort(cohort.id), [learner.id]))[0]!,
+      exported: (
+        await matrixTable(await readCourse(database(), cohort.id)).read(asCohort(cohort.id), [learner.id])
+      )[0]!,
       history: (await listAttempts(asViewer(learner), { limit: 1 }))[0]!,
       timeline: (await selectOptionalTimeline(instructor, attempt.id, { measure }))!,
     };
