@@ -1,4 +1,4 @@
-/** What an exam or an attempt from memory keeps from a viewer for now, whoever's work it is. Pure. */
+/** What an exam or an attempt from memory keeps from a viewer for now, in anybody's work. Pure. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { Prisma } from '#prisma/generated/client.ts';

@@ -1,5 +1,5 @@
 /**
- * Who reviews a text: the instructors of the open cohorts that it belongs to, whatever its writer has consented to. An
+ * Who reviews a text: the instructors of the open cohorts that it belongs to, even without its writer's consent. An
  * operator reviews only the cohorts that they instruct.
  */
 import { ms } from '#domain/bulk-sql.ts';

@@ -16,7 +16,7 @@ import type { CohortReader, Person, Viewer } from './reader.ts';
 
 const { sql } = Prisma;
 
-/** The cohort sees that such a learner has an attempt open, and reviews their texts, whatever they have consented to. */
+/** The cohort sees that such a learner has an attempt open, and reviews their texts, even without their consent. */
 export const isLearning = sql`(m.role = 'learner' and m."leftAt" is null)`;
 
 export const sharesWork = sql`(${isLearning} and m."sharesSince" is not null)`;

@@ -55,7 +55,7 @@ export async function readOwnWork(viewer: Viewer, kata?: string): Promise<Learne
 
 export interface ExamAttempt extends AttemptItem {
   examKind?: ExamKind;
-  /** The exam's title, for a sitting of this cohort's. That stays with the cohort, whatever the learner shares. */
+  /** The exam's title, for a sitting of this cohort's. It stays with the cohort, even without consent. */
   sittingOf?: string;
 }
 

@@ -13,7 +13,7 @@ import { cohortOf, writtenBy } from './testing/classroom.ts';
 
 withServerDatabase();
 
-it('an instructor opens and queues exactly the texts that belong to their cohort, whatever the stay and the incident', async () => {
+it('an instructor opens and queues exactly the texts that belong to their cohort, for any membership and incident', async () => {
   const random = randomOf(124);
   const cohorts = [];
   const subjects: { incident: string | null; setBy: string | null }[] = [
