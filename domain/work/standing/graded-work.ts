@@ -105,8 +105,9 @@ export const readPasses = rowsByLearner<Row>(
   (ids) => Prisma.sql`
     select distinct on (a.id, s.language, s.outcome) ${submissionColumns}
     from "Submission" s join "Attempt" a on a.id = s."attemptId"
-    where s."accountId" = any(${ids}) and (s.outcome in ('passed', 'internal-error') or s.state <> 'done')
-      and a.mode <> 'practice'
+    where s."accountId" = any(${ids}) and a.mode <> 'practice'
+      -- No index serves <> 'done', so that would read every submission.
+      and (s.outcome in ('passed', 'internal-error') or s.state in ('queued', 'running'))
     order by a.id, s.language, s.outcome, s."createdAt", s.id`,
 );
 
