@@ -65,9 +65,9 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
   ]);
   const columns = boardColumns(cohortId, course);
   const behind = farBehind(members, now().getTime());
-  const nameOf = quoted(titleOf);
+  const quotedTitle = quoted(titleOf);
   const workIn = ({ id }: BoardRow): BoardWork | null => {
-    if (members.has(id)) return boardWork(members.get(id)!, behind.get(id) ?? null, columns, katas, nameOf);
+    if (members.has(id)) return boardWork(members.get(id)!, behind.get(id) ?? null, columns, katas, quotedTitle);
     return facts.has(id) ? gradesOnly(facts.get(id)!.grades, columns) : null;
   };
   const atWork = new Set(open.map(({ accountId }) => accountId));
@@ -155,15 +155,16 @@ const gradesOnly = (grades: readonly Grade[], columns: readonly BoardColumn[]): 
   behind: null,
 });
 
-/** `nameOf` names a rule within a sentence. */
+/** `quotedTitle` names a rule within a sentence. */
 function boardWork(
   learner: Measured,
   behind: string | null,
   columns: readonly BoardColumn[],
   katas: KnownKatas,
-  nameOf: TitleOfRule,
+  quotedTitle: TitleOfRule,
 ): BoardWork {
-  const nameRule = (kata: string, rule: string): string => nameOf(kata, rule, triesAt(kata, learner).at(-1)?.language);
+  const nameRule = (kata: string, rule: string): string =>
+    quotedTitle(kata, rule, triesAt(kata, learner).at(-1)?.language);
   return {
     ...gradesOnly(learner.grades, columns),
     seenMs: learner.seenAt?.getTime() ?? null,

@@ -24,7 +24,7 @@ const columns: readonly ((person: Claimant) => string)[] = [
 ];
 
 /** The latest roster outranks an earlier one, and that outranks an address which a learner typed. */
-function claimOf({ offRoster, invited, email }: Claimant): number {
+function claimStrength({ offRoster, invited, email }: Claimant): number {
   // Without a roster, anyone could otherwise take a classmate out of the files by typing # before their address.
   if (!invited && plainIdentifier(email) !== email.toLowerCase()) return -1;
   return offRoster ? Number(invited) : 2;
@@ -36,14 +36,14 @@ function claimOf({ offRoster, invited, email }: Claimant): number {
  */
 export function findClashes<Person extends Claimant>(people: readonly Person[]): Map<Person, Clash> {
   const clashes = new Map<Person, Clash>();
-  for (const identifierOf of columns) {
-    const holders = Map.groupBy(people, (person) => plainIdentifier(identifierOf(person)));
+  for (const readIdentifier of columns) {
+    const holders = Map.groupBy(people, (person) => plainIdentifier(readIdentifier(person)));
     for (const alike of holders.values().filter(({ length }) => length > 1)) {
-      alike.sort((one, other) => claimOf(other) - claimOf(one));
+      alike.sort((one, other) => claimStrength(other) - claimStrength(one));
       for (const person of alike) {
         const rival = alike.find(({ id }) => id !== person.id);
-        if (rival && claimOf(rival) >= claimOf(person))
-          clashes.set(person, { name: person.name, identifier: identifierOf(person), rival: rival.name });
+        if (rival && claimStrength(rival) >= claimStrength(person))
+          clashes.set(person, { name: person.name, identifier: readIdentifier(person), rival: rival.name });
       }
     }
   }

@@ -34,9 +34,9 @@ const lateWords: Record<Lateness, string> = { 'not-late': 'no', overdue: 'yes', 
 function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Column[] = []): Column[] {
   const clashes = findClashes(rows);
   const wallDate = wallDatesIn(zone);
-  const wallOf = (ms: number | null): Date | null => (ms === null ? null : wallDate(ms));
+  const wallTime = (ms: number | null): Date | null => (ms === null ? null : wallDate(ms));
 
-  function columnsOf(assignment: Gradebook['assignments'][number]): Column[] {
+  function assignmentColumns(assignment: Gradebook['assignments'][number]): Column[] {
     const index = assignments.indexOf(assignment);
     const { id, kata, kataName } = assignment;
     const stem = columnStemOf(kata, kataName) + id.slice(kata.length).replaceAll('-', '_');
@@ -47,7 +47,7 @@ function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Col
     });
     return [
       column('points', `points out of ${assignment.points}`, pointsOf),
-      column('met_at', `met (${zoneWords(zone)})`, ({ metMs }) => wallOf(metMs)),
+      column('met_at', `met (${zoneWords(zone)})`, ({ metMs }) => wallTime(metMs)),
       column('late', 'late', ({ lateness }) => lateWords[lateness]),
     ];
   }
@@ -62,10 +62,10 @@ function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Col
       heading: `Total\nout of ${totalOf(assignments)}`,
       cellOf: (row) => (isGraded(row) ? exportedTotalOf(row.grades) : null),
     },
-    { name: 'note', heading: 'Note', cellOf: (row) => noteOf(row, clashes.get(row)) },
-    ...assignments.filter(isFirstOfKata).flatMap(columnsOf),
+    { name: 'note', heading: 'Note', cellOf: (row) => rowNote(row, clashes.get(row)) },
+    ...assignments.filter(isFirstOfKata).flatMap(assignmentColumns),
     ...more,
-    ...assignments.filter((one) => !isFirstOfKata(one)).flatMap(columnsOf),
+    ...assignments.filter((one) => !isFirstOfKata(one)).flatMap(assignmentColumns),
   ];
 }
 
@@ -73,7 +73,7 @@ function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Col
  * Scripts look for the phrases about the whole row, so those come first and stand alone between commas. A title or a name
  * therefore loses its own commas.
  */
-function noteOf(row: GradebookRow, clash: Clash | undefined): string | null {
+function rowNote(row: GradebookRow, clash: Clash | undefined): string | null {
   const grades = isGraded(row) ? row.grades : [];
   const notes = [
     isGraded(row) ? row.left && 'left' : row.ungraded,
@@ -95,8 +95,8 @@ export function plainCsv(gradebook: Gradebook): string {
     constant('points_possible', totalOf(gradebook.assignments)),
     constant('time_zone', presentName(gradebook.zone)),
   ]);
-  const textOf = (cell: PlainCell) => (cell instanceof Date ? cell.toISOString().slice(0, 19) : cell);
-  const rows = gradebook.rows.map((row) => columns.map((one) => textOf(one.cellOf(row))));
+  const csvCell = (cell: PlainCell) => (cell instanceof Date ? cell.toISOString().slice(0, 19) : cell);
+  const rows = gradebook.rows.map((row) => columns.map((one) => csvCell(one.cellOf(row))));
   return byteOrderMark + csvLines([columns.map(({ name }) => name), ...rows]);
 }
 

@@ -162,11 +162,11 @@ async function pageStudentIds(cohortId: string, { after, take }: IdStretch): Pro
     and "accountId" is not null and (select role from "Membership"
       where ${here} and "accountId" = i."accountId" and "leftAt" is null) is distinct from 'instructor'`;
   const unjoined = sql`select id from "Invitation" where ${here} and "unlistedAt" is null and "accountId" is null`;
-  const firstOf = (people: Prisma.Sql): Prisma.Sql => sql`(
+  const firstPage = (people: Prisma.Sql): Prisma.Sql => sql`(
     select distinct id from (${people}) as person
     where (select "removedAt" from "Account" where id = person.id) is null ${after ? sql`and id > ${after}::uuid` : empty}
     order by id limit ${take})`;
   const rows = await database().$queryRaw<{ id: string }[]>`
-    ${firstOf(learners)} union ${firstOf(joined)} union ${firstOf(unjoined)} order by id limit ${take}`;
+    ${firstPage(learners)} union ${firstPage(joined)} union ${firstPage(unjoined)} order by id limit ${take}`;
   return rows.map(({ id }) => id);
 }

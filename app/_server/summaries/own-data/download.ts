@@ -221,8 +221,8 @@ const about = { cohortId: true, assignment: true } as const;
 
 /** Replaces each row's assignment, whose id names the kata. */
 async function named(viewer: Viewer, rows: readonly { cohortId: string; assignment: string }[]): Promise<object[]> {
-  const nameOf = await selectNaming(viewer);
-  return rows.map(({ cohortId, assignment, ...row }) => ({ ...row, ...nameOf(cohortId, assignment) }));
+  const nameAssignment = await selectNaming(viewer);
+  return rows.map(({ cohortId, assignment, ...row }) => ({ ...row, ...nameAssignment(cohortId, assignment) }));
 }
 
 const cohort = { select: { name: true, timeZone: true } } as const;
@@ -272,7 +272,7 @@ async function homeworkDates(viewer: Viewer): Promise<object[]> {
 }
 
 async function cohorts(viewer: Viewer): Promise<object[]> {
-  const nameOf = await selectNaming(viewer);
+  const nameAssignment = await selectNaming(viewer);
   const rows = await database().membership.findMany({
     where: { accountId: viewer.id },
     select: {
@@ -290,14 +290,15 @@ async function cohorts(viewer: Viewer): Promise<object[]> {
   });
   return rows.map(({ cohortId, ...row }) => ({
     ...row,
-    finalGrades: row.finalGrades && withoutSecrets(row.finalGrades, (id) => nameOf(cohortId, id)),
+    finalGrades: row.finalGrades && withoutSecrets(row.finalGrades, (id) => nameAssignment(cohortId, id)),
   }));
 }
 
 /** A grade's place in the list and its number of stages would also give the kata away. */
-function withoutSecrets(stored: Prisma.JsonValue, nameOf: (id: string) => Named): object {
+function withoutSecrets(stored: Prisma.JsonValue, nameAssignment: (id: string) => Named): object {
   const final = stored as { grades: { assignment?: string; kata: string; title: string }[] };
-  const isSecret = ({ assignment, kata }: (typeof final.grades)[number]) => nameOf(assignment ?? kata).kata === null;
+  const isSecret = ({ assignment, kata }: (typeof final.grades)[number]) =>
+    nameAssignment(assignment ?? kata).kata === null;
   const secret = final.grades
     .filter(isSecret)
     .map((grade) => ({ ...grade, assignment: null, kata: null, shares: null }))
