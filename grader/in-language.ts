@@ -57,7 +57,8 @@ const spelt = (counterexample: Counterexample, wording: Wording): Counterexample
   trace: traceIn(counterexample.trace, wording),
 });
 
-function stepsIn(steps: StepChecks, wording: Wording): StepChecks {
+function stepsIn({ sample, ...checks }: StepChecks, wording: Wording): StepChecks {
+  const steps = { ...checks, ...(sample && { sample: traceIn(sample, wording) }) };
   const { within } = steps;
   if (!within?.shortfall) return steps;
   const given = within.shortfall;

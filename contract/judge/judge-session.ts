@@ -71,7 +71,7 @@ export interface Staged {
 }
 
 /** A shortfall's lines and columns are those of the generated module. */
-export interface LocatedSteps extends Pick<StepChecks, 'perStage'> {
+export interface LocatedSteps extends Pick<StepChecks, 'perStage' | 'sample'> {
   within?: { stage: string; held: number; shortfall?: LocatedShortfall };
 }
 export type LocatedShortfall =

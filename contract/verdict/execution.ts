@@ -1,7 +1,7 @@
 /** The executions in a verdict, and their names in the viewer's address. */
 import type { BudgetReport } from './budget.ts';
 import type { RunSummary } from './run-report.ts';
-import { shortfallOf } from './steps.ts';
+import { passedStepSample, shortfallOf } from './steps.ts';
 import type { Trace } from './trace.ts';
 import { type Counterexample, type Verdict, type Violation, violationsOf } from './verdict.ts';
 
@@ -10,7 +10,7 @@ export type Execution =
   | { kind: 'violation'; violation: Violation }
   /** The events up to the moment the submission threw. */
   | { kind: 'crash'; error: string; line?: number; counterexample: Counterexample }
-  /** A typical schedule of a submission that passed. */
+  /** A typical schedule of a submission that passed, or a short one of the last step that passed. */
   | { kind: 'sample'; trace: Trace }
   /** The visible scenario, or a replay that broke nothing. No verdict has one, so it has no address. */
   | { kind: 'run'; trace: Trace; summary: RunSummary };
@@ -20,10 +20,13 @@ export const crashName = 'crash';
 export const sampleName = 'sample';
 /** The current step's shortfall. No rule's id has an underscore. */
 export const stepName = 'current_step';
+export const passedStepName = 'passed_step';
 
 /** Null if the verdict has no execution of this name. */
 export function executionOf(verdict: Verdict, name: string): Execution | null {
   if (name === stepName) return stepExecutionOf(verdict);
+  const trace = name === passedStepName && passedStepSample(verdict);
+  if (trace) return { kind: 'sample', trace };
   const violation = violationsOf(verdict).find(({ invariant }) => invariant === name);
   if (violation) return { kind: 'violation', violation };
   if (verdict.kind === 'crashed' && verdict.counterexample && name === crashName)

@@ -1,5 +1,6 @@
 /** How to read a verdict as a lesson: which step is the current one, and what it still lacks. Pure. */
 import { headwayOf, stagesOf } from './shown-outcome.ts';
+import type { Trace } from './trace.ts';
 import { type Shortfall, type StageResult, type StepChecks, type Verdict, violationsOf } from './verdict.ts';
 
 interface Stepped {
@@ -44,6 +45,10 @@ export function shortfallOf(result: Stepped): Shortfall | undefined {
   const within = result.steps?.within;
   return within?.stage === openStageOf(result)?.id ? within?.shortfall : undefined;
 }
+
+/** The execution that shows the last step that passed. The judge chose it before a static rule could break a stage. */
+export const passedStepSample = (result: Stepped): Trace | undefined =>
+  result.steps?.within?.stage === openStageOf(result)?.id ? result.steps?.sample : undefined;
 
 /** Whether the mistake that a lesson opens with is the current step's. Otherwise that step is not started. */
 export const failsAtStep = (result: Stepped): boolean =>

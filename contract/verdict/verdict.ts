@@ -142,6 +142,11 @@ const stepChecksSchema = z.object({
   within: z
     .object({ stage: z.string(), held: z.number().int().nonnegative(), shortfall: shortfallSchema.optional() })
     .optional(),
+  /**
+   * A short execution in which the program does what the last step that passed has brought. Absent if the judge found
+   * none, and in older verdicts. Read it with `passedStepSample`.
+   */
+  sample: traceSchema.optional(),
 });
 export type StepChecks = z.infer<typeof stepChecksSchema>;
 

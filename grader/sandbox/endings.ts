@@ -12,6 +12,7 @@ import type {
 import { explained } from '#contract/judge/missed.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample, Remark, Shortfall, StepChecks, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import type { SourcePositions } from './engine.ts';
 import { type Limits, totalCpuMsOf } from './limits.ts';
@@ -110,9 +111,14 @@ function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: Sou
 }
 
 function stepsIn(steps: LocatedSteps | undefined, positions: SourcePositions): { steps?: StepChecks } {
-  if (!steps?.within?.shortfall) return steps ? { steps } : {};
+  if (!steps) return {};
+  const { within, sample } = steps;
   return {
-    steps: { ...steps, within: { ...steps.within, shortfall: shortfallIn(steps.within.shortfall, positions) } },
+    steps: {
+      ...steps,
+      ...(within?.shortfall && { within: { ...within, shortfall: shortfallIn(within.shortfall, positions) } }),
+      ...(sample && { sample: traceInOwnWords(sample, positions) }),
+    },
   };
 }
 
@@ -154,13 +160,18 @@ function inOwnPlace<Breach extends Pick<LocatedViolation, 'line' | 'column' | 'w
   return { ...breach, ...(start !== undefined && { line: start }), ...(name !== undefined && { within: name }) };
 }
 
+const inOwnWords = (counterexample: Counterexample, positions: SourcePositions): Counterexample => ({
+  ...counterexample,
+  trace: traceInOwnWords(counterexample.trace, positions),
+});
+
 /** The submission's console output may name lines too. */
-function inOwnWords(counterexample: Counterexample, positions: SourcePositions): Counterexample {
-  const trace = withOwnVariables(counterexample.trace, positions);
+function traceInOwnWords(located: Trace, positions: SourcePositions): Trace {
+  const trace = withOwnVariables(located, positions);
   const events = trace.events.map(({ console, ...event }) =>
     console === undefined ? event : { ...event, console: printable(positions.rewrite(console), eventConsoleUnitsMax) },
   );
-  return { ...counterexample, trace: { ...trace, events } };
+  return { ...trace, events };
 }
 
 /**

@@ -63,4 +63,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270105120100_pictures': 'Adds the pictures in uploaded katas’ texts.',
   '20270105150000_comparisons':
     'Keeps whether each submission in practice gained a step, which the start works out for earlier ones.',
+  '20270105180000_step_samples': 'Keeps the execution that shows a passed step, in practice only.',
 };

@@ -78,7 +78,7 @@ const noTrace = sql`${JSON.stringify({ nodes: 1, events: [] })}::jsonb`;
 
 /** Selects a submission's verdict with empty traces. `offset 0` keeps the planner from unpacking it at each mention. */
 export const verdictWithoutTraces = sql`(
-  select jsonb_set(jsonb_set(jsonb_set(whole,
+  select jsonb_set(jsonb_set(jsonb_set(whole #- '{steps,sample}',
       '{counterexample,trace}', ${noTrace}),
       '{steps,within,shortfall,counterexample,trace}', ${noTrace}),
       '{steps,within,shortfall,violation,counterexample,trace}', ${noTrace})

@@ -16,7 +16,7 @@ export interface Gist {
   part: string | null;
   unfinished: true | null;
   stages: StageResult[] | null;
-  /** Only in practice, and without counterexamples. */
+  /** Only in practice, and without traces. */
   steps?: StepChecks | null;
   /** If so, the summary names the next step, and not what that unwritten step lacks. */
   gainedStep?: boolean;
@@ -37,7 +37,8 @@ export const leadColumn = Prisma.sql`(
 /** A gist's `steps`. The query unpacks them as `v`, and `attempt` is the id of the submission's attempt. */
 export const stepsColumn = (attempt: Prisma.Sql): Prisma.Sql => Prisma.sql`
   case when v.steps is not null and ${showsSteps(attempt)}
-    then v.steps #- '{within,shortfall,violation,counterexample}' #- '{within,shortfall,counterexample}' end as steps`;
+    then v.steps #- '{sample}' #- '{within,shortfall,violation,counterexample}' #- '{within,shortfall,counterexample}'
+  end as steps`;
 
 type Summary = Pick<SubmissionRow, 'shown' | 'headway' | 'steps' | 'summary'>;
 
