@@ -1,8 +1,8 @@
 /** What a verdict means after the one before it. Only this file decides whether a submission gained a step. Pure. */
 import type { Language } from '#contract/language/languages.ts';
 import { baselineSchema, type Change, changesSince } from '#contract/verdict/change.ts';
-import { type Lesson, lessonTurn } from '#contract/verdict/lesson.ts';
-import { stepsPassed } from '#contract/verdict/steps.ts';
+import { currentStep, type Lesson, lessonTurn, type Turn } from '#contract/verdict/lesson.ts';
+import { failsAtStep, stepsPassed } from '#contract/verdict/steps.ts';
 import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
 import { addsNoCode, bareCode, startsOver } from './beyond-starter.ts';
 
@@ -11,13 +11,16 @@ export interface Comparison {
   changes: Change[];
   /** Only in practice, and unless every step passes. */
   lesson?: {
-    turn: Lesson['turn'] | undefined;
+    turn: Turn | undefined;
     /** How many more steps pass than before. Negative after a loss. */
     gain: number;
-    /** How many more passed when the learner was furthest. */
+    /**
+     * As `gain`, but counted from the step being written, which no failure moves back. It is negative for as long as an
+     * earlier step fails. Older comparisons lack it, and their `gain` stands in.
+     */
+    advance?: number;
+    /** How many more passed at the learner's best, even before they started over. Only `writesAhead` needs it. */
     behind: number;
-    /** The learner started over, so the steps that no longer pass are unwritten. */
-    isRestart: boolean;
     /** The learner got so far at once that they have probably written the next step too. */
     writesAhead: boolean;
   };
@@ -59,16 +62,21 @@ export function compareVerdicts(verdict: Verdict, previous: Previous | null, wri
   const told = previous?.comparison;
   // Submitting again, or with other comments, must not make an unwritten step look tried.
   if (isEdit && told?.lesson && passed === last && bareCode(source, language) === bareCode(previousSource, language))
-    return { ...told, lesson: { ...told.lesson, isRestart: false } };
+    return told;
 
-  const isRestart = isEdit && passed < last && startsOver(source, previousSource, starter, language);
+  const writing = currentStep({ passed: last, of }, told?.lesson ? storedAdvance(told.lesson) : 0);
+  const beginsAgain = !isEdit || (passed < writing && startsOver(source, previousSource, starter, language));
+  const advance = beginsAgain ? passed : passed - writing;
+  const isRestart = isEdit && beginsAgain && passed < last;
   const before = isEdit && !isRestart ? last : 0;
   const furthest = last + (told?.lesson?.behind ?? 0);
   const turn = lessonTurn(verdict, { before, isUntouched: addsNoCode(source, starter, language) });
   const behind = Math.max(0, furthest - passed);
-  const lesson = { turn, gain: passed - before, behind, isRestart, writesAhead: passed - furthest >= aheadSteps };
+  const lesson = { turn, gain: passed - before, advance, behind, writesAhead: passed - furthest >= aheadSteps };
   return { lesson, changes: !isEdit || isRestart ? [] : turn === 'gained' ? gains : changes };
 }
+
+const storedAdvance = ({ advance, gain }: NonNullable<Comparison['lesson']>): number => advance ?? gain;
 
 /** Whether the verdict fails only because the step after a new one is unwritten, which is no mistake. */
 export const gainedStep = ({ lesson }: Comparison): boolean => lesson?.turn === 'gained' && !lesson.writesAhead;
@@ -78,7 +86,12 @@ export function shownLesson(verdict: Verdict, { lesson }: Comparison, titles: st
   const steps = stepsPassed(verdict);
   if (!lesson?.turn || steps?.of !== titles.length) return undefined;
   const { passed } = steps;
+  const advance = storedAdvance(lesson);
+  const current = currentStep(steps, advance);
+  const place = { before: Math.max(0, current - Math.max(0, advance)), current, passed, titles };
   // A new version may have removed the very steps that were gained.
-  const turn = lesson.turn === 'gained' && passed === 0 ? 'untried' : lesson.turn;
-  return { turn, before: Math.max(0, passed - lesson.gain), passed, titles };
+  if (advance > 0) return { ...place, turn: passed === 0 ? 'untried' : 'gained' };
+  // The stored turn may be `gained` here, if the edit only mended steps that had passed before.
+  const isUntried = advance === 0 && (lesson.turn === 'untried' || !failsAtStep(verdict));
+  return { ...place, turn: isUntried ? 'untried' : 'tried' };
 }

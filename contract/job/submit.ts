@@ -36,8 +36,11 @@ const submissionRowSchema = z.object({
   headway: z.string().nullish(),
   /** In practice: how many of the kata's steps pass, unless all do. */
   steps: z.object({ passed: z.number(), of: z.number() }).nullish(),
-  /** It passes fewer steps than the one before, because its learner started over. */
-  isRestart: z.boolean().optional(),
+  /**
+   * With `steps`: where it leaves the lesson. `current` is the index of the step being written, and `opensOnFailure` says
+   * that this submission reached that step, and that its verdict shows how the code fails there.
+   */
+  lesson: z.object({ current: z.number(), opensOnFailure: z.boolean() }).optional(),
   /**
    * What the verdict opens with, if those are our words: a headline, the stages that are not started, or the part
    * that passed. Code is in backticks.

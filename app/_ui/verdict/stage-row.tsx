@@ -1,7 +1,6 @@
-/** How far a program has come: its kata's stages, in practice their steps, and what the last edit changed. */
+/** How far a program has come: its kata's stages, and what the last edit changed. */
 import { Check, CircleDashed, CircleDot, type LucideIcon } from 'lucide-react';
 import { type Change, changeWords } from '#contract/verdict/change.ts';
-import type { Lesson } from '#contract/verdict/lesson.ts';
 import { sharesSentence, shownStages, stageLabel, stageWords } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
 import { DiamondX } from '../signs/diamond-x.ts';
@@ -33,28 +32,14 @@ export function Meter({ outcomes }: { outcomes: readonly Outcome[] }) {
 export const stepOutcomes = (count: number, passed: number, current: Outcome): Outcome[] =>
   Array.from({ length: count }, (_, index) => (index < passed ? 'held' : index === passed ? current : 'not-reached'));
 
-const currentOf = ({ turn }: Lesson): Outcome => (turn === 'tried' || turn === 'lost' ? 'broken' : 'started');
-
-/** The current step's stage shares its outcome, and the later ones are still to come. */
-function inLesson(stages: readonly StageResult[], lesson: Lesson): StageResult[] {
-  const open = stages.find(({ outcome }) => outcome !== 'held');
-  return stages.map((stage) =>
-    stage.outcome === 'held' ? stage : { ...stage, outcome: stage === open ? currentOf(lesson) : 'not-reached' },
-  );
-}
-
-export function StageRow({ stages, lesson }: { stages: readonly StageResult[]; lesson?: Lesson | undefined }) {
+export function StageRow({ stages }: { stages: readonly StageResult[] }) {
   // A single stage would only repeat the heading.
   if (stages.length < 2) return null;
-  const shown = lesson ? inLesson(stages, lesson) : shownStages(stages);
-  const outcomes = lesson
-    ? stepOutcomes(lesson.titles.length, lesson.passed, currentOf(lesson))
-    : shown.map(({ outcome }) => outcome);
-  // A lesson is practice, which earns no points.
-  const shares = lesson ? null : sharesSentence(stages);
+  const shown = shownStages(stages);
+  const shares = sharesSentence(stages);
   return (
     <>
-      <Meter outcomes={outcomes} />
+      <Meter outcomes={shown.map(({ outcome }) => outcome)} />
       <ol className="stage-row" aria-label="Stages">
         {shown.map((stage) => {
           const { id, outcome } = stage;

@@ -1,6 +1,6 @@
 'use client';
 /** Shows a verdict of any kind: how far the program has come, one mistake, and the rest in one fold. */
-import { useMemo, useState, type ReactNode } from 'react';
+import { use, useMemo, useState, type ReactNode } from 'react';
 import { wordsOf, type KataTrace } from '#content/find-words.ts';
 import { costInWords } from '#content/words/cost.ts';
 import type { Explained, RuleNotes } from '#contract/job/progress.ts';
@@ -18,11 +18,12 @@ import { NotesOn } from '../announcement/notes-on.tsx';
 import { Fold } from '../controls/fold.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
+import { InLesson } from '../prompt/step-links.tsx';
 import { Status } from '../signs/status.tsx';
 import { AuthorText, WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { BudgetTable } from './budget/budget-table.tsx';
-import { CurrentStep } from './current-step.tsx';
+import { CurrentStep, StepMeter } from './current-step.tsx';
 import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { findingsOf, foldedRules, type Finding } from './findings.ts';
@@ -59,6 +60,8 @@ export function VerdictView(props: VerdictViewProps) {
   const verdict = useMemo(() => asLesson(given), [given]);
   const { tone, glyph, word } = verdictSignOf({ verdict: given, lesson });
   const isUnwritten = showsUnwritten(given, lesson);
+  // A lesson counts steps, so it says nothing of stages. A pass has no `lesson` of its own.
+  const inLesson = use(InLesson) !== null || lesson !== undefined;
   const ownName = shortfallOf(given) && stepName;
   const findings = findingsOf(verdict, explained);
   const fold = (table: ReactNode) => (
@@ -75,7 +78,7 @@ export function VerdictView(props: VerdictViewProps) {
   const isFolded = isUnwritten && findings.lead && lesson?.turn === 'gained' && lesson.passed === lesson.before + 1;
   const body = (
     <>
-      {!(lesson && isUnfinished(verdict)) && (
+      {!(lesson && lesson.turn !== 'tried' && isUnfinished(verdict)) && (
         <Summary verdict={verdict} ruleNotes={ruleNotes} solutionCosts={solutionCosts} {...links} />
       )}
       {findings.lead ? (
@@ -107,8 +110,9 @@ export function VerdictView(props: VerdictViewProps) {
         </p>
         {tool}
       </div>
-      <StageRow stages={stagesOf(verdict)} lesson={lesson} />
-      <Changes changes={changes} />
+      {lesson && <StepMeter lesson={lesson} />}
+      {!inLesson && <StageRow stages={stagesOf(verdict)} />}
+      <Changes changes={inLesson ? changes?.filter(({ kind }) => kind === 'fixed' || kind === 'unseen') : changes} />
       {lesson && <CurrentStep lesson={lesson} />}
       {isFolded ? (
         <div className="verdict-folds">

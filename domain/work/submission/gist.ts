@@ -3,9 +3,10 @@ import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import { withoutTypesetting } from '#content/words/visible-text.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
+import { currentStep, failedStepText } from '#contract/verdict/lesson.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
-import { shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
+import { failsAtStep, shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
 import type { StageResult, StepChecks, Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { showsSteps } from '../access/verdicts.ts';
@@ -20,6 +21,8 @@ export interface Gist {
   steps?: StepChecks | null;
   /** If so, the summary names the next step, and not what that unwritten step lacks. */
   gainedStep?: boolean;
+  /** That of its `Comparison`. Without it, the summary is about the code, and not about the step being written. */
+  advance?: number | null;
   /** The violation that it opens with, and the title that it stores for that rule. */
   lead: { rule: string; headline: string | null; title: string | null } | null;
 }
@@ -40,7 +43,11 @@ export const stepsColumn = (attempt: Prisma.Sql): Prisma.Sql => Prisma.sql`
     then v.steps #- '{sample}' #- '{within,shortfall,violation,counterexample}' #- '{within,shortfall,counterexample}'
   end as steps`;
 
-type Summary = Pick<SubmissionRow, 'shown' | 'headway' | 'steps' | 'summary'>;
+/** A gist's `advance`, from a submission's `comparison`. */
+export const advanceColumn = Prisma.sql`
+  coalesce(comparison #> '{lesson,advance}', comparison #> '{lesson,gain}') as advance`;
+
+type Summary = Pick<SubmissionRow, 'shown' | 'headway' | 'steps' | 'lesson' | 'summary'>;
 
 /** `rules`: the kata's rules today, for a verdict that stores no headlines. */
 export function listSummary(gist: Gist, rules: readonly RuleWords[] = []): Summary {
@@ -50,11 +57,14 @@ export function listSummary(gist: Gist, rules: readonly RuleWords[] = []): Summa
   if (steps === null) return whole;
   const shortfall = shortfallOf(result);
   const lack = shortfall?.kind === 'violation' ? shortfall.violation.headline : undefined;
-  const summary = gist.gainedStep ? `Step ${steps.passed + 1} is next` : lack;
+  const advance = gist.advance ?? (gist.gainedStep ? 1 : 0);
+  const current = currentStep(steps, advance);
+  const summary = gist.gainedStep && advance > 0 ? `Step ${current + 1} is next` : lack;
   return {
     ...whole,
     steps,
-    headway: shownHeadwayOf(result),
+    lesson: { current, opensOnFailure: advance > 0 && failsAtStep(result) },
+    headway: advance < 0 ? failedStepText(current, steps.of) : shownHeadwayOf(result),
     summary: summary === undefined ? whole.summary : withoutTypesetting(summary),
   };
 }

@@ -12,7 +12,7 @@ import { unhidden } from '../access/hiding.ts';
 import { isBeforeClock, listHidings, readUnhidden } from '../access/read-hidings.ts';
 import type { Viewer } from '../access/reader.ts';
 import { showsSteps } from '../access/verdicts.ts';
-import { leadColumn, listSummary, stepsColumn, type Gist } from './gist.ts';
+import { advanceColumn, leadColumn, listSummary, stepsColumn, type Gist } from './gist.ts';
 
 const { sql, empty } = Prisma;
 
@@ -28,7 +28,7 @@ interface Listing {
   forWorkbench?: boolean;
 }
 
-type ListedRow = Omit<SubmissionRow, 'shown' | 'steps' | 'summary'> & Gist;
+type ListedRow = Omit<SubmissionRow, 'shown' | 'steps' | 'lesson' | 'summary'> & Gist;
 
 /** Newest first. Reads no trace. */
 export async function listSubmissions(
@@ -45,7 +45,7 @@ export async function listSubmissions(
       "attemptId" as attempt, by::text as by, "pastedPercent",
       exists (select from "Regrade" where "submissionId" = listed.id and "addedAt" is not null) as regraded,
       v.part, v.unfinished, v.stages, ${stepsColumn(sql`listed."attemptId"`)}, ${leadColumn},
-      "gainedStep", comparison @> '{"lesson": {"isRestart": true}}' as "isRestart", ${column}
+      "gainedStep", ${advanceColumn}, ${column}
     from (
       select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent",
         comparison, "gainedStep"
@@ -63,10 +63,12 @@ export async function listSubmissions(
     order by "createdAt" desc, id desc`;
   const rows = await readUnhidden(viewer, read);
   const today = await rulesForUntitled(rows);
-  return rows.map(({ part, unfinished, stages, steps, lead, gainedStep, isRestart, ...row }) => ({
+  return rows.map(({ part, unfinished, stages, steps, lead, gainedStep, advance, ...row }) => ({
     ...row,
-    ...(isRestart && { isRestart }),
-    ...listSummary({ outcome: row.outcome, part, unfinished, stages, steps, lead, gainedStep }, today[row.kata]),
+    ...listSummary(
+      { outcome: row.outcome, part, unfinished, stages, steps, lead, gainedStep, advance },
+      today[row.kata],
+    ),
   }));
 }
 

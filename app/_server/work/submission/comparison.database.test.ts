@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { failedAt, failedAtStep, passedWith } from '#contract/testing/verdicts.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Lesson } from '#contract/verdict/lesson.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { createJobStore } from '#domain/work/judging/job-store.ts';
@@ -224,7 +225,7 @@ test('the starter is no mistake', async () => {
   expect(await listMistakes(asViewer(actor), practice.id, (await selectLearnerWork(actor)).work)).toEqual([]);
 });
 
-test('practice tells a gained, a tried and a lost step apart, and ignores edits to comments', async () => {
+test('practice tells a gained and a tried step apart, and ignores edits to comments', async () => {
   const actor = await someActor();
   const practice = await someAttempt(database(), actor.id, { kata });
   const threwOnLoading: Verdict = { ...at(0), kind: 'crashed', error: 'No.', stages: undefined, steps: undefined };
@@ -238,7 +239,7 @@ test('practice tells a gained, a tried and a lost step apart, and ignores edits 
     ['c', threwOnLoading, undefined],
     ['d', at(2), 'tried'],
     ['d', at(2), 'tried'],
-    ['e', at(1), 'lost'],
+    ['e', at(1), 'tried'],
   ];
   const turns = [];
   for (const [source, verdict] of submitted) {
@@ -250,7 +251,7 @@ test('practice tells a gained, a tried and a lost step apart, and ignores edits 
   const [last] = await listSubmissions(asViewer(actor), { kata, limit: 1 });
   expect(last).toMatchObject({
     steps: { passed: 1, of: steps.length },
-    headway: `1 of ${steps.length} steps passed`,
+    headway: 'Step 3 failed',
     summary: 'Headline of step',
   });
   const order = await selectOptionalReplayOrder(asViewer(actor), kata, {
@@ -261,18 +262,70 @@ test('practice tells a gained, a tried and a lost step apart, and ignores edits 
   expect(order?.replay.invariant).toBe('step');
 });
 
-test.each([
-  ['starts over gains their first step again', 'a', { turn: 'gained', before: 0 }, true],
-  ['deletes one line loses a step', 'a c d e', { turn: 'lost', before: 4 }, undefined],
-  ['rewrites every line loses a step', 'v w x y z', { turn: 'lost', before: 4 }, undefined],
-])('a learner who %s', async (_, lines, lesson, isRestart) => {
+const pass = passedWith([]);
+
+test.each<[string, [lines: string, verdict: Verdict][], Partial<Lesson>]>([
+  ['starts over gains their first step again', [['a', at(1)]], { turn: 'gained', before: 0, current: 1 }],
+  ['deletes one line stays at their step', [['a c d e', at(1)]], { turn: 'tried', current: 4, passed: 1 }],
+  ['rewrites every line stays at their step', [['v w x y z', at(1)]], { turn: 'tried', current: 4 }],
+  [
+    'mends only some earlier steps stays at their step',
+    [
+      ['a b c d x', at(1)],
+      ['a b c d y', at(3)],
+    ],
+    { turn: 'tried', current: 4, passed: 3 },
+  ],
+  [
+    'mends all earlier steps is not told that they passed',
+    [
+      ['a b c d x', at(1)],
+      ['a b c d y', at(4)],
+    ],
+    { turn: 'tried', current: 4, passed: 4 },
+  ],
+  [
+    'mends everything gains only their step',
+    [
+      ['a b c d x', at(1)],
+      ['a b c d y', at(5)],
+    ],
+    { turn: 'gained', before: 4, current: 5 },
+  ],
+  [
+    'breaks every step and then starts over gains their first step again',
+    [
+      ['a b c d x', at(0)],
+      ['q', at(1)],
+    ],
+    { turn: 'gained', before: 0, current: 1 },
+  ],
+  [
+    'breaks a finished program is sent back to no step',
+    [
+      ['a b c d e f', pass],
+      ['a b c d e g', at(1)],
+      ['a b c d e h', at(2)],
+    ],
+    { turn: 'tried', current: steps.length },
+  ],
+  [
+    'tries a finished program and returns to their own goes on from there',
+    [
+      ['s t u v w x y z', pass],
+      ['a b c d e', at(4)],
+    ],
+    { turn: 'gained', current: 4 },
+  ],
+])('a learner who %s', async (_, edits, lesson) => {
   const actor = await someActor();
   const practice = await someAttempt(database(), actor.id, { kata });
-  await judged(practice, written('a b c d e'), at(4));
-  const id = await judged(practice, written(lines), at(1));
+  let id = await judged(practice, written('a b c d e'), at(4));
+  for (const [lines, verdict] of edits) id = await judged(practice, written(lines), verdict);
   expect((await selectOptionalSubmission(asViewer(actor), id))!.state).toMatchObject({ lesson });
-  const rows = await listSubmissions(asViewer(actor), { kata, limit: 2 });
-  expect(rows.map((row) => row.isRestart)).toEqual([isRestart, undefined]);
+  const [row] = await listSubmissions(asViewer(actor), { kata, limit: 1 });
+  expect(row!.lesson).toEqual({ current: lesson.current, opensOnFailure: lesson.turn === 'gained' });
+  if (lesson.turn === 'tried') expect(row!.summary).toBe('Headline of step');
 });
 
 test('a list names a mistake only for a step that was tried', async () => {

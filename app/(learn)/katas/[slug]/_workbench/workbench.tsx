@@ -18,6 +18,7 @@ import type { PaneTab } from '#ui/controls/pane-switch.tsx';
 import { AttemptBar } from '#ui/desk/attempt-bar.tsx';
 import { Desk, useFront, type Front } from '#ui/desk/desk.tsx';
 import { ExamSeat } from '#ui/exam/exam-seat.tsx';
+import { InLesson } from '#ui/prompt/step-links.tsx';
 import { outcomes, Status } from '#ui/signs/status.tsx';
 import { PrintedText } from '#ui/text/printed-text.tsx';
 import { InAttempt } from '#ui/verdict/step-through.tsx';
@@ -272,15 +273,17 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
   if (!workbench.active)
     return <StartPage page={page} workbench={workbench} texts={texts} verdict={verdict} onLanguage={choose} />;
   return (
-    <Panes
-      layout={page.layout}
-      front={front.pane}
-      dock={dock}
-      side={side}
-      prompt={prompt}
-      code={code}
-      verdict={verdict}
-    />
+    <InLesson value={texts?.steps.length ? workbench.lesson : null}>
+      <Panes
+        layout={page.layout}
+        front={front.pane}
+        dock={dock}
+        side={side}
+        prompt={prompt}
+        code={code}
+        verdict={verdict}
+      />
+    </InLesson>
   );
 }
 

@@ -68,7 +68,7 @@ test('Run replays the counterexample that the verdict opens with', () => {
 });
 
 test('Run replays the next step’s check only once the learner has edited their code', () => {
-  const lesson = { turn: 'gained' as const, before: 0, passed: 1, titles: [] };
+  const lesson = { turn: 'gained' as const, before: 0, current: 1, passed: 1, titles: [] };
   const state = { kind: 'done', verdict: failedAtStep(1), lesson } as const;
   const choice = (source: string) => replayChoiceOf({ subject, state, connection: 'live' }, source);
   expect(choice('# A comment.')).toBeUndefined();

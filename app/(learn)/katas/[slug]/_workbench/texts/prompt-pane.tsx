@@ -11,7 +11,7 @@ import { Tabs } from '#ui/controls/tabs.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import type { RenderedTexts } from '../props/workbench-props.ts';
-import { StepView } from './step-view.tsx';
+import { EarlierStep, StepView } from './step-view.tsx';
 import type { LessonPlace } from './use-lesson.ts';
 
 interface PromptPaneProps {
@@ -38,13 +38,18 @@ type TabName = 'step' | 'prompt' | 'contract' | 'hints';
 export function PromptPane(props: PromptPaneProps) {
   const { shown, lesson, contract, taskNote, note, kata, solutions, inExam, onShow, bodyRef } = props;
   const steps = shown?.steps ?? [];
-  const { current: step, broken } = lesson;
+  const { current: step, news } = lesson;
   const isLesson = steps.length > 0;
   const [selected, select] = useTab(isLesson, step);
   const hints = useRef<HintsHandle>(null);
-  usePlaces(hints, ({ kind }) => {
+  const [earlier, readEarlier] = useEarlierStep(step);
+  usePlaces(hints, (place) => {
+    const { kind } = place;
     const ofStep = isLesson ? 'step' : kind === 'hint' ? 'hints' : 'prompt';
-    flushSync(() => select(kind === 'rule' ? 'prompt' : ofStep));
+    flushSync(() => {
+      select(kind === 'rule' ? 'prompt' : ofStep);
+      readEarlier(place.kind === 'step' ? place.step : undefined);
+    });
     onShow();
   });
   const offered = shown?.hints ?? [];
@@ -55,7 +60,7 @@ export function PromptPane(props: PromptPaneProps) {
   );
   const task = shown === null ? <HiddenPrompt kata={kata} inExam={inExam} /> : <PromptView parts={shown.prompt} />;
   const ofStep = (
-    <StepHints key={step} ref={hints} hints={offered} first={steps[broken ?? step]?.hint ?? 1} note={note}>
+    <StepHints key={step} ref={hints} hints={offered} first={steps[step]?.hint ?? 1} note={note}>
       {toSolutions}
     </StepHints>
   );
@@ -66,7 +71,11 @@ export function PromptPane(props: PromptPaneProps) {
     panel: (
       <>
         {shown && taskNote}
-        {isLesson ? <StepView steps={steps} current={step} broken={broken} hints={ofStep} /> : task}
+        {earlier !== null && <EarlierStep steps={steps} number={earlier} current={step} />}
+        {/* It stays mounted, so that its open hints are still there on the way back. */}
+        <div hidden={earlier !== null}>
+          {isLesson ? <StepView steps={steps} current={step} news={news} hints={ofStep} /> : task}
+        </div>
       </>
     ),
   } as const;
@@ -107,6 +116,15 @@ export function PromptPane(props: PromptPaneProps) {
       />
     </section>
   );
+}
+
+/** The earlier step that the learner is reading, counted from 1. A new step ends that. */
+function useEarlierStep(current: number): [number | null, (step: number | undefined) => void] {
+  const [asked, ask] = useState<{ step: number; at: number } | null>(null);
+  return [
+    asked?.at === current ? asked.step : null,
+    (step) => ask(step !== undefined && step <= current ? { step, at: current } : null),
+  ];
 }
 
 /** A new step comes to the front, unless the learner prefers to read the whole task. */

@@ -8,31 +8,32 @@ import type { Language } from '#contract/language/languages.ts';
 import type { Job } from '#ui/job/job.ts';
 import type { WorkbenchProps } from '../props/workbench-props.ts';
 
-type Row = Pick<SubmissionRow, 'attempt' | 'language' | 'outcome' | 'steps' | 'summary' | 'isRestart'>;
+type Row = Pick<SubmissionRow, 'attempt' | 'language' | 'outcome' | 'lesson' | 'summary'>;
 
-/** Indices of steps. */
 export interface LessonPlace {
-  /** The furthest that the learner has reached, or the number of steps once all pass. */
+  /** The index of the step being written, or the number of steps once all have passed. */
   current: number;
-  /** An earlier one that no longer passes. Going back to its text alone could make them undo later steps. */
-  broken: number | null;
+  /**
+   * What the newest verdict says of it. `opening`: it shows the failure that the step will mend, and the learner has not
+   * tried yet. `relapse`: all steps have passed, but the code fails now.
+   */
+  news: 'opening' | 'relapse' | null;
 }
 
 /** `submissions` are newest first. One that ran no step, such as a syntax error, moves nothing. */
 export function placeInLesson(submissions: readonly Row[], language: Language, count: number): LessonPlace {
   const ran = submissions.filter((one) => one.language === language && one.outcome && one.outcome !== 'rejected');
-  const judged = ran.filter((one) => one.outcome === 'passed' || one.steps);
-  const [last] = judged;
-  if (!last?.steps) {
+  const last = ran.find((one) => one.outcome === 'passed' || one.lesson);
+  if (!last?.lesson) {
     // Only a pass of a part has a summary. After a later attempt, the editor holds that attempt's code.
     const passes = last && !last.summary && last.attempt === ran[0]!.attempt;
-    return { current: passes ? count : 0, broken: null };
+    return { current: passes ? count : 0, news: null };
   }
-  const end = judged.findIndex((one, at) => !one.steps || one.attempt !== last.attempt || judged[at - 1]?.isRestart);
-  const reached = judged.slice(0, end === -1 ? undefined : end).map(({ steps }) => steps!.passed);
-  // An own kata's steps may have changed since.
-  const current = Math.min(Math.max(...reached), count - 1);
-  return { current, broken: last.steps.passed < current ? last.steps.passed : null };
+  const { current, opensOnFailure } = last.lesson;
+  if (current >= count) return { current: count, news: 'relapse' };
+  // Any later verdict takes that failure's place on the page.
+  const isShown = last === submissions.find((one) => one.outcome);
+  return { current, news: opensOnFailure && isShown ? 'opening' : null };
 }
 
 /** By language: the newest submission when the learner last started over. */
