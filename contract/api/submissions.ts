@@ -44,4 +44,9 @@ export const submissionSchema = listedSubmissionSchema.extend({
   source: z.string(),
   ahead: z.int().nonnegative().optional().describe('While `state` is `queued`: how many jobs come before it.'),
   verdict: verdictSchema.nullable(),
+  currentStep: z
+    .int()
+    .positive()
+    .optional()
+    .describe('In practice: the step being written, from 1. A failure never moves it back.'),
 });

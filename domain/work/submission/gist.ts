@@ -64,9 +64,15 @@ export function listSummary(gist: Gist, rules: readonly RuleWords[] = []): Summa
     ...whole,
     steps,
     lesson: { current, opensOnFailure: advance > 0 && failsAtStep(result) },
-    headway: advance < 0 ? failedStepText(current, steps.of) : shownHeadwayOf(result),
+    headway: lessonHeadway(result, advance),
     summary: summary === undefined ? whole.summary : withoutTypesetting(summary),
   };
+}
+
+/** As `shownHeadwayOf`, but it names the step being written if an earlier one fails. */
+export function lessonHeadway(result: Parameters<typeof shownHeadwayOf>[0], advance: number): string | null {
+  const steps = stepsPassed(result);
+  return steps && advance < 0 ? failedStepText(currentStep(steps, advance), steps.of) : shownHeadwayOf(result);
 }
 
 function summaryWithoutSteps(gist: Gist, rules: readonly RuleWords[]): Summary {

@@ -6,7 +6,6 @@ import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
-import { shownHeadwayOf } from '#contract/verdict/steps.ts';
 import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { inTime } from '#domain/attempt/state.ts';
@@ -18,7 +17,7 @@ import type { Seen, Viewer } from '../access/reader.ts';
 import type { WorkOwner } from '../access/sharing.ts';
 import { withoutRules, withShownSteps } from '../access/verdicts.ts';
 import { visibilityOfSubmission, type Shown, type SubmissionHead } from '../access/visibility.ts';
-import { stepsColumn, type Gist } from './gist.ts';
+import { advanceColumn, lessonHeadway, stepsColumn, type Gist } from './gist.ts';
 import { shownState } from './state.ts';
 
 export type SubmissionDetail = {
@@ -105,7 +104,7 @@ export interface SubmissionName {
   attempt: number;
   number: number;
   outcome: ShownOutcome | null;
-  /** See `shownHeadwayOf`. */
+  /** See `lessonHeadway`. */
   headway?: string;
   /** Set if only this part of the kata was judged. */
   part: string | null;
@@ -121,18 +120,19 @@ export async function selectOptionalSubmissionName(viewer: Viewer, id: string): 
   if (visibility.kind !== 'shown') return null;
   const [row] = await viewer.database.$queryRaw<NameRow[]>`
     select kata, language, outcome, v.part, v.version, v.unfinished, v.stages, ${stepsColumn(Prisma.sql`s."attemptId"`)},
+      ${advanceColumn},
       (select count(*)::int from "Submission" as other
         where other."attemptId" = s."attemptId" and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
     from "Submission" as s left join lateral jsonb_to_record(verdict)
       as v(part text, version int, unfinished boolean, stages jsonb, steps jsonb) on true
     where s.id = ${id}::uuid`;
   if (!row) return null;
-  const { outcome: kind, unfinished, stages, steps, ...place } = row;
+  const { outcome: kind, unfinished, stages, steps, advance, ...place } = row;
   return {
     ...place,
     attempt: visibility.work.attempt.number,
     outcome: kind && shownOutcome({ kind, unfinished: unfinished ?? undefined, stages: stages ?? undefined }),
-    headway: shownHeadwayOf({ kind, unfinished, stages, steps }) ?? undefined,
+    headway: lessonHeadway({ kind, unfinished, stages, steps }, advance ?? 0) ?? undefined,
     learner: visibility.learner?.name ?? null,
   };
 }

@@ -72,6 +72,12 @@ test('submit counts the steps that passed, apart from the verdict that scripts r
   expect(err).toContain('2 of 5 steps passed.');
 });
 
+test('submit names the step being written, although an earlier one fails', async () => {
+  const { err } = await run([accepted, answer(200, { verdict: failedAtStep(1), currentStep: 4 })]);
+  expect(err).toContain('Step 4 of 5 does not pass yet.');
+  expect(err).not.toContain('steps passed');
+});
+
 test('submit leaves a kata that it lacks to the site, and prints the counterexample and the version', async () => {
   const failed = failedWith([ruleThat('broken', 'one')], ['one']);
   const verdict = { ...failed, kata: 'own-0123456789ab', version: 3 };

@@ -4,7 +4,7 @@ import { receiptSchema, submissionSchema } from '#contract/api/submissions.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { stepsPassed, stepsPassedText } from '#contract/verdict/steps.ts';
+import { type StepsPassed, stepsPassed, stepsPassedText } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { exitCodeOf } from '../grade/exit-code.ts';
 import { verdictText } from '../grade/verdict-text.ts';
@@ -16,7 +16,7 @@ const waitMinutesMax = 10;
 /** The least time between two lines about the queue. */
 const placeEveryMs = 5000;
 
-const progressSchema = submissionSchema.pick({ verdict: true, ahead: true });
+const progressSchema = submissionSchema.pick({ verdict: true, ahead: true, currentStep: true });
 
 /** Resolves to the exit code. Only the verdict goes to `print`. */
 export async function submit(args: string[], terminal: Terminal): Promise<number> {
@@ -25,24 +25,32 @@ export async function submit(args: string[], terminal: Terminal): Promise<number
     const site = { ...terminal, origin, token, ifAway: 'Check your submissions on the site before you try again.' };
     const { id } = await askSite(site, '/submissions', receiptSchema, { ...practice, idempotencyKey: randomUUID() });
     terminal.warn(`Submitted as practice: ${origin}/submissions/${id}`);
-    const verdict = await awaitVerdict(site, id);
+    const { verdict, currentStep } = await awaitVerdict(site, id);
     terminal.print(json ? harmlessJson(verdict) : harmlessText(verdict, terminal.colours));
     const steps = stepsPassed(verdict);
-    if (steps) terminal.warn(`${stepsPassedText(steps)}. The kata’s page on the site explains the next one.`);
+    if (steps) terminal.warn(lessonLine(steps, currentStep));
     return exitCodeOf(verdict.kind);
   } catch (error) {
     return giveUp(terminal, error);
   }
 }
 
+/** The site names no step after a pass of them all, and an older one never does. */
+function lessonLine(steps: StepsPassed, currentStep: number | undefined): string {
+  if (currentStep === undefined) return `${stepsPassedText(steps)}.`;
+  return currentStep > steps.passed + 1
+    ? `Step ${currentStep} of ${steps.of} does not pass yet. The kata’s page on the site explains it.`
+    : `${stepsPassedText(steps)}. The kata’s page on the site explains the next one.`;
+}
+
 /** Most verdicts take under a second. A long wait means a busy site, so the pauses grow. */
-async function awaitVerdict(site: Site, id: string): Promise<Verdict> {
+async function awaitVerdict(site: Site, id: string): Promise<{ verdict: Verdict; currentStep?: number }> {
   const endMs = site.clock.nowMs() + waitMinutesMax * minuteMs;
   let told = { ahead: 0, atMs: -Infinity };
   for (let pauseMs = 300; site.clock.nowMs() < endMs; pauseMs = Math.min(pauseMs * 1.3, 3000)) {
     await site.clock.pause(pauseMs);
-    const { verdict, ahead } = await askSite(site, `/submissions/${id}`, progressSchema);
-    if (verdict !== null) return verdict;
+    const { verdict, ahead, currentStep } = await askSite(site, `/submissions/${id}`, progressSchema);
+    if (verdict !== null) return { verdict, currentStep };
     const atMs = site.clock.nowMs();
     if (!ahead || ahead === told.ahead || atMs - told.atMs < placeEveryMs) continue;
     site.warn(`${grouped(ahead)} ahead in the queue.`);

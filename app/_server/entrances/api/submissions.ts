@@ -59,6 +59,7 @@ export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) =>
   const found = await readSubmission(viewer, visibility);
   const { owner, attempt, state, createdAt } = found;
   const verdict = state.kind === 'done' ? state.verdict : null;
+  const lesson = state.kind === 'done' ? state.lesson : undefined;
   return {
     ...found,
     url: submissionUrl(id),
@@ -71,5 +72,6 @@ export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) =>
     ahead: state.kind === 'queued' ? state.ahead : undefined,
     outcome: verdict?.kind ?? null,
     verdict,
+    currentStep: lesson && lesson.current < lesson.titles.length ? lesson.current + 1 : undefined,
   };
 };
