@@ -4,7 +4,8 @@ import { useEffect, useRef, type RefObject } from 'react';
 /**
  * Calls `focus` once `ready`, if the page has switched to another attempt or to none. The switch removes the pressed
  * button, and the focus with it. The same happens after a start that was posted before the scripts loaded
- * (app/_server/work/attempt/requests.ts), but not on any other page load. `arrivals` must outlive the remount.
+ * (app/_server/work/attempt/requests.ts) and after "Continue practice", which both add `#begun`, but not on any other
+ * page load. `arrivals` must outlive the remount.
  */
 export function useArrivalFocus(arrivals: RefObject<number>, ready: boolean, focus: () => void): void {
   const isLater = useRef(false);

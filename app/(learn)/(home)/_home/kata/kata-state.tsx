@@ -51,7 +51,8 @@ function wordsOf({ kata, summary: { running, practising, waitingSince }, needed,
       </>
     );
   if (kata.own?.withdrawn && !practising) return 'Withdrawn by your instructor';
-  if (!waitingSince && !needed) return practising && <Way kata={kata} act="Continue practice" />;
+  if (!waitingSince && !needed)
+    return practising && <Way kata={kata} act="Continue practice" href={`/katas/${kata.slug}#begun`} />;
   return (
     <>
       {waitingSince && (

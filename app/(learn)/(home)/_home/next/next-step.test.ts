@@ -49,7 +49,7 @@ test('open practice is the next step only while that kata is next and unsolved',
   const clocks = attempt('logical-clocks', 'practice', { end: null, endedAt: null });
   const etcd = attempt('election-on-etcd', 'practice', { end: null, endedAt: null });
   expect(next([], clocks.startedAt, [clocks])).toMatchObject({
-    step: { act: 'Continue practice', href: '/katas/logical-clocks' },
+    step: { act: 'Continue practice', href: '/katas/logical-clocks#begun' },
   });
   expect(next([submission(clocks)])).toMatchObject({ step: { href: '/katas/logical-clocks?start=timed' } });
   expect(next([submission(etcd, { outcome: 'failed' })])).toMatchObject({ step: { kata: 'logical-clocks' } });

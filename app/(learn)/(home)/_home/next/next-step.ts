@@ -50,8 +50,11 @@ const isBeingJudged = ({ outcome }: SubmissionItem): boolean => outcome === 'que
 const newestSubmission = (work: Situation['work'], { slug }: Kata): SubmissionItem | null =>
   work.findLast((item): item is SubmissionItem => item.kind === 'submission' && item.kata === slug) ?? null;
 
-/** Skips the start form if the step is practice anyway. Open practice never displaces another step. */
+/**
+ * Skips the start form if the step is practice anyway, and `#begun` puts the focus in the editor. Open practice never
+ * displaces another step.
+ */
 const backIntoPractice = (step: NextBestStep, kata: Kata): NextBestStep =>
   kata.languages.length > 0 && step.href === wayInto(kata, 'practice').href
-    ? { ...step, act: 'Continue practice', href: `/katas/${kata.slug}` }
+    ? { ...step, act: 'Continue practice', href: `/katas/${kata.slug}#begun` }
     : step;
