@@ -137,7 +137,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
   const seed = await seedOfVerdict();
   expect(seed).toMatch(/^Seed\d+$/);
   await expectNextPasses(workbench);
-  await expect(workbench.verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText('Now passes');
+  await expect(workbench.page.locator('[data-announced]')).toHaveText('Passed.');
   expect(await seedOfVerdict()).toBe(seed);
   await takeScreenshots(workbench.page, 'workbench-failed', expectAccessible, { thorough: true });
 
@@ -147,7 +147,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
     await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
     await expect(workbench.verdict.getByRole('listitem').first()).toContainText(headline!);
     await workbench.verdict.getByRole('link', { name: 'view' }).first().click();
-    await expect(page).toHaveTitle(/^2 of 9 steps passed: submission 3 of attempt 1 · Lamport and vector clocks/);
+    await expect(page).toHaveTitle(/^Failed: submission 3 of attempt 1 · Lamport and vector clocks/);
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByText('Both clocks start at zero')).toBeVisible();
     const printed = page.getByRole('region', { name: 'Source' }).locator('.source-box:visible');
@@ -159,7 +159,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
   });
 });
 
-test('a correct Process alone shows as progress in a run, a verdict, the tab and the list', async ({ workbench }) => {
+test('a correct Process alone shows as progress in a verdict, the tab and the list', async ({ workbench }) => {
   const { page } = workbench;
   const unwritten = ['simulate', 'concurrentPairs', 'verify'];
   const source = unwritten.reduce(
@@ -168,17 +168,16 @@ test('a correct Process alone shows as progress in a run, a verdict, the tab and
 export function ${name}() { throw new Error('${name} is not written yet'); }`,
     correct,
   );
-  const rest = unwritten.map((name) => `${name} not started`);
-  const stages = workbench.verdict.getByRole('list', { name: 'Stages' }).getByRole('listitem');
+  const stages = workbench.verdict.getByRole('list', { name: 'Stages' });
   await workbench.paste(source);
   await page.keyboard.press("Control+'");
   await workbench.expectRun('ran');
-  await expect(stages).toHaveText(['Process started', ...rest]);
+  await expect(stages).toHaveCount(0);
 
   await workbench.submit();
   const verdict = await workbench.expectVerdict('crashed');
   await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Steps 1 to 3 passed');
-  await expect(stages).toHaveText(['Process passed', 'simulate started', 'concurrentPairs to come', 'verify to come']);
+  await expect(stages).toHaveCount(0);
   await expect(page).toHaveTitle(/^Steps 1 to 3 passed · /);
   await expect(workbench.prompt.getByRole('tabpanel')).toContainText('Step 4 of 9');
   await takeScreenshots(page, 'workbench-unfinished', expectAccessible);
@@ -236,11 +235,12 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
   const { source, killedBy } = mutant('live-vector-in-stamps.ts');
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { name: 'Step 1 no longer passes' })).toBeVisible();
+    await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Failed');
+    await expect(workbench.prompt.getByRole('heading', { name: 'Your code passed, and now fails' })).toBeVisible();
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/changed/);
     await expect(verdict).toContainText('the same object had changed after its event');
     await expect(verdict.getByRole('img').first()).toBeVisible();
-    await expect(page).toHaveTitle('Step 1 no longer passes · Lamport and vector clocks · Quorum Dojo');
+    await expect(page).toHaveTitle('Failed · Lamport and vector clocks · Quorum Dojo');
     const estimated = { accountId: account.id, pastedPercent: { not: null } };
     expect(await database.submission.count({ where: estimated }), 'The worker has estimated the pasting').toBe(1);
   });

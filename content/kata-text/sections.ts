@@ -88,7 +88,7 @@ function footnoteFinder({ footnotes, source }: KataText): (nodes: readonly Nodes
   };
 }
 
-export const isBlank = ({ nodes }: Pick<Section, 'nodes'>): boolean => nodes.every(isComment);
+export const isBlank = ({ nodes }: { nodes: readonly RootContent[] }): boolean => nodes.every(isComment);
 
 /** The other kind is underlined, and a rule that directly follows a paragraph makes one by accident. */
 export const hasHashes = ({ source }: KataText, heading: Heading): boolean =>

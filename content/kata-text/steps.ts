@@ -1,8 +1,9 @@
 /** Reads a steps.md, which tells a learner in practice what to write next. Pure. */
-import type { Heading, RootContent } from 'mdast';
+import type { Heading, Paragraph, RootContent } from 'mdast';
 import { type KataText, sourceIn } from './parse-text.ts';
-import { cutText, hasHashes, type Section, titleText } from './sections.ts';
-import { firstLine } from './tree.ts';
+import { bodyPiece, type Piece } from './pieces.ts';
+import { cutText, hasHashes, isBlank, type Section, titleText } from './sections.ts';
+import { firstLine, isComment } from './tree.ts';
 
 export interface LessonStep {
   /** Code is in backticks. */
@@ -80,3 +81,31 @@ export const lessonSteps = (own: readonly WrittenStep[], family: readonly Writte
       sections: shared ? [shared.section, section] : [section],
     };
   });
+
+export const isLookMarker = (comment: string): boolean => /^<!--\s*look\s*-->$/.test(comment.trim());
+
+/** A step's first paragraph, if `<!-- look -->` ends it or follows on a line of its own. */
+export function findLook({ nodes }: Pick<Section, 'nodes'>): Paragraph | undefined {
+  const index = nodes.findIndex((node) => !isComment(node));
+  const first = nodes[index];
+  if (first?.type !== 'paragraph') return undefined;
+  const ends = [first.children.at(-1), nodes[index + 1]];
+  return ends.some((node) => node?.type === 'html' && isLookMarker(node.value)) ? first : undefined;
+}
+
+/**
+ * Separates the sentence on what to look at in a step's opening failure from its recipe, which says what to write. A
+ * kata's own sentence replaces its family's. If a step has nothing else, that sentence is its recipe.
+ */
+export function stepPieces({ sections }: LessonStep): { look?: Piece; recipe: Piece[] } {
+  const looks = sections.map(findLook);
+  const recipe = sections.map((section, index) => ({
+    section,
+    nodes: section.nodes.filter((node) => node !== looks[index]),
+  }));
+  const last = looks.findLastIndex((look) => look !== undefined);
+  if (last === -1 || recipe.every(isBlank)) return { recipe: sections.map(bodyPiece) };
+  // The footnotes that it cites follow the recipe.
+  const look = { section: { ...sections[last]!, footnotes: [] }, nodes: [looks[last]!] };
+  return { look, recipe: recipe.filter((piece) => !isBlank(piece)) };
+}

@@ -13,6 +13,7 @@ import { bodyPiece, wholePiece } from './pieces.ts';
 import { findTitle, promptOutline } from './prompt-outline.ts';
 import type { Section } from './sections.ts';
 import { shownSections } from './shown-sections.ts';
+import { findLook, isLookMarker } from './steps.ts';
 import {
   descendants,
   excerpt,
@@ -192,7 +193,16 @@ const likeMarker =
 /** The first comment of each of the `steps` holds its settings, which have their own check. */
 function markerNotes(text: KataText, steps: readonly Section[], rules: readonly string[]): TextNote[] {
   const settings = new Set(steps.map(({ nodes }) => nodes[0]));
+  const lookLines = steps.flatMap((step) => {
+    const look = findLook(step);
+    const comments = look ? commentsIn(step.nodes.slice(step.nodes.indexOf(look))) : [];
+    return comments.find((comment) => isLookMarker(comment.text))?.line ?? [];
+  });
   return commentsIn(text.tree.children.filter((node) => !settings.has(node))).flatMap(({ text: comment, line }) => {
+    if (isLookMarker(comment))
+      return lookLines.includes(line)
+        ? []
+        : { line, sentence: '<!-- look --> counts only at the end of a step’s first paragraph. Move or remove it.' };
     const marker = parseMarker(comment);
     if (marker === null && (likeMarker.test(comment) || /^<!--\s*rul\w{0,3}\b.{0,200}-->$/i.test(comment)))
       return {

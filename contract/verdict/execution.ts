@@ -1,7 +1,7 @@
 /** The executions in a verdict, and their names in the viewer's address. */
 import type { BudgetReport } from './budget.ts';
 import type { RunSummary } from './run-report.ts';
-import { passedStepSample, shortfallOf } from './steps.ts';
+import { passedStepSample, shortfallOf, stepsPassed } from './steps.ts';
 import type { Trace } from './trace.ts';
 import { type Counterexample, type Verdict, type Violation, violationsOf } from './verdict.ts';
 
@@ -10,8 +10,8 @@ export type Execution =
   | { kind: 'violation'; violation: Violation }
   /** The events up to the moment the submission threw. */
   | { kind: 'crash'; error: string; line?: number; counterexample: Counterexample }
-  /** A typical schedule of a submission that passed, or a short one of the last step that passed. */
-  | { kind: 'sample'; trace: Trace }
+  /** A typical schedule of a submission that passed, or a short one of the last `step` that passed, counted from 1. */
+  | { kind: 'sample'; trace: Trace; step?: number }
   /** The visible scenario, or a replay that broke nothing. No verdict has one, so it has no address. */
   | { kind: 'run'; trace: Trace; summary: RunSummary };
 
@@ -26,7 +26,7 @@ export const passedStepName = 'passed_step';
 export function executionOf(verdict: Verdict, name: string): Execution | null {
   if (name === stepName) return stepExecutionOf(verdict);
   const trace = name === passedStepName && passedStepSample(verdict);
-  if (trace) return { kind: 'sample', trace };
+  if (trace) return { kind: 'sample', trace, step: stepsPassed(verdict)?.passed };
   const violation = violationsOf(verdict).find(({ invariant }) => invariant === name);
   if (violation) return { kind: 'violation', violation };
   if (verdict.kind === 'crashed' && verdict.counterexample && name === crashName)

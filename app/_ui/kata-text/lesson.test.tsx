@@ -116,3 +116,16 @@ test('the check asks about a hint’s number if a withdrawn hint comes before it
   const { notes } = shownFolder({ 'steps.md': step('## Share', 'stage: calm; hint: 3') + later, 'hints.md': hints });
   expect(notes).toEqual([expect.stringContaining('step 1: its hint 3 is “Four”.')]);
 });
+
+test('a step’s sentence on what to look at stands apart, in the reader’s language', () => {
+  const written = '## Share\n<!-- stage: calm -->\n\nWatch `setTimer`. <!-- look -->\n\nWrite it.\n\n';
+  const { steps, notes } = shownFolder({ 'steps.md': written + later });
+  expect(steps[0]).toMatchObject({ look: expect.stringMatching(/^<p>Watch .*set_timer/), body: '<p>Write it.</p>' });
+  expect(notes).toEqual([]);
+});
+
+test('the check says where that sentence belongs', () => {
+  const written = '## Share\n<!-- stage: calm -->\n\nWrite it.\n\nWatch. <!-- look -->\n\n';
+  const { notes } = shownFolder({ 'steps.md': written + later });
+  expect(notes).toEqual([expect.stringContaining('Line 6: <!-- look --> counts only at the end of a step’s first')]);
+});

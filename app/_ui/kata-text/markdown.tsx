@@ -5,8 +5,9 @@ import type { LessonStep, Material } from '#content/kata-files/material.ts';
 import { plainSetting } from '#content/kata-files/worded.ts';
 import { pageHtml, type Setting } from '#content/kata-text/page-html.ts';
 import { parseOurText } from '#content/kata-text/parse-text.ts';
-import { bodyPiece, type Piece, wholePiece } from '#content/kata-text/pieces.ts';
+import { type Piece, wholePiece } from '#content/kata-text/pieces.ts';
 import { type Section, wholeText } from '#content/kata-text/sections.ts';
+import { stepPieces } from '#content/kata-text/steps.ts';
 import { textMemo } from './text-memo.ts';
 import { toElements } from './to-elements.tsx';
 
@@ -33,11 +34,15 @@ export const renderOpeningText = ({ openingText, pictures }: Material): ReactEle
   renderSections(openingText, { ...plainSetting, pictures })[0];
 
 export const renderSteps = oncePerSetting((steps: readonly LessonStep[], setting) => {
-  const bodies = renderPieces(
-    steps.flatMap(({ sections }) => sections.map(bodyPiece)),
+  const pieces = steps.map(stepPieces);
+  const elements = renderPieces(
+    pieces.flatMap(({ look, recipe }) => (look ? [look, ...recipe] : recipe)),
     setting,
   );
-  return steps.map(({ title, hint, sections }) => ({ title, hint, body: bodies.splice(0, sections.length) }));
+  return steps.map(({ title, hint }, index) => {
+    const { look, recipe } = pieces[index]!;
+    return { title, hint, look: look && elements.shift(), body: elements.splice(0, recipe.length) };
+  });
 });
 
 const rendered = textMemo<ReactElement>();

@@ -27,12 +27,12 @@ export function RuleLinks({ rule, className = '' }: { rule: string; className?: 
 }
 
 /** Only for a small window, which shows the verdict in place of the step. */
-export function StepLink() {
+export function StepLink({ children }: { children: ReactNode }) {
   const guide = use(Guide);
   return (
     guide && (
       <a className="py-2 wide:hidden print:hidden" href={`/katas/${guide.kata}#${anchorOf({ kind: 'step' })}`}>
-        Read the step
+        {children}
       </a>
     )
   );

@@ -3,9 +3,11 @@
 import { createContext, use, type ReactNode } from 'react';
 import { anchorOf } from './place.ts';
 
-export interface OpenLesson {
+interface OpenLesson {
   /** The index of the step being written, or the number of steps once all have passed. */
   current: number;
+  /** What to look at in the failure that this step opens with, while the verdict shows it. */
+  look?: ReactNode;
 }
 
 /** Null except on a workbench in practice, for a kata with steps. */

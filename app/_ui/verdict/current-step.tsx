@@ -1,6 +1,8 @@
 /** Names the step that a verdict in practice is about: the next one, or the one that failed. */
+import { use } from 'react';
 import type { Lesson } from '#contract/verdict/lesson.ts';
 import { StepLink } from '../prompt/rule-links.tsx';
+import { InLesson } from '../prompt/step-links.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { Meter, stepOutcomes } from './stage-row.tsx';
 
@@ -9,10 +11,18 @@ export function StepMeter({ lesson: { turn, current, titles } }: { lesson: Lesso
   return <Meter outcomes={stepOutcomes(titles.length, current, turn === 'tried' ? 'broken' : 'started')} />;
 }
 
-export function CurrentStep({ lesson: { turn, current, passed, titles } }: { lesson: Lesson }) {
+interface CurrentStepProps {
+  lesson: Lesson;
+  /** Whether the failure below shows only that the step is unwritten. */
+  showsGap: boolean;
+}
+
+export function CurrentStep({ lesson: { turn, current, passed, titles }, showsGap }: CurrentStepProps) {
+  const open = use(InLesson);
   const title = titles[current];
   if (title === undefined) return <p className="mt-2 text-13 text-ink-2">Your code passed every step before.</p>;
   const isNext = turn !== 'tried';
+  const look = showsGap && open?.current === current && open.look;
   return (
     <div className="current-step" data-next={isNext || undefined}>
       <p>
@@ -23,10 +33,11 @@ export function CurrentStep({ lesson: { turn, current, passed, titles } }: { les
           <WithCode>{title}</WithCode>
         </b>
       </p>
-      <StepLink />
-      {passed < current && (
-        <p className="basis-full text-ink-2">It doesn’t pass yet: your change fails in a case that worked before.</p>
-      )}
+      {showsGap && <p className="current-step-note">Your code isn’t ready for it yet, as this shows.</p>}
+      {passed < current && <p className="current-step-note">Your change breaks a case that worked before.</p>}
+      {/* A small window shows the verdict in place of the step. */}
+      {look && <div className="prose prose-close mt-2 basis-full wide:hidden">{look}</div>}
+      <StepLink>{look ? 'See what to write' : 'Read the step'}</StepLink>
     </div>
   );
 }

@@ -64,7 +64,7 @@ export function RunView({ report, createdAt, edited, inLesson, stepThrough, ...l
         <p className="mt-1 text-13 text-ink-2">Run tries the whole task, so a later step may deal with this.</p>
       )}
       {/* A row of stages that are all started would look like a row that holds. */}
-      {stages.some(({ outcome }) => outcome === 'not-started') && <StageRow stages={stages} />}
+      {!inLesson && stages.some(({ outcome }) => outcome === 'not-started') && <StageRow stages={stages} />}
       {report.kind === 'ran' ? (
         <Ran report={report} stepThrough={stepThrough} {...links} />
       ) : isUnfinished(report) ? (

@@ -39,25 +39,26 @@ export function StepThrough({ submission, name, first }: StepThroughProps) {
         <StepThroughRun first={first} onClick={() => commands.view(name)} />
       </div>
     );
-  const viewHere = (event: MouseEvent) => {
-    // With a modifier, the link opens a new tab or window as usual.
-    if (!commands || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
-    event.preventDefault();
-    commands.view(name);
-  };
   return (
     <div className="mt-3 flex">
       <Link
         className={buttonClass()}
         href={executionPath(submission, name)}
         aria-keyshortcuts={first ? (commands ? 'Alt+V' : 'v') : undefined}
-        onClick={viewHere}
+        onClick={viewHere(commands, name)}
       >
         <Face first={first} />
       </Link>
     </div>
   );
 }
+
+/** Follows a link to an execution without leaving the workbench. With a modifier, it opens a new tab or window as usual. */
+export const viewHere = (commands: ExecutionCommands | null, name: string) => (event: MouseEvent) => {
+  if (!commands || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  event.preventDefault();
+  commands.view(name);
+};
 
 /** A run has no page, so only a workbench can step through it. */
 export const StepThroughRun = ({ first, onClick }: { first: boolean; onClick(): void }) => (

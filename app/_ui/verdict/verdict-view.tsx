@@ -11,11 +11,10 @@ import { crashName, sampleName, stepName } from '#contract/verdict/execution.ts'
 import { type Lesson, showsUnwritten } from '#contract/verdict/lesson.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
-import { asLesson, shortfallOf } from '#contract/verdict/steps.ts';
+import { asLesson, passedStepSample, shortfallOf } from '#contract/verdict/steps.ts';
 import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
 import { TraceLogs } from '#ui/execution/logs/trace-logs.tsx';
 import { NotesOn } from '../announcement/notes-on.tsx';
-import { Fold } from '../controls/fold.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { InLesson } from '../prompt/step-links.tsx';
@@ -28,6 +27,7 @@ import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { findingsOf, foldedRules, type Finding } from './findings.ts';
 import { FurtherViolations } from './further-violations.tsx';
+import { PassedStep } from './passed-step.tsx';
 import { Remarks } from './remarks.tsx';
 import { countRules } from './rule-groups.ts';
 import { Bonuses } from './rule-list.tsx';
@@ -74,28 +74,7 @@ export function VerdictView(props: VerdictViewProps) {
       </Details>
     </>
   );
-  // A learner who gains several steps at once may have tried the next, and then needs the counterexample.
-  const isFolded = isUnwritten && findings.lead && lesson?.turn === 'gained' && lesson.passed === lesson.before + 1;
-  const body = (
-    <>
-      {!(lesson && lesson.turn !== 'tried' && isUnfinished(verdict)) && (
-        <Summary verdict={verdict} ruleNotes={ruleNotes} solutionCosts={solutionCosts} {...links} />
-      )}
-      {findings.lead ? (
-        <Lead finding={findings.lead} name={ownName} verdict={verdict} fold={fold} {...links} />
-      ) : verdict.kind === 'crashed' && verdict.counterexample ? (
-        <UpToTheThrow
-          kata={verdict.kata}
-          counterexample={verdict.counterexample}
-          submission={links.submission}
-          name={ownName}
-          fold={fold}
-        />
-      ) : (
-        fold(null)
-      )}
-    </>
-  );
+  const sample = lesson?.turn === 'gained' && passedStepSample(given);
   return (
     <div key={links.submission} data-verdict={verdict.kind} data-unwritten={isUnwritten || undefined}>
       <div className="verdict-head">
@@ -113,16 +92,23 @@ export function VerdictView(props: VerdictViewProps) {
       {lesson && <StepMeter lesson={lesson} />}
       {!inLesson && <StageRow stages={stagesOf(verdict)} />}
       <Changes changes={inLesson ? changes?.filter(({ kind }) => kind === 'fixed' || kind === 'unseen') : changes} />
-      {lesson && <CurrentStep lesson={lesson} />}
-      {isFolded ? (
-        <div className="verdict-folds">
-          <Fold title={`What step ${lesson.passed + 1} must fix`}>{body}</Fold>
-        </div>
+      {sample && <PassedStep kata={verdict.kata} sample={sample} step={lesson.passed} submission={links.submission} />}
+      {lesson && <CurrentStep lesson={lesson} showsGap={isUnwritten && !isUnfinished(verdict)} />}
+      {!(lesson && lesson.turn !== 'tried' && isUnfinished(verdict)) && (
+        <Summary verdict={verdict} ruleNotes={ruleNotes} solutionCosts={solutionCosts} {...links} />
+      )}
+      {findings.lead ? (
+        <Lead finding={findings.lead} name={ownName} verdict={verdict} fold={fold} {...links} />
+      ) : verdict.kind === 'crashed' && verdict.counterexample ? (
+        <UpToTheThrow
+          kata={verdict.kata}
+          counterexample={verdict.counterexample}
+          submission={links.submission}
+          name={ownName}
+          fold={fold}
+        />
       ) : (
-        <>
-          {isUnwritten && !isUnfinished(verdict) && <p className="quiet-h">Where your code still falls short</p>}
-          {body}
-        </>
+        fold(null)
       )}
     </div>
   );

@@ -9,6 +9,7 @@ import type { Subject } from '#ui/job/job.ts';
 import { useSubmission } from '#ui/job/use-job.ts';
 import { JobProgress } from '#ui/verdict/job-progress.tsx';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
+import { VerdictAnnouncer } from '#ui/verdict/verdict-announcer.tsx';
 import { VerdictView } from '#ui/verdict/verdict-view.tsx';
 import { AskButton } from '../_conversation/ask-button.tsx';
 import type { Picked } from '../_conversation/commented-source.tsx';
@@ -65,6 +66,7 @@ export function SubmissionView({ subject, state, leftOut, discussion }: Submissi
           <JobProgress progress={followed.state} connection={followed.connection} />
         )}
       </section>
+      <VerdictAnnouncer followed={followed} />
       <SourceSection
         id={id}
         lines={lines}

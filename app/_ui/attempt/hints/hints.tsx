@@ -50,12 +50,14 @@ const recorded = 'Hints you open are recorded with the attempt, but never scored
 interface StepHintsProps extends HintsProps {
   /** The step's own hint. The others follow it. */
   first: number;
+  /** Whether to say that hints are recorded before one is open. A lesson does so only at its first step. */
+  warns: boolean;
   /** Further help, once a hint has not been enough. */
   children: ReactNode;
 }
 
 /** Shows only the hints that the learner asks for at this step, so give each step a key. */
-export function StepHints({ hints, note, ref, first, children }: StepHintsProps) {
+export function StepHints({ hints, note, ref, first, warns, children }: StepHintsProps) {
   const [opened, open] = usePressed({ hints, note, ref });
   if (hints.length === 0) return null;
   const next = hints.map((_, index) => ((first - 1 + index) % hints.length) + 1).find((hint) => !opened.includes(hint));
@@ -63,9 +65,11 @@ export function StepHints({ hints, note, ref, first, children }: StepHintsProps)
     <>
       <OpenedHints hints={hints} opened={opened} />
       {next !== undefined && (
-        <Button onClick={() => open(next)}>{opened.length === 0 ? 'Show a hint' : 'Show another hint'}</Button>
+        <Button title={recorded} onClick={() => open(next)}>
+          {opened.length === 0 ? 'Show a hint' : 'Show another hint'}
+        </Button>
       )}
-      <p className="mt-3 text-12 text-ink-3">{recorded}</p>
+      {(warns || opened.length > 0) && <p className="mt-3 text-12 text-ink-3">{recorded}</p>}
       {opened.length > 0 && children}
     </>
   );

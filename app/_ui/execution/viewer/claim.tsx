@@ -60,7 +60,7 @@ function headOf(execution: Execution, rule: RuleShown | null) {
         </Status>
       );
     case 'sample':
-      return 'A typical execution';
+      return execution.step ? `Step ${execution.step} at work` : 'A typical execution';
     case 'run':
       return (
         <Status {...runSigns[execution.summary.outcome]}>
@@ -94,7 +94,9 @@ function sentenceOf(execution: Execution, onPick: (event: number) => void) {
         </span>
       );
     case 'sample':
-      return 'One of the executions that this submission passed.';
+      return execution.step
+        ? 'A short execution that shows what this step added.'
+        : 'One of the executions that this submission passed.';
     case 'run':
       return <CitedSentence message={execution.summary.message} told={shownOf(execution)} onPick={onPick} />;
   }

@@ -139,7 +139,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
   );
 
   const { past, calls } = story;
-  const title = titles[execution.kind];
+  const title = execution.kind === 'sample' && execution.step ? 'Passed step' : titles[execution.kind];
   const told = { narration, lines, place, past, moves };
   const marked = comments?.marked;
   return (

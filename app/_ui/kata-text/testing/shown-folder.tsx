@@ -27,7 +27,11 @@ export function shownFolder(
     /** Without our fine print. */
     task: parts.short.map(({ title, body }) => (title ? `<h2>${markup(title)}</h2>` : '') + markup(body)).join(''),
     hints: renderSections(texts.hints, texts).map(markup),
-    steps: renderSteps(texts.steps, texts).map((step) => ({ ...step, body: markup(step.body) })),
+    steps: renderSteps(texts.steps, texts).map((step) => ({
+      ...step,
+      look: markup(step.look),
+      body: markup(step.body),
+    })),
     notes: proofread(files, pictures).flatMap(({ text, details }) => (details.length > 0 ? details : text)),
   };
 }

@@ -4,8 +4,8 @@ import { useMemo } from 'react';
 import type { Opening } from '#content/opening/opening.ts';
 import { leadToStart } from '#ui/attempt/start/ways-to-start.tsx';
 import { LogBoxes } from '#ui/execution/logs/log-boxes.tsx';
+import { Figure } from '#ui/opening/figure.tsx';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
-import { Figure } from './figure.tsx';
 import type { Drawings } from './layouts.ts';
 
 interface PlayerProps extends Pick<Opening, 'caption' | 'steps'> {

@@ -22,6 +22,7 @@ import { InLesson } from '#ui/prompt/step-links.tsx';
 import { outcomes, Status } from '#ui/signs/status.tsx';
 import { PrintedText } from '#ui/text/printed-text.tsx';
 import { InAttempt } from '#ui/verdict/step-through.tsx';
+import { VerdictAnnouncer } from '#ui/verdict/verdict-announcer.tsx';
 import { verdictSignOf } from '#ui/verdict/verdict-sign.ts';
 import { AttemptDialogs } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './buttons.tsx';
@@ -146,6 +147,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       {active && (
         <TabTitle attempt={active.attempt} clock={active.clock} followed={workbench.jobs.submission.followed} />
       )}
+      <VerdictAnnouncer followed={workbench.jobs.submission.followed} />
       {page.conditions.turn && <TurnPage {...page.conditions.turn} save={active?.draft.flush} />}
       <WatchDue mark={page.dueMark} heard={workbench.controls.dueMark} save={active?.draft.flush} />
       {help.dialog}

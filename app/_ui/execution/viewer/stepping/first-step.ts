@@ -7,6 +7,8 @@ import { eventOf } from './steps.ts';
 
 /** The deciding event. If the kata offers Take over, the rule must still hold, so it may be a step earlier. */
 export function firstStep(story: Story, execution: Execution, steerable: boolean): number {
+  // The verdict has shown a passed step's end already.
+  if (execution.kind === 'sample' && execution.step) return 0;
   const { trace, violatedAt } = story.shown;
   const deciding = decidingEvent(story.shown);
   if (deciding === undefined) return trace.events.length - 1;

@@ -12,7 +12,7 @@ interface ExamPassProps {
 export function ExamPass({ isTrial, grade, lacksArgument }: ExamPassProps) {
   const earned = isTrial ? 'A learner would have earned the exam’s points.' : 'You have earned the exam’s points.';
   return (
-    <div className="note note-held mb-4" role="status" data-result="passed">
+    <div className="note note-held mb-4" data-result="passed">
       <p>
         <b className="block">{grade?.adjustedPoints ? 'Your code has passed.' : earned} </b>
         No later submission can undo your pass. {lacksArgument && needlessArgument} Choose Finish the exam when you’re

@@ -37,7 +37,7 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
   const leadsOn = isDone && onward?.solutions;
   const beaten = onward?.beaten ?? 0;
   return (
-    <div className={`note mb-4 items-center ${failed ? '' : 'note-held'}`} role="status" data-result="passed">
+    <div className={`note mb-4 items-center ${failed ? '' : 'note-held'}`} data-result="passed">
       <p>
         {failed ? (
           <b className="block">

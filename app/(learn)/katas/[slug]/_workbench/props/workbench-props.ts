@@ -33,6 +33,9 @@ export interface RenderedStep {
   /** Code is in backticks. */
   title: string;
   hint: number | null;
+  /** What to look at in the failure that the step opens with. */
+  look?: ReactNode;
+  /** The recipe: what to write. */
   body: ReactNode;
 }
 

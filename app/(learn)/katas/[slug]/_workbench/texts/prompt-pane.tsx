@@ -12,13 +12,13 @@ import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import type { RenderedTexts } from '../props/workbench-props.ts';
 import { EarlierStep, StepView } from './step-view.tsx';
-import type { LessonPlace } from './use-lesson.ts';
+import type { LessonState } from './use-lesson.ts';
 
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */
   shown: RenderedTexts | null;
   /** It counts only if the texts have steps. */
-  lesson: LessonPlace;
+  lesson: LessonState;
   contract: ReactNode;
   /** Stands above the task. */
   taskNote: ReactNode;
@@ -38,7 +38,7 @@ type TabName = 'step' | 'prompt' | 'contract' | 'hints';
 export function PromptPane(props: PromptPaneProps) {
   const { shown, lesson, contract, taskNote, note, kata, solutions, inExam, onShow, bodyRef } = props;
   const steps = shown?.steps ?? [];
-  const { current: step, news } = lesson;
+  const step = lesson.current;
   const isLesson = steps.length > 0;
   const [selected, select] = useTab(isLesson, step);
   const hints = useRef<HintsHandle>(null);
@@ -49,6 +49,8 @@ export function PromptPane(props: PromptPaneProps) {
     flushSync(() => {
       select(kind === 'rule' ? 'prompt' : ofStep);
       readEarlier(place.kind === 'step' ? place.step : undefined);
+      // A small window's verdict has shown what to look at already, so its link leads on to the recipe.
+      if (place.kind === 'step' && place.step === undefined && earlier === null) lesson.setRecipeOpen(true);
     });
     onShow();
   });
@@ -60,7 +62,7 @@ export function PromptPane(props: PromptPaneProps) {
   );
   const task = shown === null ? <HiddenPrompt kata={kata} inExam={inExam} /> : <PromptView parts={shown.prompt} />;
   const ofStep = (
-    <StepHints key={step} ref={hints} hints={offered} first={steps[step]?.hint ?? 1} note={note}>
+    <StepHints key={step} ref={hints} hints={offered} first={steps[step]?.hint ?? 1} note={note} warns={step === 0}>
       {toSolutions}
     </StepHints>
   );
@@ -73,9 +75,7 @@ export function PromptPane(props: PromptPaneProps) {
         {shown && taskNote}
         {earlier !== null && <EarlierStep steps={steps} number={earlier} current={step} />}
         {/* It stays mounted, so that its open hints are still there on the way back. */}
-        <div hidden={earlier !== null}>
-          {isLesson ? <StepView steps={steps} current={step} news={news} hints={ofStep} /> : task}
-        </div>
+        <div hidden={earlier !== null}>{isLesson ? <StepView steps={steps} {...lesson} hints={ofStep} /> : task}</div>
       </>
     ),
   } as const;

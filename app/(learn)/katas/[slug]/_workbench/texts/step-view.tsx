@@ -9,9 +9,9 @@ import { smallIcon } from '#ui/signs/icon.ts';
 import { AuthorText } from '#ui/text/with-code.tsx';
 import { Meter, stepOutcomes } from '#ui/verdict/stage-row.tsx';
 import type { RenderedStep } from '../props/workbench-props.ts';
-import type { LessonPlace } from './use-lesson.ts';
+import type { LessonState } from './use-lesson.ts';
 
-interface StepViewProps extends LessonPlace {
+interface StepViewProps extends LessonState {
   steps: readonly RenderedStep[];
   hints: ReactNode;
 }
@@ -27,19 +27,36 @@ const endings = {
   },
 };
 
-export function StepView({ steps, current, news, hints }: StepViewProps) {
+export function StepView({ steps, current, news, look, isRecipeOpen, setRecipeOpen, hints }: StepViewProps) {
   const step = steps[current];
   const ending = endings[news === 'relapse' ? 'relapse' : 'passes'];
+  const recipe = <div className="prose prose-close">{step?.body ?? <p>{ending.text}</p>}</div>;
   return (
     <div className="prompt" data-step={current + 1}>
       <p id={anchorOf({ kind: 'step' })} className="text-13 text-ink-2">
         {step ? `Step ${current + 1} of ${steps.length}` : `All ${steps.length} steps`}
       </p>
       <Meter outcomes={stepOutcomes(steps.length, current, 'started')} />
-      <h2 className="prompt-title pt-2">
+      <h2 className="prompt-title pt-2 pb-3">
         <AuthorText>{step?.title ?? ending.title}</AuthorText>
       </h2>
-      <div className="prose prose-close mt-3">{step?.body ?? <p>{ending.text}</p>}</div>
+      {look ? (
+        <>
+          <div className="prose prose-close">{look}</div>
+          <div className="verdict-folds step-recipe">
+            <Fold
+              key={current}
+              title="What to write"
+              open={isRecipeOpen}
+              onToggle={({ currentTarget }) => setRecipeOpen(currentTarget.open)}
+            >
+              {recipe}
+            </Fold>
+          </div>
+        </>
+      ) : (
+        recipe
+      )}
       {step && current === 0 && <p className="mt-3 text-13 text-ink-2">Write only this step, then choose Submit.</p>}
       {(step || news === 'relapse') && <div className="mt-5">{hints}</div>}
       <EarlierSteps steps={steps.slice(0, current)} />

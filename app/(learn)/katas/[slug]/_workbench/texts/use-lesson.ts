@@ -1,6 +1,6 @@
 'use client';
-/** Which step the task pane shows. */
-import { useState } from 'react';
+/** Which step the task pane shows, and whether its recipe is folded. */
+import { useEffect, useState, type ReactNode } from 'react';
 import { startsOver } from '#content/attempt/beyond-starter.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
@@ -39,7 +39,7 @@ export function placeInLesson(submissions: readonly Row[], language: Language, c
 /** By language: the newest submission when the learner last started over. */
 type Resets = Partial<Record<Language, string>>;
 
-type Page = Pick<WorkbenchProps, 'shown' | 'work' | 'texts'>;
+type Page = Pick<WorkbenchProps, 'attempt' | 'shown' | 'work' | 'texts'>;
 
 /** The learner may have started over before this page opened, and submitted nothing since. */
 function resetsBefore({ shown, work, texts }: Page): Resets {
@@ -50,12 +50,45 @@ function resetsBefore({ shown, work, texts }: Page): Resets {
   return starter && draft && startsOver(draft, source, starter, language) ? { [language]: id } : {};
 }
 
-/** `isUnderWay` is false outside practice, and once all steps pass. */
+const recipeKey = 'quorum-dojo:open-recipes';
+const recipesMax = 30;
+
+function storedRecipes(): string[] {
+  try {
+    return localStorage.getItem(recipeKey)?.split(',') ?? [];
+  } catch {
+    return [];
+  }
+}
+
+/** Whether the learner has unfolded the recipe with this name. Without storage, that lasts until a reload. */
+function useOpenRecipe(name: string): [boolean, (isOpen: boolean) => void] {
+  const [names, setNames] = useState<string[]>([]);
+  useEffect(() => setNames(storedRecipes()), []);
+  const setOpen = (isOpen: boolean) => {
+    const next = [...storedRecipes().filter((other) => other !== name), ...(isOpen ? [name] : [])].slice(-recipesMax);
+    setNames(next);
+    try {
+      localStorage.setItem(recipeKey, next.join());
+    } catch {}
+  };
+  return [names.includes(name), setOpen];
+}
+
+export interface LessonState extends LessonPlace {
+  /** False outside practice, and once all steps have passed. */
+  isUnderWay: boolean;
+  /** The step's sentence on what to look at, while the verdict shows that failure. Only then can the recipe fold. */
+  look: ReactNode;
+  isRecipeOpen: boolean;
+  setRecipeOpen(isOpen: boolean): void;
+}
+
 export function useLesson(
   page: Page,
   { submissions, submission }: { submissions: readonly SubmissionRow[]; submission: Job<SubmissionState> },
   { language, source }: { language: Language; source: string | undefined },
-): LessonPlace & { isUnderWay: boolean } {
+): LessonState {
   const { texts } = page;
   const [resets, setResets] = useState(() => resetsBefore(page));
   const shown = submission.followed?.subject;
@@ -67,5 +100,7 @@ export function useLesson(
   const reset = submissions.findIndex(({ id }) => id === since);
   const count = Object.values(texts)[0]?.rendered?.steps.length ?? 0;
   const place = placeInLesson(reset === -1 ? submissions : submissions.slice(0, reset), language, count);
-  return { ...place, isUnderWay: count > 0 && place.current < count };
+  const look = place.news === 'opening' ? texts[language]?.rendered?.steps[place.current]?.look : undefined;
+  const [isRecipeOpen, setRecipeOpen] = useOpenRecipe(`${page.attempt?.id} ${place.current}`);
+  return { ...place, isUnderWay: count > 0 && place.current < count, look, isRecipeOpen, setRecipeOpen };
 }

@@ -12,7 +12,7 @@ import { attemptCrumbs, executionTitle, selectTitledName } from '#app/(learn)/su
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/material.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { budgetIn, crashName, executionOf, sampleName, stepName } from '#contract/verdict/execution.ts';
+import { budgetIn, crashName, executionOf, passedStepName, sampleName, stepName } from '#contract/verdict/execution.ts';
 import { showsUnwritten } from '#contract/verdict/lesson.ts';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
 import { readSubmission, type SubmissionDetail } from '#domain/work/submission/submission.ts';
@@ -34,6 +34,7 @@ const executionWords = new Map([
   [sampleName, 'Typical execution'],
   [crashName, 'Error'],
   [stepName, 'Counterexample'],
+  [passedStepName, 'Passed step'],
 ]);
 
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {

@@ -1,4 +1,4 @@
-/** An opening's diagram up to one event, over a faint outline of the rest. The sentences tell it to a screen reader. */
+/** A diagram up to one event, over a faint outline of the rest. The sentences tell it to a screen reader. */
 import { useId, type CSSProperties } from 'react';
 import type { SpaceTimeLayout } from '#ui/execution/diagram/layout/layout.ts';
 import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
@@ -7,12 +7,19 @@ import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
 import { LegendMarks } from '#ui/execution/diagram/svg/legend-marks.tsx';
 import { PinnedHeads } from '#ui/execution/diagram/svg/pinned-heads.tsx';
 
-/** Pixels. A taller diagram slides, so that it stays on one screen with its sentence. */
-const windowHeightMax = 400;
 /** Pixels that stay in view below the current event. */
 const ahead = 64;
 
-export function Figure({ layout, event, className }: { layout: SpaceTimeLayout; event: number; className: string }) {
+interface FigureProps {
+  layout: SpaceTimeLayout;
+  event: number;
+  /** Pixels. A taller diagram slides, so that it stays on one screen with its sentence. */
+  windowHeightMax?: number;
+  hasLegend?: boolean;
+  className?: string;
+}
+
+export function Figure({ layout, event, windowHeightMax = 400, hasLegend = true, className = '' }: FigureProps) {
   const id = useId();
   const { width, height } = layout;
   // These keep the steps' numbers, which `soFar` would hide.
@@ -36,7 +43,7 @@ export function Figure({ layout, event, className }: { layout: SpaceTimeLayout; 
         </svg>
         <PinnedHeads layout={layout} />
       </div>
-      {legend.height > 0 && (
+      {hasLegend && legend.height > 0 && (
         <svg className="st" viewBox={`0 0 ${width} ${legend.height}`}>
           <LegendMarks legend={legend} id={id} />
         </svg>
