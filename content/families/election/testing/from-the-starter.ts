@@ -8,8 +8,6 @@ export const onEtcd: Edit[][] = [
       [
         'async campaign() {',
         '  const { etcd, election, ttl } = this.env;',
-        '  const found = await etcd.get(election);',
-        '  if (found.kvs.length > 0) return;',
         '  const { ID } = await etcd.leaseGrant(ttl);',
         '  const won = await this.create(election, ID);',
         '  if (!won.succeeded) return;',
@@ -19,6 +17,7 @@ export const onEtcd: Edit[][] = [
     ],
   ],
   [
+    ['const { ID }', ['const found = await etcd.get(election);', 'if (found.kvs.length > 0) return;', 'const { ID }']],
     [
       'lead(1);',
       [

@@ -10,8 +10,6 @@ export const inPython: Edit[][] = [
       [
         'as long as is safe."""',
         'env = self.env',
-        'found = await env.etcd.get(env.election)',
-        ...returnIf('found.kvs'),
         'lease = await env.etcd.lease_grant(env.ttl)',
         'won = await self.create(env.election, lease.id)',
         ...returnIf('not won.succeeded'),
@@ -20,6 +18,7 @@ export const inPython: Edit[][] = [
     ],
   ],
   [
+    ['lease = await', ['found = await env.etcd.get(env.election)', ...returnIf('found.kvs'), 'lease = await']],
     [
       'lead(1)',
       [
@@ -93,8 +92,6 @@ export const inGo: Edit[][] = [
       'func try(ctx context.Context, env etcd.Env) {',
       [
         'func try(ctx context.Context, env etcd.Env) {',
-        'found, err := env.Etcd.Get(ctx, env.Election)',
-        ...leaveIf('err != nil || len(found.Kvs) > 0'),
         'lease, err := env.Etcd.Grant(ctx, env.TTL)',
         ...leaveIf('err != nil'),
         'won, err := create(ctx, env, env.Election, lease.ID)',
@@ -105,6 +102,14 @@ export const inGo: Edit[][] = [
     ],
   ],
   [
+    [
+      'lease, err :=',
+      [
+        'found, err := env.Etcd.Get(ctx, env.Election)',
+        ...leaveIf('err != nil || len(found.Kvs) > 0'),
+        'lease, err :=',
+      ],
+    ],
     [
       'env.Lead(1)',
       [
