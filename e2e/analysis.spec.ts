@@ -74,8 +74,8 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
 
   await test.step('the learner completes the text, and submits by keyboard', async () => {
     await writeAll(page);
-    await expect(page.locator('.checks [data-state=held]')).toHaveCount(4);
-    await expect(page.locator('[data-check=verbatim]')).toContainText('Not checked');
+    await expect(page.locator('.checks [data-state=held]')).toHaveCount(3);
+    await expect(page.locator('[data-check=verbatim]')).toContainText('Quotation not checked');
     await expect(savedOf(page)).toBeVisible();
     await page.reload();
     await expect(quotationOf(page)).toHaveValue(goodGithubAnalysis.quotation);

@@ -75,7 +75,7 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
     await expect(answersOf(learner).first()).toBeEditable();
     await expect(learner.getByText('<img src=x onerror=alert(1)>')).toBeVisible();
     await writeAnalysis(learner, { ...goodGithubAnalysis, quotation });
-    await expect(learner.locator('[data-check=verbatim]')).toContainText('Found word for word');
+    await expect(learner.locator('[data-check=verbatim]')).toContainText('Quotation found word for word');
     await takeScreenshots(learner, 'own-incident-desk');
     expect(await learner.content()).not.toContain('correct but unhelpful.');
     return submitAnalysis(learner);

@@ -52,9 +52,9 @@ test.describe('an operator', () => {
     const writer = await context.newPage();
     await startAnalysis(writer, incident);
     await quotationOf(writer).fill('a line that stands in no report at all');
-    await expect(writer.locator('[data-check=verbatim]')).toContainText('Not found in the stored report');
+    await expect(writer.locator('[data-check=verbatim]')).toContainText('Quotation not found in the stored report');
     await quotationOf(writer).fill(`“${goodGithubAnalysis.quotation}”`);
-    await expect(writer.locator('[data-check=verbatim]')).toContainText('Found word for word in the report.');
+    await expect(writer.locator('[data-check=verbatim]')).toContainText('Quotation found word for word in the report.');
     expect(await writer.content()).not.toContain('nobody knew why at first');
 
     await row.getByRole('link', { name: 'View text' }).click();
@@ -93,7 +93,7 @@ test.describe('an operator', () => {
       await expect(savedOf(learner)).toBeVisible();
       await takeScreenshots(learner, 'analysis-not-found', expectAccessible);
       await learner.keyboard.press('Control+Enter');
-      await expect(learner.getByRole('dialog').locator('[data-check]')).toHaveText(/Not found in the stored report/);
+      await expect(learner.getByRole('dialog').locator('[data-check]')).toHaveText(/Quotation not found/);
       await takeScreenshots(learner, 'analysis-not-found-end', expectAccessible);
       await learner.keyboard.press('Escape');
       id = await submitAnalysis(learner);

@@ -23,7 +23,7 @@ export function QuotationState({ state }: { state: Verbatim }) {
     case 'not-checked':
       return (
         <Status tone="none" glyph={CircleDashed} small>
-          Not checked: the report isn’t stored here
+          Quotation not checked: the report isn’t stored here
         </Status>
       );
   }

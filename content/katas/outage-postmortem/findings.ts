@@ -43,7 +43,7 @@ export type Finding = { blocks: boolean; message: string } & (
       /** Question numbers, from 1. */ open: number[];
     }
   | { check: 'words'; state: 'held' | 'too-few' | 'too-many'; words: number; least: number }
-  | { check: 'quotation'; state: 'held' | 'missing' | 'too-short' | 'too-long'; words: number }
+  | { check: 'quotation'; state: 'missing' | 'too-short' | 'too-long'; words: number }
   | { check: 'verbatim'; state: Verbatim }
   | { check: 'claims'; state: 'held' | 'missing'; open: number[] }
 );
@@ -88,8 +88,8 @@ export function wordsFinding(words: number, least: number): Finding {
   return { ...about, state: 'held', blocks: false, message: `${soFar}.` };
 }
 
-/** `words` is the quotation's word count. */
-export function quotationFinding(words: number): Finding {
+/** `words` is the quotation's word count. Null if that is in range, because only the report can confirm a quotation. */
+export function quotationFinding(words: number): Finding | null {
   const { least, most } = quotationWords;
   const about = { check: 'quotation', words } as const;
   if (words === 0)
@@ -103,16 +103,16 @@ export function quotationFinding(words: number): Finding {
   if (words < least) return { ...about, state: 'too-short', blocks: true, message: `${has}: quote ${least} or more.` };
   if (words > most)
     return { ...about, state: 'too-long', blocks: true, message: `${has}: shorten it to ${most} or fewer.` };
-  return { ...about, state: 'held', blocks: false, message: 'Quotation added.' };
+  return null;
 }
 
 /** Whether a quotation occurs in the report. `not-checked` means the operator hasn't imported the report. */
 export type Verbatim = 'held' | 'not-found' | 'not-checked';
 
 const verbatimMessages: Record<Verbatim, string> = {
-  held: 'Found word for word in the report.',
-  'not-found': 'Not found in the stored report. Try quoting one unbroken passage. You can still submit.',
-  'not-checked': 'Not checked: the report is not stored here.',
+  held: 'Quotation found word for word in the report.',
+  'not-found': 'Quotation not found in the stored report. Try quoting one unbroken passage. You can still submit.',
+  'not-checked': 'Quotation not checked: the report is not stored here.',
 };
 
 export const verbatimFinding = (state: Verbatim): Finding => ({

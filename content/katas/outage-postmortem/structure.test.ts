@@ -29,8 +29,7 @@ describe('a complete analysis', () => {
       'All six claims are made.',
       'All six questions are answered.',
       expect.stringMatching(/^4\d\d words \(400 to 1,200 required\)\.$/),
-      'Quotation added.',
-      'Not checked: the report is not stored here.',
+      'Quotation not checked: the report is not stored here.',
     ]);
   });
 

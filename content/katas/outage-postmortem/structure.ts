@@ -82,14 +82,13 @@ export function checkAnalysis(analysis: Analysis, { publisherText, inPractice }:
   if (oversized.length > 0) return oversized;
   const words = wordsPerAnswer(analysis);
   const total = words.reduce((sum, count) => sum + count, 0);
-  const quotation = quotationFinding(countWords(analysis.quotation));
   return [
     incidentFinding(analysis.incident),
     claimsFinding(analysis.claims),
     answersFinding(words),
     wordsFinding(total, inPractice ? 0 : totalWords.least),
-    quotation,
-    ...(quotation.blocks ? [] : [verbatimFinding(compareQuotation(analysis.quotation, publisherText))]),
+    quotationFinding(countWords(analysis.quotation)) ??
+      verbatimFinding(compareQuotation(analysis.quotation, publisherText)),
   ];
 }
 

@@ -29,6 +29,12 @@ function verbatim(known: QuotationKnown): Finding {
 
 export const holds = (findings: readonly Finding[]): boolean => findings.every(({ blocks }) => !blocks);
 
+/** "3 of 4". A quotation that nobody checked has neither passed nor failed, so it is left out. */
+export function passedChecks(findings: readonly Finding[]): string {
+  const checked = findings.filter(({ state }) => state !== 'not-checked');
+  return `${checked.filter(({ state }) => state === 'held').length} of ${checked.length}`;
+}
+
 /** Findings that block nothing but are shown to the reviewer. */
 export const flagged = (findings: readonly Finding[]): Finding[] =>
   findings.filter(({ state }) => state === 'not-found');

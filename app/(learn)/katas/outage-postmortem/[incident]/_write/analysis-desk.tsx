@@ -12,7 +12,7 @@ import { UnreadBar } from '#ui/conversation/unread-note.tsx';
 import { AttemptBar } from '#ui/desk/attempt-bar.tsx';
 import { ChecksPane } from '#ui/desk/checks-pane.tsx';
 import { Desk } from '#ui/desk/desk.tsx';
-import { holds } from '#ui/prose/analysis/live-findings.ts';
+import { holds, passedChecks } from '#ui/prose/analysis/live-findings.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape } from '#ui/prose/drafting/prose-shape.ts';
 import { ActionBar, SubmitOrEnd } from './analysis-buttons.tsx';
@@ -107,7 +107,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
 }
 
 function tabsOf({ findings }: AnalysisState): PaneTab<PaneName>[] {
-  const passed = `${findings.filter(({ blocks }) => !blocks).length} of ${findings.length}`;
+  const passed = passedChecks(findings);
   return [
     { name: 'incident', label: 'Incident' },
     { name: 'write', label: 'Analysis' },
