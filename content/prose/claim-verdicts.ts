@@ -10,6 +10,8 @@ export type ClaimKey = Readonly<Record<string, { verdict: ClaimVerdict; why: str
 /** What a learner may see of a key once they have answered one question. */
 export interface QuestionKey {
   claimKey: ClaimKey;
+  /** Plain text: why the right choices hold. An instructor gives that per choice instead, in `claimKey`. */
+  whyRight?: string | undefined;
   /** Markdown. An instructor's incident has no model answer per question. */
   answer?: string;
   /** The report's line, word for word. */

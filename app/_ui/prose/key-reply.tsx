@@ -5,7 +5,6 @@ import { judgeClaim, type ClaimResult, type Claims } from '#content/katas/outage
 import type { Question } from '#content/katas/outage-postmortem/questions.ts';
 import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { withOr } from '#contract/text/lists.ts';
 import { Status, type Sign } from '#ui/signs/status.tsx';
 import { ProseText } from './prose-text.tsx';
 import './claims.css';
@@ -24,8 +23,9 @@ interface KeyReplyProps {
   questionKey: QuestionKey;
 }
 
-export function KeyReply({ question, claims, questionKey: { claimKey, answer, quote } }: KeyReplyProps) {
-  const result = claims && judgeClaim(question, claims, claimKey);
+export function KeyReply({ question, claims, questionKey }: KeyReplyProps) {
+  const { answer, quote } = questionKey;
+  const result = claims && judgeClaim(question, claims, questionKey);
   if (!claims && !answer) return null;
   return (
     <div className="key-reply" data-verdict={result?.verdict}>
@@ -51,8 +51,10 @@ export function KeyReply({ question, claims, questionKey: { claimKey, answer, qu
   );
 }
 
-function Result({ verdict, chosen, right }: ClaimResult) {
+function Result({ verdict, chosen, bestFit, whyRight }: ClaimResult) {
   const { tone, glyph, word } = signs[verdict];
+  const isPair = chosen.length > 1;
+  const wrong = chosen.filter((one) => one.verdict === 'wrong');
   return (
     <div aria-live="polite" className="grid gap-0.5">
       <Status tone={tone} glyph={glyph} small>
@@ -60,22 +62,29 @@ function Result({ verdict, chosen, right }: ClaimResult) {
       </Status>
       {chosen.map(
         ({ choice, verdict: own, why }) =>
-          (why !== '' || own === 'wrong') && (
+          (why !== '' || (isPair && own === 'wrong')) && (
             <p key={choice.id}>
-              {chosen.length > 1 && `“${choice.name}” is ${own}. `}
-              <bdi>{visibleText(why)}</bdi>{' '}
-              {own === 'wrong' && (
-                <a href={`/concepts/${choice.concept}`} target="_blank">
-                  Read about “{conceptOf(choice.concept).name}”
-                </a>
-              )}
+              {isPair && `“${choice.name}” is ${own}. `}
+              <bdi>{visibleText(why)}</bdi>
             </p>
           ),
       )}
       {verdict !== 'right' && (
-        <p className="text-ink-2">
-          The best fit is {withOr(right.map(({ name }) => `“${name}”`))}.
-          {verdict === 'defensible' && ' A sound argument for this claim is worth as much.'}
+        <p>
+          <span className="text-ink-2">
+            {bestFit}
+            {verdict === 'defensible' && ' A sound argument for this claim is worth as much.'}
+          </span>{' '}
+          <bdi>{visibleText(whyRight)}</bdi>
+        </p>
+      )}
+      {wrong.length > 0 && (
+        <p className="flex flex-wrap gap-x-4 gap-y-1">
+          {wrong.map(({ choice }) => (
+            <a key={choice.id} href={`/concepts/${choice.concept}`} target="_blank">
+              Read about “{conceptOf(choice.concept).name}”
+            </a>
+          ))}
         </p>
       )}
     </div>

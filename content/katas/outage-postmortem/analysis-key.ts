@@ -21,7 +21,7 @@ const judgedAs = (verdict: ClaimVerdict, reasons: [choice: string, why: string][
   Object.fromEntries(reasons.map(([choice, why]) => [choice, { verdict, why }]));
 
 /** The model answer gives the reason for a right choice. */
-const questionKeyOf = ({ right, defensible, tempting, answer, quote }: Written): QuestionKey => ({
+const questionKeyOf = ({ right, whyRight, defensible, tempting, answer, quote }: Written): QuestionKey => ({
   claimKey: {
     ...judgedAs(
       'right',
@@ -30,6 +30,7 @@ const questionKeyOf = ({ right, defensible, tempting, answer, quote }: Written):
     ...judgedAs('defensible', Object.entries(defensible)),
     ...judgedAs('wrong', Object.entries(tempting)),
   },
+  whyRight,
   answer,
   quote: quote?.text,
 });

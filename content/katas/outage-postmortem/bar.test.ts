@@ -27,15 +27,14 @@ test.each([goodGithubAnalysis, goodResolverAnalysis])('the sample on $incident i
 
 test('the key says why, on each question, to an analysis that is wrong on all six', () => {
   for (const [index, question] of questions.entries()) {
-    const { verdict, chosen } = judgeClaim(question, wrongClaims, github[index]!.claimKey)!;
+    const { verdict, chosen } = judgeClaim(question, wrongClaims, github[index]!)!;
     expect(verdict).toBe('wrong');
     for (const { why } of chosen) expect(why).not.toBe('');
   }
 });
 
 test('two concepts are as good as the worse, and one alone is no claim', () => {
-  const verdictOf = (...more: string[]) =>
-    judgeClaim(questions[5], ['partitions', ...more], github[5]!.claimKey)!.verdict;
+  const verdictOf = (...more: string[]) => judgeClaim(questions[5], ['partitions', ...more], github[5]!)!.verdict;
   expect(['replication', 'quorums', 'idempotency'].map((one) => verdictOf(one))).toEqual([
     'right',
     'defensible',
@@ -53,7 +52,7 @@ test('a random set of claims passes under 5 % of tries, and no set passes for ov
     const claims = ids.flatMap((id, at) =>
       question.picks === 1 ? [[id]] : ids.slice(at + 1).map((other) => [id, other]),
     );
-    return claims.map((claim) => keys.map((key) => judgeClaim(question, claim, key[index]!.claimKey)!.verdict));
+    return claims.map((claim) => keys.map((key) => judgeClaim(question, claim, key[index]!)!.verdict));
   });
   const passes = incidents.map(() => 0);
   let best = 0;

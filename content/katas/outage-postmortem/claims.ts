@@ -1,5 +1,6 @@
 /** Judges the choices with which an analysis begins its answers. Pure, and it holds no key, so pages can share it. */
 import { claimVerdicts, type ClaimKey, type ClaimVerdict, type QuestionKey } from '#content/prose/claim-verdicts.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { choices, type Choice } from './choices.ts';
 import { questions, type Question } from './questions.ts';
 
@@ -30,21 +31,38 @@ export const claimKeyFor = ({ id }: Question, key: ClaimKey): ClaimKey =>
 export interface ClaimResult {
   /** That of its worst choice. */
   verdict: ClaimVerdict | 'missing';
+  /** `why` is empty if the key says nothing about that choice. */
   chosen: { choice: Choice; verdict: ClaimVerdict; why: string }[];
-  right: Choice[];
+  /** A sentence that names the right choices. */
+  bestFit: string;
+  /** Why they hold, if a wrong choice has no reason of its own. Otherwise empty, or if an instructor gave none. */
+  whyRight: string;
 }
 
 /** Null if the key has no right choice for this question, which leaves it to the reviewer. */
-export function judgeClaim(question: Question, claims: Claims, key: ClaimKey): ClaimResult | null {
-  const right = choices[question.id].filter(({ id }) => key[id]?.verdict === 'right');
+export function judgeClaim(question: Question, claims: Claims, key: QuestionKey): ClaimResult | null {
+  const right = choices[question.id].filter(({ id }) => key.claimKey[id]?.verdict === 'right');
   if (right.length === 0) return null;
   const chosen = chosenFor(question, claims).map((choice) => ({
     choice,
-    ...(key[choice.id] ?? { verdict: 'wrong' as const, why: '' }),
+    ...(key.claimKey[choice.id] ?? { verdict: 'wrong' as const, why: '' }),
   }));
   const worst = claimVerdicts.findLast((verdict) => chosen.some((one) => one.verdict === verdict));
-  return { verdict: worst && isClaimed(question, claims) ? worst : 'missing', chosen, right };
+  const lacksReason = chosen.some(({ verdict, why }) => verdict === 'wrong' && why === '');
+  return {
+    verdict: worst && isClaimed(question, claims) ? worst : 'missing',
+    chosen,
+    bestFit: `The best fit is ${withOr(right.map(({ name }) => `“${name}”`))}.`,
+    whyRight: lacksReason ? (key.whyRight ?? instructorsReasons(right, key.claimKey)) : '',
+  };
 }
+
+/** If several choices are right, each reason says which one it is about. */
+const instructorsReasons = (right: readonly Choice[], key: ClaimKey): string =>
+  right
+    .filter(({ id }) => key[id]!.why !== '')
+    .map(({ id, name }) => (right.length > 1 ? `“${name}”: ${key[id]!.why}` : key[id]!.why))
+    .join(' ');
 
 /** How many claims got each verdict. A missing one counts as wrong. */
 export type ClaimCount = Record<ClaimVerdict, number>;
@@ -53,7 +71,7 @@ export type ClaimCount = Record<ClaimVerdict, number>;
 export function countClaims(claims: Claims, keys: readonly QuestionKey[]): ClaimCount {
   const count = { right: 0, defensible: 0, wrong: 0 };
   for (const [index, question] of questions.entries()) {
-    const verdict = judgeClaim(question, claims, keys[index]!.claimKey)?.verdict;
+    const verdict = judgeClaim(question, claims, keys[index]!)?.verdict;
     if (verdict) count[verdict === 'missing' ? 'wrong' : verdict] += 1;
   }
   return count;

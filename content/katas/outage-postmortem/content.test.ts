@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { countSentences, countWords } from '#content/prose/prose.ts';
 import { testContentOf } from '#content/testing/content-contract.ts';
+import { analysisRubric } from './analysis-key.ts';
 import { choices } from './choices.ts';
+import { judgeClaim } from './claims.ts';
 import { leastWordsPerAnswer } from './findings.ts';
 import type { Incident } from './incident.ts';
 import { findIncident, incidents } from './incidents/incidents.ts';
@@ -119,6 +121,28 @@ describe.each(incidents)('$slug', (incident: Incident) => {
       ).toEqual(judged.toSorted());
       expect(right.length, id).toBeGreaterThanOrEqual(picks);
       expect(tempting, id).not.toEqual({});
+    }
+  });
+
+  test('every wrong choice gets its own reason, or else the reason for the right choices', () => {
+    for (const [index, question] of questions.entries()) {
+      const { right, defensible, tempting, whyRight } = key.questions[index]!;
+      const questionKey = analysisRubric(slug)!.keys![index]!;
+      for (const { id } of choices[question.id]) {
+        if (right.includes(id) || id in defensible) continue;
+        const result = judgeClaim(question, [id], questionKey)!;
+        const reasons = [result.chosen[0]!.why, result.whyRight].filter((reason) => reason !== '');
+        expect(reasons, id).toEqual([tempting[id] ?? whyRight]);
+      }
+    }
+  });
+
+  test('the reason for the right choices is one or two sentences, and not the model answer', () => {
+    for (const { whyRight, answer } of key.questions) {
+      expect(whyRight).toMatch(/^\S.*\.$/);
+      expect(countSentences(whyRight), whyRight).toBeLessThanOrEqual(2);
+      expect(countWords(whyRight), whyRight).toBeLessThanOrEqual(40);
+      expect(whyRight).not.toBe(answer.replaceAll('\n', ' '));
     }
   });
 });

@@ -79,6 +79,7 @@ function answerKeySchema(choices: readonly string[], picks: number) {
   return z
     .strictObject({
       right: z.array(z.enum(choices)).min(picks),
+      whyRight: text,
       defensible: reasons.default({}),
       tempting: reasons,
       answer: text,

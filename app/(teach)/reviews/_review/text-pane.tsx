@@ -27,7 +27,7 @@ export function TextPane({ writing, name, quoted, changes, related, heldElsewher
   const [shown, setShown] = useState<'whole' | 'changes'>('whole');
   const remarks = writing.reviews.flatMap(({ remarks: each, by }) => each.map((remark) => ({ ...remark, by })));
   // The model answers stand in the key's pane.
-  const keys = writing.rubric?.keys?.map(({ claimKey }) => ({ claimKey }));
+  const keys = writing.rubric?.keys?.map(({ claimKey, whyRight }) => ({ claimKey, whyRight }));
   return (
     <Pane name="text" label="Text" className="desk-write">
       <div className="pane-head flex-wrap gap-y-1 bg-panel py-2">

@@ -222,7 +222,10 @@ async function listWrongClaims(actor: Actor, kata: string, rows: readonly MadeCl
 const wrongIn = (incident: string, made: readonly MadeClaims[], keys: readonly QuestionKey[]): WrongClaim[] =>
   questions.flatMap((question, index) => {
     const wrong = made
-      .flatMap(({ claims }) => judgeClaim(question, claims, keys[index]!.claimKey)?.chosen ?? [])
+      .flatMap(({ claims }) => judgeClaim(question, claims, keys[index]!) ?? [])
+      .flatMap(({ chosen, bestFit, whyRight }) =>
+        chosen.map((one) => ({ ...one, why: one.why || `${bestFit} ${whyRight}`.trim() })),
+      )
       .filter(({ verdict }) => verdict === 'wrong');
     return [...Map.groupBy(wrong, ({ choice }) => choice)].map(([choice, alike]) => ({
       incident,

@@ -18,10 +18,10 @@ it('an assignment’s results count the marks and wrong claims of its timed anal
   await database().assignment.create({ data: { cohortId, kata, title: 'Outages', points: 24, partial: true } });
   const good = someAnalysis('github-2018-10-21');
   for (const [mode, fallacy, q1, reviewer] of [
-    ['timed', 'bandwidth', 'missing', instructor],
-    ['timed', 'bandwidth', 'partly', instructor],
+    ['timed', 'secure', 'missing', instructor],
+    ['timed', 'secure', 'partly', instructor],
     ['timed', 'topology', 'met', colleague],
-    ['practice', 'secure', 'missing', colleague],
+    ['practice', 'bandwidth', 'missing', colleague],
   ] as const) {
     const learner = await learnerIn(cohortId);
     const { id } = await started(learner, mode, now(), { kata, incident: good.incident });
@@ -38,5 +38,6 @@ it('an assignment’s results count the marks and wrong claims of its timed anal
   expect(distribution.median).toBe(10.5);
   expect(written!.lines.slice(0, 2)).toMatchObject([{ met: 1, partly: 1, missing: 1 }, { met: 3 }]);
   expect(new Set(written!.reviewers.map(({ mean }) => mean))).toEqual(new Set([5.25, 6]));
-  expect(written!.wrongClaims).toMatchObject([{ question: 1, choice: { id: 'bandwidth' }, learners: 2, of: 3 }]);
+  expect(written!.wrongClaims).toMatchObject([{ question: 1, choice: { id: 'secure' }, learners: 2, of: 3 }]);
+  expect(written!.wrongClaims![0]!.why).toMatch(/^The best fit is “The network is reliable”.*\. A link failed for 43/);
 });

@@ -1,6 +1,7 @@
 /** What the key decides, and when a learner sees it. */
 import { describe, expect, it } from 'vitest';
 import { analysisSchema } from '#content/katas/outage-postmortem/structure.ts';
+import { keyOf } from '#content/katas/outage-postmortem/keys/keys.ts';
 import { someAnalysis, wrongClaims } from '#content/katas/outage-postmortem/testing/some-analysis.ts';
 import { now } from '#domain/clock.ts';
 import { listWritings } from '#domain/work/writing/versions.ts';
@@ -111,6 +112,8 @@ describe('in practice', () => {
     const answer = await asked(learner, id);
     expect(answer).toMatchObject({ key: { claimKey: { latency: { verdict: 'right' } }, quote: good.quotation } });
     expect(JSON.stringify(answer)).not.toContain('silent-is-dead');
+    const reasons = keyOf(github)!.questions.map(({ whyRight }) => whyRight);
+    expect(reasons.filter((why) => JSON.stringify(answer).includes(why))).toEqual([reasons[0]]);
     expect((await shown()).map(Boolean)).toEqual([true, false, false, false, false, false]);
 
     const timed = await begun(learner, 'timed');
@@ -142,6 +145,10 @@ describe('in a cohort', () => {
     const returned = await read(learner, id);
     expect(returned.bareRubric!.lines).toHaveLength(6);
     expect(JSON.stringify(returned)).not.toContain('Orchestrator');
+    for (const { whyRight } of keyOf(github)!.questions) {
+      expect(JSON.stringify(returned)).not.toContain(whyRight);
+      expect(JSON.stringify(await read(instructor, id))).toContain(whyRight);
+    }
     expect(await asked(learner, practice)).toMatchObject({ kind: 'refused' });
 
     await reviewed(instructor, await revised(learner, id, wrong), 'accepted');
@@ -195,14 +202,15 @@ describe('in a cohort', () => {
     const term = await someCohort(learner);
     const latency = { verdict: 'wrong', why: 'Nothing was far away.' };
     await expect(added(term, { claimKey: { latency } })).rejects.toThrow('as right in question 1');
-    const { slug } = await added(term, { claimKey: { latency, secure: { verdict: 'right', why: '' } } });
+    const secure = { verdict: 'right', why: 'A stranger sent the packets.' };
+    const { slug } = await added(term, { claimKey: { latency, secure } });
     const id = await submitted(learner, someAnalysis(slug));
     expect((await read(term.instructor, id)).claims).toMatchObject({ right: 0, wrong: 1 });
-    expect(JSON.stringify(await read(learner, id))).not.toContain(latency.why);
+    for (const { why } of [latency, secure]) expect(JSON.stringify(await read(learner, id))).not.toContain(why);
 
     await database().cohort.update({ where: { id: term.cohort }, data: { incidents: [s3, github] } });
     const { rubric } = await read(learner, id);
-    expect(rubric!.keys![0]!.claimKey).toMatchObject({ latency });
+    expect(rubric!.keys![0]!.claimKey).toMatchObject({ latency, secure });
     expect(rubric).not.toHaveProperty('instructorsKey');
   });
 });

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [bandwidth, latency]
+    whyRight: >-
+      The devices between two networks could not carry a surge of connections, and the resulting delays set off still
+      more attempts.
     defensible:
       reliable: >-
         Services relied on reaching the internal network, and many API Gateway servers had to be replaced after they
@@ -28,6 +31,8 @@ questions:
 
   failure-model:
     right: [bounded-load]
+    whyRight: >-
+      The devices were redundant and had capacity to spare, but a surge of connections overloaded all of them alike.
     defensible:
       clean-stop: The congested devices kept passing traffic for almost seven hours, but with delays and errors.
       separate-copies: Many clients shared one hidden bug, which kept them from backing off.
@@ -51,6 +56,7 @@ questions:
 
   time:
     right: [delay]
+    whyRight: The congested devices delivered messages late, and clients took late for lost and tried again.
     tempting:
       long-recovery: >-
         Recovery did take hours, but time was also part of the cause: delays led to retries, which kept the devices
@@ -72,6 +78,7 @@ questions:
 
   detector:
     right: [blinded]
+    whyRight: The operators’ real-time monitoring lay behind the congested devices, so they had to work from logs.
     defensible:
       aggressive: Clients gave up on services that were only slow to reach, and their retries added to the congestion.
       unhelpful: The logs rightly showed DNS errors, but fixing those took until 9:28 AM and did not end the congestion.
@@ -96,6 +103,7 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: The fault was congestion between two networks, and the report mentions no leader and no vote.
     defensible:
       by-hand: No vote mattered, and operators moved DNS traffic off the congested paths by hand.
     tempting:
@@ -109,6 +117,9 @@ questions:
 
   prevention:
     right: [overload, blast-radius, failure-detectors, timing-models]
+    whyRight: >-
+      Clients took late messages for lost ones (timing models) and did not back off (overload). Monitoring shared the
+      congested network, so it failed too (failure detectors, blast radius).
     defensible:
       fallacies: >-
         Checking the devices’ capacity before scaling, and limiting the traffic that reaches them, would have protected

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [latency, bandwidth]
+    whyRight: >-
+      An Enactor, which applies DNS plans, acted on an old check as if no time had passed. Later, EC2 had more leases to
+      re-establish than it could handle.
     defensible:
       administrator: >-
         Three independent Enactors changed the same DNS records, and one deleted the plan that another had just applied.
@@ -25,6 +28,9 @@ questions:
 
   failure-model:
     right: [clean-stop]
+    whyRight: >-
+      The design expected an Enactor, which applies DNS plans, to be quick or dead. One stayed alive but very slow, and
+      applied an old plan.
     defensible:
       separate-copies: >-
         All three Enactors shared the flaw, and none could apply an update once the active plan was deleted.
@@ -44,6 +50,7 @@ questions:
 
   time:
     right: [order, delay]
+    whyRight: An Enactor was delayed between its check and its write, so an older DNS plan landed after a newer one.
     defensible:
       expiry: EC2’s leases on its servers ran out while DynamoDB was unreachable, which blocked new launches for hours.
     tempting:
@@ -66,6 +73,9 @@ questions:
 
   detector:
     right: [aggressive]
+    whyRight: >-
+      During the recovery, the load balancers’ health checks failed on healthy nodes and took working capacity out of
+      service.
     defensible:
       unhelpful: >-
         The new instances’ network really was not ready, but acting on the failed checks took healthy capacity out of
@@ -88,6 +98,9 @@ questions:
 
   consensus:
     right: [no-consensus, two-leaders]
+    whyRight: >-
+      The report mentions no election, and no standby took over. Yet two Enactors changed the same record, and no
+      fencing stopped the one with the older plan.
     tempting:
       agreed: >-
         The Enactors never agreed on a plan. Each worked independently, and a transaction only kept each single update
@@ -105,6 +118,9 @@ questions:
 
   prevention:
     right: [leader-election, timing-models, overload, failure-detectors]
+    whyRight: >-
+      Nothing refused a slow Enactor’s older plan (timing models, fencing). Afterwards, too many leases were
+      re-established at once (overload), and health checks removed working capacity (failure detectors).
     defensible:
       blast-radius: >-
         Deleting one plan removed every address for the regional endpoint; keeping the last good plan would have

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [transport, topology]
+    whyRight: >-
+      Each front-end server kept a thread for every other, so each new server cost all the rest something. The servers
+      also needed up to an hour to learn of a new one.
     defensible:
       no-fallacy: The limit that the servers hit was the operating system’s, not the network’s.
     tempting:
@@ -21,6 +24,9 @@ questions:
 
   failure-model:
     right: [separate-copies, clean-stop]
+    whyRight: >-
+      All the front-end servers passed the same limit on threads at about the same time. They did not stop, but ran on
+      with useless shard maps.
     tempting:
       bounded-load: >-
         The report describes no rise in requests. The thread count grew with the number of servers, so extra capacity
@@ -46,6 +52,9 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: >-
+      No clock or race caused the outage. The restart took about 12 hours, because only a few hundred servers could
+      return per hour.
     defensible:
       no-time: No clock, expiry or order of events caused the outage, although restarting the fleet took hours.
     tempting:
@@ -64,6 +73,8 @@ questions:
 
   detector:
     right: [aggressive]
+    whyRight: >-
+      A server that was merely slow to start risked being judged unhealthy and removed, which held the restart back.
     defensible:
       blinded: CloudWatch’s metrics and alarms failed with Kinesis, although the team’s own first alarms did fire.
       late: >-
@@ -91,6 +102,7 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: The front-end servers only pass news to each other. None of them leads, and none waits for a majority.
     tempting:
       by-hand: Engineers removed the new servers and restarted the same fleet. They did not fail over to another.
       no-majority: The servers shared news of members and shards, but the report mentions no vote or majority.
@@ -102,6 +114,9 @@ questions:
 
   prevention:
     right: [blast-radius, failure-detectors, overload]
+    whyRight: >-
+      One limit stopped the whole front end (blast radius), and no alarm watched the thread count (failure detectors).
+      Starting was so costly that few servers could do it at once (overload).
     defensible:
       fallacies: Counting the cost of one thread per peer before adding servers would have revealed the limit.
       failure-models: >-

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [no-fallacy, topology]
+    whyRight: >-
+      The cause was a mistyped command, which no fallacy covers well. Topology comes closest, because the command took
+      away much of two subsystems at once.
     defensible:
       reliable: Other services, and even the status console, took for granted that their calls to S3 would be answered.
     tempting:
@@ -21,6 +24,9 @@ questions:
 
   failure-model:
     right: [safe-operators]
+    whyRight: >-
+      S3 could survive losing some servers, but its tool let one mistyped command remove more than two subsystems could
+      spare.
     tempting:
       separate-copies: The servers hit no shared bug or limit. One mistyped command removed them.
       clean-restart: >-
@@ -43,6 +49,9 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: >-
+      No clock or race caused the outage, but two subsystems had to restart and check their metadata, which took over
+      four hours.
     defensible:
       no-time: No clock, expiry or order of events caused the outage, although the restarts took hours.
     tempting:
@@ -63,6 +72,7 @@ questions:
 
   detector:
     right: [blameless]
+    whyRight: A command caused the outage, and slow restarts drew it out. The report blames no alarm or health check.
     defensible:
       blinded: >-
         The outage took down the console that reports each service’s health, although the team knew of the fault at once.
@@ -77,6 +87,7 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: S3 came back when the same two subsystems had restarted. The report mentions no vote, leader or standby.
     tempting:
       no-majority: >-
         Too few servers were left, but the report speaks only of capacity. It mentions no vote or lost majority.
@@ -89,6 +100,9 @@ questions:
 
   prevention:
     right: [blast-radius, failure-models, overload]
+    whyRight: >-
+      Nothing limited how much one command could remove (blast radius, failure models), and requests piled up during the
+      long restart (overload).
     defensible:
       quorums: >-
         No quorum is reported, but AWS’s fix is a rule on membership: never remove servers below a subsystem’s minimum.

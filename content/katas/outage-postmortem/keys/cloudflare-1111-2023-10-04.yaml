@@ -3,6 +3,7 @@
 questions:
   fallacy:
     right: [administrator, homogeneous]
+    whyRight: Other people run the root zone, and they added a type of record that Cloudflare’s parser did not know.
     defensible:
       no-fallacy: The network delivered the zone as usual, and the fault lay in a parser.
     tempting:
@@ -25,6 +26,9 @@ questions:
 
   failure-model:
     right: [clean-stop, separate-copies]
+    whyRight: >-
+      The program could not load new zones, but served its old copy for 13 days instead of stopping. Every server had
+      the same parser.
     defensible:
       good-data: Resolvers trusted the zone that static_zone supplied, long after it had gone stale.
     tempting:
@@ -48,6 +52,7 @@ questions:
 
   time:
     right: [expiry]
+    whyRight: The signatures in the old copy of the root zone ran out on 4 October at 07:00. Every clock was right.
     tempting:
       clock: The report blames no clock. The signatures really had expired, because the copy was 13 days old.
       delay: New versions of the zone arrived as usual. The resolver could not parse them, so it kept the old one.
@@ -65,6 +70,7 @@ questions:
 
   detector:
     right: [unnoticed]
+    whyRight: New zones had failed to load for 13 days, and no alert watched the age of the copy.
     defensible:
       late: Errors began at 07:00, but the first reports came from outside at 07:57.
       unhelpful: >-
@@ -84,6 +90,7 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: Each server decided alone whether to keep using its copy of the zone, so there was nothing to agree on.
     defensible:
       by-hand: At 10:30 engineers switched off the local copy, so resolvers asked the root servers instead.
     tempting:
@@ -96,6 +103,9 @@ questions:
 
   prevention:
     right: [physical-clocks, failure-detectors, replication, failure-models]
+    whyRight: >-
+      The design did not expect a source that answers uselessly (failure models). Its copy went stale (replication)
+      without an alert (failure detectors), until the signatures expired (physical clocks).
     defensible:
       blast-radius: A limit on using the last good copy, or a tested off switch, would have contained the fault.
       fallacies: >-

@@ -3,6 +3,8 @@
 questions:
   fallacy:
     right: [reliable]
+    whyRight: >-
+      The design trusted a pair of switches to deliver every packet, but one of them dropped some for about six minutes.
     tempting:
       secure: “Byzantine” names a kind of fault here. The post mentions no attacker.
       bandwidth: The switch dropped packets because it was faulty, not full. The later overload was in a database.
@@ -22,6 +24,7 @@ questions:
 
   failure-model:
     right: [clean-stop]
+    whyRight: A switch half worked for about six minutes. Because it was not dead, its partner did not take over.
     defensible:
       silent-is-dead: Two healthy primaries were replaced because they could not report their health through etcd.
       good-data: >-
@@ -49,6 +52,7 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: The switch was faulty for only six minutes, but rebuilding the first database replica took over six hours.
     defensible:
       delay: >-
         The databases’ health reports were held up for longer than the minute or so that the cluster manager would wait.
@@ -69,6 +73,9 @@ questions:
 
   detector:
     right: [aggressive]
+    whyRight: >-
+      A fault of a few minutes was enough to get the databases’ primaries replaced, and the replicas then had to be
+      rebuilt.
     defensible:
       unhelpful: >-
         One etcd member was right that it could not reach the leader, but the elections that it called blocked all
@@ -92,6 +99,9 @@ questions:
 
   consensus:
     right: [no-leader]
+    whyRight: >-
+      One etcd member could not reach the leader, and kept calling elections. They blocked writes, although a majority
+      was connected.
     defensible:
       agreed: >-
         This fits the databases, though not etcd: new primaries were chosen automatically and without error, and the
@@ -115,6 +125,9 @@ questions:
 
   prevention:
     right: [failure-detectors, leader-election, failure-models, replication]
+    whyRight: >-
+      A half-working switch (failure models) led one member to keep calling elections (leader election). Databases were
+      then promoted too soon (failure detectors), and all their replicas had to be rebuilt (replication).
     defensible:
       consensus: One member’s repeated elections kept etcd from taking writes.
       blast-radius: >-

@@ -3,6 +3,7 @@
 questions:
   fallacy:
     right: [no-fallacy]
+    whyRight: The fallacies are about networks, but here a deployment tool mistook a staging build for a production one.
     defensible:
       topology: The route changed, and sent traffic to a build that ran nowhere in production.
       administrator: >-
@@ -27,6 +28,7 @@ questions:
 
   failure-model:
     right: [good-data]
+    whyRight: The deployment tool listed a staging build among the production builds, and that answer was trusted.
     defensible:
       separate-sites: No building failed, but products at every site, and the tools to repair them, relied on one store.
       clean-stop: >-
@@ -53,6 +55,7 @@ questions:
 
   time:
     right: [no-time]
+    whyRight: A tool gave a wrong answer, and traffic followed it. No clock, expiry or race had a part in that.
     tempting:
       long-recovery: >-
         The whole outage lasted 37 minutes, not hours. The rollback was delayed because engineers were locked out of
@@ -67,6 +70,7 @@ questions:
 
   detector:
     right: [unhelpful]
+    whyRight: Alerts fired at once, but they led to a rollback, which made things worse.
     defensible:
       blameless: Alerts fired immediately, and the delay came from the rollback tools.
     tempting:
@@ -87,6 +91,8 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: >-
+      One tool gave one wrong answer, and traffic followed it. Nothing had to be agreed on, and no leader was lost.
     defensible:
       by-hand: At 20:15 engineers switched the route by hand to the previous working build.
     tempting:
@@ -99,6 +105,9 @@ questions:
 
   prevention:
     right: [blast-radius, failure-models, failure-detectors]
+    whyRight: >-
+      A wrong answer from a tool was trusted (failure models). Alerts did not bring a good build back (failure
+      detectors), and the tools for repair needed the store that was down (blast radius).
     defensible:
       fallacies: Planning for Workers KV to be unreachable would have shown that the rollback depended on it.
     tempting:

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [administrator]
+    whyRight: >-
+      The building’s operator and the utility controlled the power, and Cloudflare learned late that its source had
+      changed.
     defensible:
       no-fallacy: A loss of power and hidden dependencies caused it, and neither is strictly a belief about the network.
       reliable: Some services assumed that they could always reach Kafka and ClickHouse in PDX-04.
@@ -25,6 +28,9 @@ questions:
 
   failure-model:
     right: [separate-sites]
+    whyRight: >-
+      The design could lose any one of three sites. But services that counted as highly available needed Kafka and
+      ClickHouse, which ran in only one.
     tempting:
       bounded-load: >-
         A power failure started the outage. The rush of API calls came two hours later, at the recovery site.
@@ -50,6 +56,7 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: A loss of power caused the outage, not a clock or a race. Rebuilding the servers then took hours.
     defensible:
       no-time: No clock, expiry or order of events caused the outage, although rebuilding the servers took hours.
     tempting:
@@ -72,6 +79,7 @@ questions:
 
   detector:
     right: [late]
+    whyRight: The site lost a power feed at 08:50, but Cloudflare noticed nothing until its routers died at 11:44.
     defensible:
       unhelpful: The electrical protection correctly detected a ground fault, but it also shut down all ten generators.
       aggressive: The electrical protection shut down working generators because of a fault on a transformer.
@@ -97,6 +105,7 @@ questions:
 
   consensus:
     right: [by-hand]
+    whyRight: People decided at 13:40 to fail over to Europe. No machine elected anything.
     tempting:
       no-consensus: A standby did take over. At 13:40 people decided to fail over to the recovery sites in Europe.
       no-majority: Two of the three sites kept running, and the report mentions no lost majority.
@@ -112,6 +121,9 @@ questions:
 
   prevention:
     right: [blast-radius, failure-models, replication, overload]
+    whyRight: >-
+      Critical services depended on data in one site (replication, blast radius), which Cloudflare learned only when
+      that site failed (failure models). The site that took over then met a rush of requests (overload).
     defensible:
       failure-detectors: With a warning about the generators, Cloudflare would have moved services out of the site.
       fallacies: Another company ran the power, so the runbook should require it to report every change.

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [homogeneous, administrator]
+    whyRight: >-
+      A change of permissions made database nodes answer the same query differently, and broke an assumption in another
+      system, Bot Management.
     defensible:
       bandwidth: After the fix, a backlog of logins and retries overwhelmed the dashboard.
       secure: Nobody attacked, but Cloudflare trusted its own files without the checks that it applies to users’ input.
@@ -24,6 +27,9 @@ questions:
 
   failure-model:
     right: [good-data, separate-copies]
+    whyRight: >-
+      Cloudflare trusted a file that it had generated itself. That file exceeded the same limit on every machine within
+      minutes.
     defensible:
       separate-sites: No building failed, but every site relied on the same feed of configuration files.
       clean-stop: The older proxy kept running, but gave every request a bot score of zero.
@@ -46,6 +52,9 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: >-
+      A bad file caused the outage, not a clock or a race. Most traffic was back at 14:30, but restarting the rest took
+      until 17:06.
     defensible:
       no-time: >-
         The main outage lasted because diagnosis was slow: once tested, the good file restored most traffic in six
@@ -66,6 +75,7 @@ questions:
 
   detector:
     right: [unhelpful]
+    whyRight: A test raised the alarm at 11:31, but the failures came and went, so people suspected an attack.
     defensible:
       blameless: An automatic test caught the fault at 11:31, and the delay came from diagnosing it.
     tempting:
@@ -85,6 +95,9 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: >-
+      Database nodes gave different answers only because their permissions differed. The report mentions no vote or
+      election.
     defensible:
       by-hand: At 13:05 engineers switched Workers KV and Access over to an earlier version of the proxy.
     tempting:
@@ -100,6 +113,9 @@ questions:
 
   prevention:
     right: [blast-radius, failure-models, overload, failure-detectors]
+    whyRight: >-
+      A bad internal file was trusted (failure models), and reached every machine in minutes (blast radius). Its
+      symptoms looked like an attack (failure detectors), and a rush of logins followed (overload).
     defensible:
       replication: Copying spread the bad file to every machine, and only an earlier version could repair it.
       fallacies: Testing the query on both updated and unchanged database nodes would have shown that they differ.

@@ -3,6 +3,7 @@
 questions:
   fallacy:
     right: [no-fallacy]
+    whyRight: The code assumed that time never runs backwards, and none of the eight fallacies is about clocks.
     defensible:
       latency: >-
         It is the closest: the code assumed that a measured round trip could never be less than zero.
@@ -24,6 +25,9 @@ questions:
 
   failure-model:
     right: [good-data]
+    whyRight: >-
+      The design allowed for slow or failed resolvers, but it trusted a negative round-trip time that came from the
+      local clock.
     defensible:
       separate-copies: One leap second triggered the same bug in RRDNS at many sites at once.
       clean-stop: RRDNS caught each panic and kept running, while some of its lookups failed.
@@ -45,6 +49,7 @@ questions:
 
   time:
     right: [clock]
+    whyRight: The wall clock stepped back at the leap second, so some measured round trips came out negative.
     tempting:
       delay: >-
         The resolvers answered in milliseconds. That is why a one-second step was enough to make the measured time
@@ -68,6 +73,9 @@ questions:
 
   detector:
     right: [blameless]
+    whyRight: >-
+      The problem reached an engineer in ten minutes, and was confirmed in 34. A negative duration did the harm, not an
+      alarm.
     defensible:
       late: The problem reached engineers after ten minutes, and was confirmed only after 34.
     tempting:
@@ -86,6 +94,8 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: >-
+      Each machine chose its resolvers from its own measurements, so there was nothing to agree on and nobody to elect.
     tempting:
       no-leader: Choosing a resolver is not an election. Each machine made its own weighted choice.
       by-hand: Engineers patched and restarted the same servers. They did not fail over to others.
@@ -97,6 +107,9 @@ questions:
 
   prevention:
     right: [physical-clocks, failure-models, blast-radius]
+    whyRight: >-
+      The code measured durations with the wall clock (physical clocks), and did not expect it to step back (failure
+      models). A fix is safest on one machine first, as Cloudflare did it (blast radius).
     defensible:
       timing-models: >-
         Listing and testing the code’s assumptions about measured delays would have exposed the negative case.

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [no-fallacy, reliable]
+    whyRight: >-
+      The defect lay inside one member, where no fallacy applies. But the check for it relied on a remote call, and
+      passed if that call failed.
     defensible:
       homogeneous: The check needs every member to hold the same revision, but members run at different speeds.
     tempting:
@@ -21,6 +24,9 @@ questions:
 
   failure-model:
     right: [clean-restart]
+    whyRight: >-
+      A member could save its position in the log before it had applied the entry. After a crash at that moment, it
+      skipped the entry.
     defensible:
       good-data: A restarting member trusted its saved position, which was wrong, and skipped an entry.
     tempting:
@@ -43,6 +49,9 @@ questions:
 
   time:
     right: [order]
+    whyRight: >-
+      Two steps inside one member raced: a periodic save could record the new position before the entry had been
+      applied.
     defensible:
       no-time: >-
         No clock or late message caused it, and the log’s order was right, so you can see it purely as a save that was
@@ -60,6 +69,8 @@ questions:
 
   detector:
     right: [unnoticed]
+    whyRight: >-
+      The defect shipped in June 2021, and was first reported in December. The check for corruption was off by default.
     tempting:
       blameless: >-
         A check for corruption existed, but it was off by default and could pass by mistake. Every reported case was
@@ -82,6 +93,9 @@ questions:
 
   consensus:
     right: [agreed]
+    whyRight: >-
+      Every member held the same log, so consensus did its job. The harm came afterwards, when a member skipped an
+      entry.
     defensible:
       no-consensus: The defect lay in how one member applied its log, so no vote or failover played a part in it.
     tempting:
@@ -101,6 +115,9 @@ questions:
 
   prevention:
     right: [failure-models, replication, failure-detectors, consensus]
+    whyRight: >-
+      A crash between two saves (failure models) left one member’s data different (replication), although all agreed on
+      the log (consensus). The check that could have noticed was off by default (failure detectors).
     defensible:
       idempotency: >-
         Each entry must take effect exactly once, so its changes and the record that it was applied must be saved

@@ -3,6 +3,7 @@
 questions:
   fallacy:
     right: [reliable]
+    whyRight: The design counted on the backbone, and on a way in to repair it. Both went down together.
     defensible:
       topology: One command changed the whole layout by taking every backbone link down at once.
       administrator: >-
@@ -26,6 +27,7 @@ questions:
 
   failure-model:
     right: [separate-sites, safe-operators]
+    whyRight: One command got past the audit tool, and cut every site off from the backbone at once.
     defensible:
       separate-copies: Every DNS site followed the same rule, which was unsafe if all applied it at once.
     tempting:
@@ -52,6 +54,9 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: >-
+      A command caused the outage, not a clock or a race. The repair was slow, because engineers had to get into secure
+      data centres.
     defensible:
       no-time: >-
         No clock, expiry or order of events caused the outage, and the report does not say how long the recovery took.
@@ -66,6 +71,9 @@ questions:
 
   detector:
     right: [unhelpful]
+    whyRight: >-
+      Each edge site rightly saw that it could not reach the data centres, and withdrew its routes. Together they cut
+      off DNS servers that still worked.
     defensible:
       aggressive: The check took working DNS servers off the internet, and nothing limited how many could withdraw.
       blinded: The loss of DNS broke many of the tools that engineers use to investigate outages.
@@ -89,6 +97,7 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: Each edge site withdrew its routes without asking any other. The report mentions no vote or election.
     tempting:
       agreed: The DNS sites all did the same thing, but each decided alone. The report mentions no vote.
       by-hand: Engineers went on site to bring the same backbone back. They did not fail over to another site or server.
@@ -100,6 +109,9 @@ questions:
 
   prevention:
     right: [blast-radius, failure-detectors, failure-models]
+    whyRight: >-
+      One command took down the whole backbone (blast radius), which no drill had covered (failure models). Nothing
+      limited how many edge sites could withdraw their routes (failure detectors).
     defensible:
       partitions: >-
         DNS sites that kept answering while cut off from the data centres would have avoided the total loss of DNS.

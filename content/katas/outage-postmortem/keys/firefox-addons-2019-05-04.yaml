@@ -3,6 +3,7 @@
 questions:
   fallacy:
     right: [no-fallacy]
+    whyRight: The fallacies are about networks, but here a certificate reached its expiry date.
     defensible:
       reliable: Many browsers were offline, so they received the fix late.
       homogeneous: Versions, settings and platforms differed, so one fix could not reach everyone.
@@ -28,6 +29,7 @@ questions:
 
   failure-model:
     right: [separate-copies]
+    whyRight: Nearly all add-ons depended on one certificate, so every copy of Firefox hit the same expiry date.
     tempting:
       good-data: >-
         Firefox did not trust a bad file. It rejected good add-ons, because their shared certificate had expired.
@@ -48,6 +50,7 @@ questions:
 
   time:
     right: [expiry]
+    whyRight: A certificate that nearly all add-ons depended on passed its expiry date. The browsers’ clocks were right.
     tempting:
       clock: The browsers’ clocks were right. The certificate really had passed its expiry date.
       long-recovery: >-
@@ -65,6 +68,9 @@ questions:
 
   detector:
     right: [unhelpful]
+    whyRight: >-
+      Firefox rightly found that a certificate had expired, and therefore disabled add-ons that had nothing wrong with
+      them.
     defensible:
       unnoticed: >-
         Nothing warned of the approaching failure, and the May post can be read as saying that nobody watched the date.
@@ -88,6 +94,7 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: Each browser judged its own add-ons, and asked no other browser.
     tempting:
       agreed: >-
         The browsers all reached the same verdict, but each did so alone. Consensus needs machines to consult each other.
@@ -101,6 +108,9 @@ questions:
 
   prevention:
     right: [physical-clocks, failure-detectors, failure-models, blast-radius]
+    whyRight: >-
+      Nearly all add-ons shared one certificate (failure models). No test or alarm showed what its expiry would do
+      (physical clocks, failure detectors), and the repair needed a key that was kept offline (blast radius).
     defensible:
       fallacies: >-
         An update channel designed for offline and differently configured browsers would have reached more users sooner.

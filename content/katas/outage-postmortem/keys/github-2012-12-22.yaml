@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [reliable, homogeneous]
+    whyRight: >-
+      Pairs of servers judged each other over a network that froze. The upgrade behind that had gone well on similar
+      devices, but not on these.
     defensible:
       topology: The switches had to work out the network’s paths afresh, which blocked traffic for about 90 seconds.
       latency: The file servers counted on prompt heartbeats, and a pause of about 90 seconds outlasted their timeouts.
@@ -24,6 +27,9 @@ questions:
 
   failure-model:
     right: [silent-is-dead, clean-stop]
+    whyRight: >-
+      File servers took their silent partners for dead, although the network had only paused. A switch also kept its
+      link up after its heartbeat had stopped.
     defensible:
       separate-sites: >-
         Partners stood in different racks for redundancy, but all the racks relied on one pair of switches.
@@ -46,6 +52,7 @@ questions:
 
   time:
     right: [delay]
+    whyRight: The network froze for about 90 seconds, which was longer than the file servers waited for a heartbeat.
     defensible:
       order: >-
         A switch missed its peer’s heartbeats before their link went down, and later the file servers raced to switch
@@ -69,6 +76,8 @@ questions:
 
   detector:
     right: [aggressive]
+    whyRight: >-
+      Heartbeats timed out during a pause of about 90 seconds, so file servers ordered live partners to be switched off.
     defensible:
       unhelpful: The partners really were out of reach, but taking over from them left some pairs with both servers off.
     tempting:
@@ -84,6 +93,7 @@ questions:
 
   consensus:
     right: [two-leaders]
+    whyRight: Some orders to switch a partner off never arrived, so both servers in some pairs claimed the active role.
     defensible:
       agreed: >-
         The switches failed over as designed and held a spanning-tree election, which blocked traffic for about 90
@@ -108,6 +118,9 @@ questions:
 
   prevention:
     right: [quorums, leader-election, failure-detectors, failure-models]
+    whyRight: >-
+      Heartbeats gave up during a network pause (failure detectors, failure models). A pair has no majority (quorums),
+      and its fencing needed the network that had failed (leader election).
     defensible:
       timing-models: The heartbeat timeouts assumed a limit on delay, and a freeze of about 90 seconds broke it.
       fallacies: GitHub knew that its file servers relied on the network to coordinate, and set out to change that.

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [reliable, latency]
+    whyRight: >-
+      A link failed for 43 seconds, which started the outage. It lasted because applications in the East could not bear
+      a trip across the country for each write.
     defensible:
       topology: Orchestrator moved the primaries to the West, a topology that the applications could not support.
     tempting:
@@ -24,6 +27,8 @@ questions:
 
   failure-model:
     right: [silent-is-dead]
+    whyRight: >-
+      The design treated an unreachable primary as crashed. It was alive, and held writes that the West never saw.
     tempting:
       safe-operators: >-
         Maintenance work cut the link, but the report mentions no mistaken command. The harm came from the automatic
@@ -46,6 +51,7 @@ questions:
 
   time:
     right: [order]
+    whyRight: The East and the West each took writes that the other lacked, so the same data had two histories.
     defensible:
       delay: Database calls had to cross the country, which took longer than the applications could bear.
       expiry: During the recovery, about 200,000 queued webhook payloads outlived their time limit and were dropped.
@@ -69,6 +75,9 @@ questions:
 
   detector:
     right: [unhelpful]
+    whyRight: >-
+      The East really was unreachable, but only for 43 seconds. Acting on that moved the primaries across the country,
+      which cost hours.
     defensible:
       aggressive: Orchestrator gave up on working primaries rather than wait out a cut of 43 seconds.
     tempting:
@@ -84,6 +93,9 @@ questions:
 
   consensus:
     right: [agreed]
+    whyRight: >-
+      A majority of Orchestrator’s nodes agreed through Raft to promote primaries in the West, just as they were
+      configured to.
     defensible:
       two-leaders: >-
         This fits the databases, though not Raft: the old primaries stayed alive and took writes that the new ones never
@@ -108,6 +120,9 @@ questions:
 
   prevention:
     right: [leader-election, failure-detectors, partitions, replication]
+    whyRight: >-
+      A split of 43 seconds (partitions) was enough to promote primaries across the country (failure detectors, leader
+      election). The old primaries held writes that the new ones lacked (replication).
     defensible:
       fallacies: A test with a distant primary would have shown that the applications could not bear the latency.
       failure-models: GitHub had never seen a partition this large, and resolved to rehearse such failures.

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [no-fallacy, homogeneous]
+    whyRight: >-
+      An operator deleted the data, which no fallacy covers. A network that is the same everywhere comes closest,
+      because the backup used a different version of PostgreSQL from the database.
     defensible:
       reliable: The only warning of failed backups went by email, and the receiving server rejected it.
       bandwidth: Copying the data back from slow disks in another region took about 18 hours.
@@ -27,6 +30,9 @@ questions:
 
   failure-model:
     right: [safe-operators]
+    whyRight: >-
+      The design expected one server to crash. Instead, an operator deleted the main server’s data while the standby was
+      empty.
     defensible:
       bounded-load: A spike in load broke replication, and the attempt to repair it led to the deletion.
       silent-is-dead: >-
@@ -50,6 +56,8 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: >-
+      A mistaken command deleted the data, not a clock or a race. Restoring it from slow disks took about 18 hours.
     defensible:
       no-time: No clock, expiry or order of events caused the outage, although the restore took hours.
       delay: The standby lagged further than the main server’s log allowed for, which broke replication.
@@ -68,6 +76,7 @@ questions:
 
   detector:
     right: [unnoticed]
+    whyRight: The daily backups kept failing, and nobody knew, because the warning emails were rejected.
     defensible:
       aggressive: >-
         An engineer gave up on a copying tool that was waiting normally, and deleted the data while preparing to try
@@ -91,6 +100,7 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: Configuration fixed which server was the main one, and no other was elected or promoted.
     tempting:
       by-hand: >-
         Nobody could fail over, because the standby had already been wiped. Engineers rebuilt the database from a
@@ -104,6 +114,9 @@ questions:
 
   prevention:
     right: [replication, failure-detectors, blast-radius, failure-models]
+    whyRight: >-
+      One slip on the wrong server deleted the data (blast radius, failure models). The standby was no backup
+      (replication), and the real backups had failed unnoticed (failure detectors).
     defensible:
       overload: Limiting the spam and the background deletion job would have eased the load that broke replication.
       fallacies: >-

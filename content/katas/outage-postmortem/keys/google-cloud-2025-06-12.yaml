@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [no-fallacy, bandwidth]
+    whyRight: >-
+      A policy with blank fields caused the outage, which no fallacy covers. Bandwidth explains its length, because
+      tasks that restarted together overran their database.
     tempting:
       reliable: >-
         The network did its job: it delivered the bad policy to every region within seconds.
@@ -20,6 +23,8 @@ questions:
 
   failure-model:
     right: [good-data, separate-copies]
+    whyRight: >-
+      A policy with blank fields was trusted. It reached every region within seconds, and crashed the same code in each.
     defensible:
       separate-sites: Each region had its own deployment, but all relied on one global feed of policy data.
     tempting:
@@ -42,6 +47,9 @@ questions:
 
   time:
     right: [long-recovery]
+    whyRight: >-
+      Bad data caused the outage, not a clock or a race. Restarts then overloaded a database, and us-central1 needed
+      about two hours and 40 minutes.
     defensible:
       no-time: No clock, expiry or order of events caused the outage, although the largest region’s recovery took hours.
     tempting:
@@ -58,6 +66,7 @@ questions:
 
   detector:
     right: [blameless]
+    whyRight: Engineers were at work within two minutes, and knew the cause within ten. Only the recovery was slow.
     defensible:
       blinded: >-
         The outage took down the status service and customers’ monitoring, although Google’s engineers saw it within two
@@ -79,6 +88,8 @@ questions:
 
   consensus:
     right: [no-consensus]
+    whyRight: >-
+      The database copied a bad policy to every region, which is replication. The report mentions no vote or election.
     defensible:
       by-hand: In us-central1, engineers moved traffic from the overloaded database to multi-regional ones.
       agreed: >-
@@ -95,6 +106,9 @@ questions:
 
   prevention:
     right: [blast-radius, replication, overload, failure-models]
+    whyRight: >-
+      Bad data (failure models) was copied to every region within seconds (replication, blast radius). Tasks then
+      restarted together and overran their database (overload).
     defensible:
       failure-detectors: A health check between the stages of a data rollout would have stopped the policy.
       fallacies: Allowing for the database’s limited capacity would have kept restarting tasks from overwhelming it.

@@ -6,6 +6,8 @@ type Reasons = Readonly<Record<string, string>>;
 interface AnswerKey {
   /** The choices that the model answer argues for. */
   right: readonly string[];
+  /** One or two plain sentences on why those hold. They follow their names, for a wrong choice that is not `tempting`. */
+  whyRight: string;
   /** Other readings that the report supports. A file may leave it out. */
   defensible: Reasons;
   /** Every other choice is wrong, and these are the likeliest mistakes. */

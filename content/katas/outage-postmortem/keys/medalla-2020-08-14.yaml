@@ -3,6 +3,7 @@
 questions:
   fallacy:
     right: [administrator, secure]
+    whyRight: The program corrected its clock from outside servers that other people ran, and trusted their answers.
     defensible:
       no-fallacy: The false belief was about the time, and none of the eight is about clocks.
       reliable: >-
@@ -25,6 +26,7 @@ questions:
 
   failure-model:
     right: [good-data, separate-copies]
+    whyRight: One popular program trusted bad answers from time servers, so most of its nodes went wrong at once.
     defensible:
       clean-stop: Nodes kept running with the wrong time, and reportedly voted for slots in the future.
       safe-operators: The team’s rushed fix removed features that every Prysm node needed.
@@ -43,6 +45,7 @@ questions:
 
   time:
     right: [clock]
+    whyRight: The program corrected good clocks to a wrong time, which it had got from outside servers.
     defensible:
       order: The network split, and nodes reportedly built many competing histories of the chain.
     tempting:
@@ -62,6 +65,7 @@ questions:
 
   detector:
     right: [blameless]
+    whyRight: The wrong time and a rushed fix explain the outage. None of the sources that we read blames a detector.
     defensible:
       aggressive: Prysm’s clock check judged good system clocks to be wrong, and overrode them.
       unhelpful: The team saw a real fault, but the fix that they rushed out made the outage worse.
@@ -76,6 +80,9 @@ questions:
 
   consensus:
     right: [no-majority]
+    whyRight: >-
+      Finality needs a supermajority of validators. Reportedly, wrong clocks left too few of them, so nothing was made
+      final.
     tempting:
       agreed: The validators did not agree on a wrong result. Reportedly too few took part for anything to become final.
       no-consensus: The network exists to agree on a chain of blocks, and its validators vote on them.
@@ -91,6 +98,9 @@ questions:
 
   prevention:
     right: [physical-clocks, failure-models, quorums, blast-radius]
+    whyRight: >-
+      Outside servers could move the nodes’ clocks (physical clocks). So many ran one program that its fault took the
+      supermajority away (failure models, quorums), and a rushed fix failed on many at once (blast radius).
     defensible:
       overload: Every node tried to catch up at once, so staggering them would have eased the recovery.
       consensus: Finality needs two thirds of the votes, so the runbook should restore participation first.

@@ -3,6 +3,8 @@
 questions:
   fallacy:
     right: [administrator, reliable]
+    whyRight: >-
+      The provider decided how two of the data centres were connected. Both used one peering point, and it degraded.
     defensible:
       topology: The design rested on a picture of the network’s layout that left out the shared peering point.
       latency: The dispatcher lost its quorum because messages between the sites took too long.
@@ -21,6 +23,7 @@ questions:
 
   failure-model:
     right: [separate-sites]
+    whyRight: The design could lose any one of three sites, but two of them shared a peering point and failed together.
     defensible:
       clean-stop: >-
         The peering point degraded rather than stopped, and for a while most notifications still went out, but late.
@@ -43,6 +46,7 @@ questions:
 
   time:
     right: [delay]
+    whyRight: Messages between the sites came so late that they counted as lost.
     tempting:
       no-time: >-
         No clock was wrong, but delay counts as time too: the post blames high latency for the lost quorum.
@@ -58,6 +62,7 @@ questions:
 
   detector:
     right: [late]
+    whyRight: The first page came 14 minutes after the connection had begun to degrade, and named only one node.
     defensible:
       unhelpful: >-
         The first page rightly named a failed node, but led the engineer to try reviving it when the fault was in the
@@ -82,6 +87,9 @@ questions:
 
   consensus:
     right: [no-majority]
+    whyRight: >-
+      Messages between the sites were too late for the dispatcher to form a quorum, so it stopped, as such a system
+      should.
     tempting:
       no-leader: >-
         The post mentions no election. It says that the dispatcher could not form a quorum while two of its three sites
@@ -105,6 +113,9 @@ questions:
 
   prevention:
     right: [quorums, failure-models, blast-radius, partitions]
+    whyRight: >-
+      Two of three sites shared a peering point (failure models, blast radius). That one connection could separate a
+      majority (quorums), and nothing was sent meanwhile (partitions).
     defensible:
       timing-models: High latency was enough to cost the dispatcher its quorum.
       failure-detectors: >-

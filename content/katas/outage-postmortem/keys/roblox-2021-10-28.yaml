@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [transport, latency]
+    whyRight: >-
+      A new way of streaming updates cost far more than benchmarks had shown, and a typical write slowed from under 300
+      ms to 2 s.
     defensible:
       no-fallacy: >-
         Both root causes lay inside the Consul servers, in the streaming code and the log store, rather than in the
@@ -25,6 +28,9 @@ questions:
 
   failure-model:
     right: [clean-stop, separate-copies]
+    whyRight: >-
+      The design expected a minority of the five voters to crash. Instead they became slow, and the same load slowed a
+      majority together.
     defensible:
       bounded-load: Streaming broke down under a very high load of both reads and writes.
       separate-sites: >-
@@ -48,6 +54,7 @@ questions:
 
   time:
     right: [delay]
+    whyRight: Writes took seconds, and the leader was often out of step with the other voters.
     defensible:
       long-recovery: >-
         Two software faults caused the outage, and restarting the caches and services took 14 hours after Consul was
@@ -67,6 +74,9 @@ questions:
 
   detector:
     right: [blinded]
+    whyRight: >-
+      The monitoring depended on Consul, the system that was failing, so the team lacked data for a search that took two
+      days.
     defensible:
       aggressive: Services marked themselves unhealthy when the fault lay in Consul.
       unhelpful: >-
@@ -92,6 +102,9 @@ questions:
 
   consensus:
     right: [agreed]
+    whyRight: >-
+      Raft elected leaders as it should, and agreement held. But some of those leaders were slow, and Raft does not
+      prefer a fast one.
     tempting:
       no-majority: >-
         A majority of nodes fell behind, but they were slow, not gone. Writes still completed, in about 2 seconds.
@@ -114,6 +127,9 @@ questions:
 
   prevention:
     right: [blast-radius, failure-detectors, failure-models, overload]
+    whyRight: >-
+      Everything relied on one cluster, even its monitoring (blast radius). Under load (overload), that cluster became
+      slow instead of dying (failure models, failure detectors).
     defensible:
       leader-election: Consul became stable only once the team kept slow leaders from staying elected.
       consensus: Every write went through one Raft leader and its log, including data that belonged in other stores.

@@ -3,6 +3,9 @@
 questions:
   fallacy:
     right: [no-fallacy, homogeneous]
+    whyRight: >-
+      Two database bugs and a change of configuration caused the outage, which no fallacy covers well. A network that is
+      the same everywhere comes closest, because versions and configurations proved incompatible.
     defensible:
       reliable: The API relied on one shard to answer, and failed widely when its calls timed out.
     tempting:
@@ -22,6 +25,7 @@ questions:
 
   failure-model:
     right: [clean-stop]
+    whyRight: Two nodes had stalled four days earlier, but still answered their health checks.
     defensible:
       separate-copies: >-
         Two nodes were stalled at once, and reportedly the rollback later starved several shards of CPU in the same way.
@@ -44,6 +48,7 @@ questions:
 
   time:
     right: [no-time]
+    whyRight: The faults lay hidden for days or months, but no clock, expiry or race did any harm.
     defensible:
       long-recovery: >-
         Time caused neither outage, but reportedly it took over an hour to correct the configuration and restart in the
@@ -61,6 +66,7 @@ questions:
 
   detector:
     right: [unnoticed]
+    whyRight: Two stalled nodes counted as healthy for four days, because the checks asked only whether they answered.
     defensible:
       unhelpful: >-
         Reportedly the second outage’s alerts were true but resembled the first’s, so the team began with the wrong
@@ -88,6 +94,9 @@ questions:
 
   consensus:
     right: [no-leader]
+    whyRight: >-
+      After the primary failed, a fault in the database kept the cluster from electing another until all its nodes had
+      restarted.
     tempting:
       no-majority: >-
         Two nodes had stalled, but the analysis blames a bug in the failover system. The cluster was not meant to stop.
@@ -105,6 +114,9 @@ questions:
 
   prevention:
     right: [failure-detectors, failure-models, leader-election, blast-radius]
+    whyRight: >-
+      Stalled nodes passed their checks (failure models, failure detectors), and the cluster could not elect a primary
+      (leader election). Reportedly, one shard then used up the whole API’s resources (blast radius).
     defensible:
       consensus: Testing the election protocol with stalled members could have revealed the bug.
       overload: Reportedly requests that waited for one shard used up the API’s resources.
