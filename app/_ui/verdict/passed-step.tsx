@@ -1,5 +1,5 @@
 'use client';
-/** The learner's own code doing what its last step brought: a small picture to step through. It opens at its end. */
+/** The learner's own code doing what its last step brought: a small picture to step through. */
 import { ChevronLeft, ChevronRight, RotateCcw } from 'lucide-react';
 import { use, useMemo, type KeyboardEvent } from 'react';
 import { wordsOf, type KataTrace } from '#content/find-words.ts';
@@ -7,7 +7,7 @@ import { passedStepName } from '#contract/verdict/execution.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { Button } from '../controls/button.tsx';
 import { Link } from '../controls/link.tsx';
-import { layoutSpaceTime } from '../execution/diagram/layout/layout.ts';
+import { layoutSpaceTime, type SpaceTimeLayout } from '../execution/diagram/layout/layout.ts';
 import { TraceLogs } from '../execution/logs/trace-logs.tsx';
 import { describeEvent, outcomeOf } from '../execution/story/describe.ts';
 import { executionPath } from '../execution/story/execution.ts';
@@ -19,6 +19,22 @@ import { InAttempt, viewHere } from './step-through.tsx';
 /** Pixels. The next step's failure must begin on a laptop's first screen, also below a kata's logs. */
 const windowHeights = { usual: 270, belowLogs: 190 };
 const width = 376;
+
+/** Pixels of a window that show no past: the lanes' names, a message's label, and what follows the current event. */
+const margins = 120;
+
+/**
+ * The place in `layout.events` to open at. That is the end, unless the window would then hide a lost or repeated message
+ * which is all that went wrong. After a crash or a cut, the recovery matters more.
+ */
+function firstPlace({ events, messages, lanes, cuts }: SpaceTimeLayout, windowHeight: number): number {
+  const mishap = messages.findLast(({ fate, duplicate }) => fate === 'lost' || duplicate);
+  if (!mishap || cuts.length > 0 || lanes.some(({ crashes }) => crashes.length > 0)) return events.length - 1;
+  return Math.max(
+    0,
+    events.findLastIndex(({ y }) => y <= mishap.to.y + windowHeight - margins),
+  );
+}
 
 interface PassedStepProps {
   kata: string;
@@ -32,8 +48,9 @@ export function PassedStep({ kata, sample, step, submission }: PassedStepProps) 
   const commands = use(InAttempt);
   const trace = useMemo((): KataTrace => ({ ...sample, kata }), [sample, kata]);
   const layout = useMemo(() => layoutSpaceTime(trace, { size: 'mini', width, tight: true }), [trace]);
+  const windowHeight = windowHeights[wordsOf(trace).logs ? 'belowLogs' : 'usual'];
   const count = layout.events.length;
-  const { index, isLast, back, forward } = useSteps(count, count - 1);
+  const { index, isLast, back, forward } = useSteps(count, firstPlace(layout, windowHeight));
   const event = layout.events[index]?.index;
   if (event === undefined) return null;
   const sentence = [describeEvent(trace, event), outcomeOf(trace, event)].filter(Boolean).join('. ');
@@ -51,12 +68,7 @@ export function PassedStep({ kata, sample, step, submission }: PassedStepProps) 
       </figcaption>
       <TraceLogs trace={trace} event={event} className="mb-2" />
       <div className="-mx-3">
-        <Figure
-          layout={layout}
-          event={event}
-          windowHeightMax={windowHeights[wordsOf(trace).logs ? 'belowLogs' : 'usual']}
-          hasLegend={false}
-        />
+        <Figure layout={layout} event={event} windowHeightMax={windowHeight} hasLegend={false} />
       </div>
       <div className="passed-step-bar print:hidden noscript:hidden">
         <Button

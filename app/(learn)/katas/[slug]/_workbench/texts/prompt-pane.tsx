@@ -74,8 +74,7 @@ export function PromptPane(props: PromptPaneProps) {
       <>
         {shown && taskNote}
         {earlier !== null && <EarlierStep steps={steps} number={earlier} current={step} />}
-        {/* It stays mounted, so that its open hints are still there on the way back. */}
-        <div hidden={earlier !== null}>{isLesson ? <StepView steps={steps} {...lesson} hints={ofStep} /> : task}</div>
+        {isLesson ? <StepView steps={steps} {...lesson} hints={ofStep} hidden={earlier !== null} /> : task}
       </>
     ),
   } as const;

@@ -14,6 +14,8 @@ import type { LessonState } from './use-lesson.ts';
 interface StepViewProps extends LessonState {
   steps: readonly RenderedStep[];
   hints: ReactNode;
+  /** It stays mounted behind an earlier step, so that its open hints are still there on the way back. */
+  hidden: boolean;
 }
 
 const endings = {
@@ -27,12 +29,12 @@ const endings = {
   },
 };
 
-export function StepView({ steps, current, news, look, isRecipeOpen, setRecipeOpen, hints }: StepViewProps) {
+export function StepView({ steps, current, news, look, isRecipeOpen, setRecipeOpen, hints, hidden }: StepViewProps) {
   const step = steps[current];
   const ending = endings[news === 'relapse' ? 'relapse' : 'passes'];
   const recipe = <div className="prose prose-close">{step?.body ?? <p>{ending.text}</p>}</div>;
   return (
-    <div className="prompt" data-step={current + 1}>
+    <div className="prompt" data-step={current + 1} hidden={hidden}>
       <p id={anchorOf({ kind: 'step' })} className="text-13 text-ink-2">
         {step ? `Step ${current + 1} of ${steps.length}` : `All ${steps.length} steps`}
       </p>
@@ -42,6 +44,7 @@ export function StepView({ steps, current, news, look, isRecipeOpen, setRecipeOp
       </h2>
       {look ? (
         <>
+          <p className="mb-2 text-13 text-ink-2">The verdict shows how your code goes wrong without this step.</p>
           <div className="prose prose-close">{look}</div>
           <div className="verdict-folds step-recipe">
             <Fold
@@ -91,7 +94,7 @@ export function EarlierStep({ steps, number, current }: Pick<StepViewProps, 'ste
       <p id={anchorOf({ kind: 'step', step: number })} className="text-13 text-ink-2">
         Step {number} of {steps.length} is an earlier step. Keep what later steps have changed.
       </p>
-      <h2 className="prompt-title pt-3">
+      <h2 className="prompt-title pt-4">
         <AuthorText>{title}</AuthorText>
       </h2>
       <div className="prose prose-close mt-3">{body}</div>
