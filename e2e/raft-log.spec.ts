@@ -90,26 +90,24 @@ test('a learner finds a wrong next index from their own variables, in two clicks
   await failed.getByRole('link', { name: 'Step through' }).first().click();
   const step = page.getByRole('listitem').and(page.locator('[aria-current=step]'));
   const fields = page.getByRole('region', { name: /own fields$/ });
-  const mistake = page
-    .getByRole('region', { name: 'Code at this event' })
-    .locator('[data-line]', { hasText: wrongLine });
+  const acted = page.getByRole('region', { name: 'Code at this event' }).locator('mark').first();
   await expect(step).toContainText(/Receives a refusal.*changes next/);
   await expect(fields.getByRole('button', { name: /was 2\s*, now 3/ })).toBeInViewport();
   await expect(fields).toContainText(/next.*commitIndex/);
   await expect(fields.getByRole('button', { name: /^#/ })).toHaveText([/^#env private/]);
-  await expect(mistake).toBeInViewport({ ratio: 0.99 });
+  await expect(acted).toBeInViewport({ ratio: 0.99 });
   await takeScreenshots(page, 'variables-diagram', expectAccessible);
 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('button', { name: /changes next/, expanded: false }).click();
   await page.getByRole('button', { name: 'State', exact: true }).click();
-  await expect(mistake).toBeInViewport({ ratio: 0.99 });
+  await expect(acted).toBeInViewport({ ratio: 0.99 });
   await page.setViewportSize({ width: 1440, height: 900 });
   await takeScreenshots(page, 'variables-state', expectAccessible, { bothLooks: true });
 
   await fields.getByRole('button', { name: /^next/ }).click();
   await expect(step).toContainText(/leads term 3; changes next and match/);
-  await expect(mistake).toBeInViewport({ ratio: 0.99 });
+  await expect(acted).toBeInViewport({ ratio: 0.99 });
   await page.keyboard.press('ArrowDown');
   await expect(fields.getByRole('button').nth(1)).toBeFocused();
   await takeScreenshots(page, 'variables-change-before');

@@ -1,7 +1,6 @@
 /** Chooses the lines of a learner's source to show at an event. Line numbers count from 1. */
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { ActingLine } from '#contract/verdict/variables.ts';
-import { codeOf, linesAssigning } from './assignments.ts';
 
 export interface Excerpt {
   first: number;
@@ -48,6 +47,17 @@ function joined(excerpts: readonly Excerpt[]): Excerpt[] {
   return runs;
 }
 
+/** Only this much of a line is read, which bounds the work on a hostile source. */
+const columnsMax = 300;
+
+/** A string, or a comment. In `this.#next` the sign begins none. */
+const notCode = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\/\*.*?\*\/|^\s*(?:\/\*|\* |\/\/).*|(?<![.\w])#.*/g;
+/** In Python, `//` divides, so only a comment after the end of a statement counts. */
+const lateComment = /(?<=[;{}]\s*)\/\/.*/;
+
+/** A line without its comments and the contents of its strings. */
+const codeOf = (line: string): string => line.slice(0, columnsMax).replace(notCode, '""').replace(lateComment, '');
+
 /** The most lines to show after a statement's first. */
 const continuedMost = 3;
 
@@ -60,34 +70,4 @@ function statementEnd(source: readonly string[], first: number): number {
     const goesOn = depth > 0 || code.trimEnd().endsWith('=');
     if (!goesOn || line === source.length || line === first + continuedMost) return line;
   }
-}
-
-/** More would bury the lines that acted. */
-const assignmentsMost = 12;
-
-export interface Assignments {
-  /** The fields for which the search found a line. */
-  fields: string[];
-  excerpts: Excerpt[];
-  /** How many further lines it found. */
-  more: number;
-}
-
-/**
- * The lines that assign to `fields`, field by field. A field's lines begin at `from`, the head of the function that
- * ran, so that a constructor's come last.
- */
-export function assignmentsTo(source: readonly string[], fields: readonly string[], from = 1): Assignments {
-  const found = fields.map((field) => linesAssigning(source, field));
-  const inOrder = (lines: number[]) => [
-    ...lines.filter((line) => line >= from),
-    ...lines.filter((line) => line < from),
-  ];
-  const all = [...new Set(found.flatMap(inOrder))];
-  const shown = all.slice(0, assignmentsMost);
-  return {
-    fields: fields.filter((_, place) => found[place]!.length > 0),
-    excerpts: joined(shown.map((first) => ({ first, last: statementEnd(source, first) }))),
-    more: all.length - shown.length,
-  };
 }

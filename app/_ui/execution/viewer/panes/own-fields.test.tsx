@@ -45,10 +45,8 @@ test('the pane makes hostile names and values visible', () => {
   expect(textOf(paneOf(trace))).toContain('a⟨U+202E⟩b &quot;&lt;i&gt;⟨U+202E⟩&quot;');
 });
 
-test('the pane shows the lines that assign to a changed field, and those that acted', () => {
-  expect(textOf(paneOf(trace))).toMatch(
-    /Lines that assign to next or commitIndex.*this.next\[from\] = 3;.*Lines that actedreceive\(from\) \{/s,
-  );
+test('the pane shows the lines that acted, and no others', () => {
+  expect(textOf(paneOf(trace))).toMatch(/Lines that actedreceive\(from\) \{\s*$/);
 });
 
 test('a projector and an older verdict show neither fields nor code', () => {

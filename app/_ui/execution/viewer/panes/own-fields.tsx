@@ -9,8 +9,8 @@ import { type Choosing, idOf, OwnField } from './own-value.tsx';
 interface OwnFieldsProps {
   narration: Narration;
   event: number;
-  /** Goes to the event `to`, which changed this field. */
-  onFollow(to: number, field: string): void;
+  /** Goes to the event `to`, which changed the chosen value. */
+  onFollow(to: number): void;
 }
 
 export function OwnFields({ narration: { trace, names, history }, event, onFollow }: OwnFieldsProps) {
@@ -35,7 +35,7 @@ export function OwnFields({ narration: { trace, names, history }, event, onFollo
     onChoose(path: Path) {
       const to = history.changeBefore(event, path);
       if (to === null) setDeadEnd(event);
-      else onFollow(to, path[0]);
+      else onFollow(to);
     },
   };
   return (

@@ -1,7 +1,7 @@
 'use client';
 /** The state after the current event: the node's own fields, tables, messages in flight, console output and code. */
 import { Info } from 'lucide-react';
-import { memo, useMemo, useState } from 'react';
+import { memo, useMemo } from 'react';
 import type { Flight, StatePart } from '#content/words/tables.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
@@ -33,18 +33,13 @@ export const StatePane = memo(function StatePane({
   isProjected,
 }: StatePaneProps) {
   const hasCode = useMemo(() => shown.trace.events.some(({ lines, variables }) => lines || variables?.length), [shown]);
-  const [followed, setFollowed] = useState<string | null>(null);
-  const follow = (to: number, field: string) => {
-    setFollowed(field);
-    moves.reveal(to);
-  };
   return (
     <>
       <div className="pane-body" tabIndex={0} role="region" aria-label="State tables">
-        {!isProjected && <OwnFields narration={narration} event={event} onFollow={follow} />}
+        {!isProjected && <OwnFields narration={narration} event={event} onFollow={moves.reveal} />}
         <KataState shown={shown} event={event} />
       </div>
-      {hasCode && !isProjected && <ActingCode narration={narration} event={event} code={code} followed={followed} />}
+      {hasCode && !isProjected && <ActingCode narration={narration} event={event} code={code} />}
     </>
   );
 });

@@ -9,7 +9,7 @@ export function Outcome({ narration, event }: { narration: Narration; event: num
   if (fields.length === 0) return outcome;
   return (
     <>
-      {outcome && `${outcome}; `}changes <FieldNames fields={fields} last="and" />
+      {outcome && `${outcome}; `}changes <FieldNames fields={fields} />
     </>
   );
 }
@@ -18,18 +18,18 @@ export function Outcome({ narration, event }: { narration: Narration; event: num
 const namedMost = 3;
 
 /** "`next`, `match` and 2 more". */
-export function FieldNames({ fields, last }: { fields: readonly string[]; last: 'and' | 'or' }) {
+function FieldNames({ fields }: { fields: readonly string[] }) {
   const named = fields.slice(0, fields.length > namedMost ? namedMost - 1 : namedMost);
   const more = fields.length - named.length;
   return (
     <>
       {named.map((field, place) => (
         <Fragment key={field}>
-          {place > 0 && (place < fields.length - 1 ? ', ' : ` ${last} `)}
+          {place > 0 && (place < fields.length - 1 ? ', ' : ' and ')}
           <code translate="no">{inLine(field, 24)}</code>
         </Fragment>
       ))}
-      {more > 0 && ` ${last} ${more} more`}
+      {more > 0 && ` and ${more} more`}
     </>
   );
 }
