@@ -41,7 +41,9 @@ export async function findViolations(
         { runOnly, rules, resultTypes: ['violations'], selectors: false, elementRef: true },
       );
       // A control's name must contain its visible label, but axe also counts the shortcut that is shown beside it.
-      const showsShortcut = ({ element }: Axe.NodeResult) => Boolean(element?.querySelector('kbd'));
+      // The viewer and the games need no such allowance.
+      const showsShortcut = ({ element }: Axe.NodeResult) =>
+        Boolean(element?.querySelector('kbd') && !element.closest('.viewer, .game'));
       return violations.flatMap(({ id, nodes }) => {
         const real = id === 'label-content-name-mismatch' ? nodes.filter((node) => !showsShortcut(node)) : nodes;
         return real.length === 0 ? [] : [{ id, elements: real.map(({ html }) => html) }];

@@ -27,13 +27,18 @@ export const Buttons = ({ offers, about, caption, state, act }: ButtonsProps) =>
         // Crash becomes Restart under the same key, and keeps the focus.
         key={offer.key ?? offer.move}
         look={offer === usualOffer(state) ? 'primary' : 'plain'}
-        aria-label={about ? `${offer.label}: ${about}` : offer.label}
+        className="relative"
         aria-keyshortcuts={key?.replace(/^\+/, 'Plus')}
         onClick={() => act({ kind: 'move', move: offer.move })}
       >
-        {offer.label}
-        {caption && <small>{caption}</small>}
-        {key && <kbd translate="no">{key.replace('Enter', '↵').replace('Shift+', 'Shift ')}</kbd>}
+        <span className="sr-only">{about ? `${offer.label}: ${about}` : offer.label}</span>
+        <span aria-hidden="true">{offer.label}</span>
+        {caption && <small aria-hidden="true">{caption}</small>}
+        {key && (
+          <kbd translate="no" aria-hidden="true">
+            {key.replace('Enter', '↵').replace('Shift+', 'Shift ')}
+          </kbd>
+        )}
       </Button>
     );
   });

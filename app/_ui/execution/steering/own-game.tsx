@@ -50,17 +50,14 @@ export function OwnGame({ kata, language, source, opening, timer, onLeave }: Own
       goal={<Goal title="Steer your own code" role={role} moves={moves} />}
       bar={
         <>
-          <Button
-            className="mr-auto max-wide:border-transparent"
-            aria-label="Back to the counterexample"
-            aria-keyshortcuts="Escape"
-            onClick={onLeave}
-          >
+          <Button className="mr-auto max-wide:border-transparent" aria-keyshortcuts="Escape" onClick={onLeave}>
             <ChevronLeft {...icon} />
             <span>
-              Back<span className="max-wide:hidden"> to the counterexample</span>
+              Back <span className="max-wide:sr-only">to the counterexample</span>
             </span>
-            <kbd translate="no">Esc</kbd>
+            <kbd translate="no" aria-hidden="true">
+              Esc
+            </kbd>
           </Button>
           {timer}
         </>

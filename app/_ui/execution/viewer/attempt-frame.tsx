@@ -22,16 +22,15 @@ export function BackToCode({ onBack }: Pick<AttemptFrame, 'onBack'>) {
     if (isShortcut(event, 'Escape') && !event.repeat && !document.querySelector(inFront)) onBack();
   });
   return (
-    <Button
-      className="flex-none max-wide:border-transparent max-wide:px-0"
-      aria-label="Back to my code"
-      aria-keyshortcuts="Escape"
-      onClick={onBack}
-    >
+    <Button className="flex-none max-wide:border-transparent max-wide:px-0" aria-keyshortcuts="Escape" onClick={onBack}>
       <ChevronLeft {...icon} />
-      <span className="max-wide:hidden">Back to my code</span>
-      <span className="wide:hidden">Code</span>
-      <kbd translate="no">Esc</kbd>
+      <span className="max-wide:sr-only">Back to my code</span>
+      <span className="wide:hidden" aria-hidden="true">
+        Code
+      </span>
+      <kbd translate="no" aria-hidden="true">
+        Esc
+      </kbd>
     </Button>
   );
 }
