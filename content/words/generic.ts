@@ -15,6 +15,7 @@ export const genericWords: Words = {
   laneName: ({ lanes }, lane) => lanes?.[lane],
   laneInText: (name) => `the ${name.toLowerCase()}`,
   time: 'ticks',
+  turnLetter: () => '',
   recognises: () => false,
   variantFor: () => undefined,
   tell: () => ({}),

@@ -23,6 +23,8 @@ export interface KataWords {
   laneInText?: (name: string) => string;
   /** The unit of an event's `at`. Default: ticks. */
   time?: TimeUnit;
+  /** A letter that orders an event among those of the same time, as in "427b". Default: none. */
+  turnLetter?: (trace: Trace, index: number) => string;
 
   /** Whether a trace looks like this kata's. The site asks only if it has no slug for the trace. Default: never. */
   recognises?: (trace: Trace) => boolean;

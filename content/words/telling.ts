@@ -21,6 +21,8 @@ export interface EventWords {
 export interface MessageWords {
   label: string;
   brief: string;
+  /** What tells it from others of its type. It follows the label, on a second line if need be. */
+  fields?: string;
 }
 
 /** The words for one trace. Built once, then asked about its events in any order. */

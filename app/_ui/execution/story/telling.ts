@@ -44,7 +44,8 @@ const fitted = ({ label, brief, ...words }: EventWords): EventWords => ({
   brief: clip(brief, briefMost),
 });
 
-const fittedLine = ({ label, brief }: MessageWords): MessageWords => ({
+const fittedLine = ({ label, brief, ...words }: MessageWords): MessageWords => ({
+  ...words,
   label: clip(label, lineMost),
   brief: clip(brief, briefMost),
 });

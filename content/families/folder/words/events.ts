@@ -7,7 +7,8 @@ import type { EventWords, KataTelling } from '#content/words/telling.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { deedsOf, listed, unansweredAt } from './deeds.ts';
 import { type Delays, delaysOf } from './delays.ts';
-import { type Carried, carriedIn, labelMost, messageWords } from './messages.ts';
+import { type Labels, messageLabels } from './labels.ts';
+import { type Carried, carriedIn, labelMost } from './messages.ts';
 import { notesOf } from './notes.ts';
 import { type ClientRequest, requestsOf } from './requests.ts';
 import { callText, replyText } from './values.ts';
@@ -15,6 +16,7 @@ import { callText, replyText } from './values.ts';
 interface Story extends Scene {
   requests: readonly ClientRequest[];
   carried: Carried;
+  labels: Labels;
   delays: Delays;
 }
 
@@ -24,17 +26,19 @@ const briefMost = 18;
 
 export function tell(scene: Scene): Partial<KataTelling> {
   const { trace, names } = scene;
-  const story = { ...scene, requests: requestsOf(trace), carried: carriedIn(trace), delays: delaysOf(trace) };
+  const carried = carriedIn(trace);
+  const labels = messageLabels(trace, carried);
+  const story = { ...scene, requests: requestsOf(trace), carried, labels, delays: delaysOf(trace) };
   return {
     event: (index) => eventWords(story, index),
-    message: (message) => messageWords(message, story.carried),
+    message: (message) => labels.inDiagram(message),
     // An event names a late message first, where it cannot be mistaken for one that the event sent.
     remarks: networkRemarks(trace, names, Infinity),
   };
 }
 
 function eventWords(story: Story, index: number): EventWords {
-  const { trace, names, requests, carried, delays } = story;
+  const { trace, names, requests, carried, labels, delays } = story;
   const event = trace.events[index]!;
   const { request, deadline, forGood } = notesOf(event);
   const { done, ending } = deedsOf(trace, requests, index, valueMost);
@@ -67,7 +71,7 @@ function eventWords(story: Story, index: number): EventWords {
       },
       receives(_, message) {
         const sender = message.from === message.to ? 'itself' : names.inText(message.from);
-        return acts(`Receives ${messageWords(message, carried).label} from ${sender}`);
+        return acts(`Receives ${labels.inList(message)} from ${sender}`);
       },
       acts() {
         if (deadline) return acts('Time is up', 'time is up', ...unanswered('unanswered'));
@@ -94,7 +98,7 @@ function labelOf(trace: Trace, event: TraceEvent, carried: Carried, most: number
 }
 
 /** `sends store {"v1"} to nodes 1 and 2`, and which of them are so slow that no later event tells. */
-function sends({ names, carried, delays }: Story, { sent = [], node }: TraceEvent): string[] {
+function sends({ names, labels, delays }: Story, { sent = [], node }: TraceEvent): string[] {
   const receivers = (messages: readonly TraceMessage[]): string => {
     const lanes = [...new Set(messages.map(({ to }) => to))];
     const others = lanes.filter((lane) => lane !== node);
@@ -103,7 +107,7 @@ function sends({ names, carried, delays }: Story, { sent = [], node }: TraceEven
   };
   const alike = new Map<string, TraceMessage[]>();
   for (const message of sent) {
-    const { label } = messageWords(message, carried);
+    const label = labels.inList(message);
     alike.set(label, [...(alike.get(label) ?? []), message]);
   }
   const groups = [...alike].map(([label, messages]) => `${label} to ${receivers(messages)}`);

@@ -1,16 +1,12 @@
-/**
- * Names the learner's own messages. A label has no room for all of their fields, so it shows the clients' values among
- * them: the reader can then follow “v1” from its write, through the messages and disks, to a read.
- */
+/** Writes the learner's own messages, and finds the clients' values in them. */
 import { clip, inLine, isObject } from '#content/words/reading.ts';
-import type { MessageWords } from '#content/words/telling.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { notesOf } from './notes.ts';
 import { literal } from './values.ts';
 
 /** The characters in a diagram's label, and in one on a phone. */
 export const labelMost = 24;
-const briefMost = 14;
+export const briefMost = 14;
 
 export const typeText = ({ type }: TraceMessage): string => inLine(type ?? '', labelMost);
 
@@ -46,16 +42,3 @@ const leavesOf = (json: unknown, key = '', depth = 0): [key: string, leaf: unkno
   typeof json === 'object' && json !== null && depth < depthMost
     ? Object.entries(json).flatMap(([name, item]) => leavesOf(item, name, depth + 1))
     : [[key, json]];
-
-/** `store {"v1"}`. A message without a type shows its contents. */
-export function messageWords(message: TraceMessage, carried: Carried): MessageWords {
-  const type = typeText(message);
-  const values = carried(message.body);
-  if (type === '') {
-    const whole = wholeText(message, labelMost);
-    const label = whole.endsWith('…') && values !== '' ? `{${values}}` : whole;
-    return { label, brief: label.length <= briefMost ? label : clip(values || label, briefMost) };
-  }
-  const label = values === '' ? type : `${type} {${values}}`;
-  return { label: label.length <= labelMost ? label : type, brief: clip(type, briefMost) };
-}

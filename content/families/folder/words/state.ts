@@ -10,6 +10,7 @@ import { nodesMax } from '#contract/folder/limits.ts';
 import { typeText } from './messages.ts';
 import { type Notes, notesOf } from './notes.ts';
 import { type ClientRequest, isOpenAfter, requestsOf } from './requests.ts';
+import { turnLetter } from './turns.ts';
 import { argumentsText, callText, literal, nameText, unbroken, valueText } from './values.ts';
 
 /** How many ended requests, outputs per node, and fields of a message to show, and how long a value may be. */
@@ -17,6 +18,8 @@ const endedMost = 6;
 const outputsMost = 12;
 const fieldsMost = 12;
 const valueMost = 200;
+
+const turnsNote = 'Letters order the events of one millisecond: a comes before b.';
 
 export function clientsState(scene: Scene): PartsReader {
   const { trace, names, unfolded } = scene;
@@ -47,9 +50,10 @@ export function clientsState(scene: Scene): PartsReader {
         ? [`${capitalised(nodeList(trace, down))} are down.`]
         : down.map((lane) => `${names.head(lane)} is down${past[lane]!.at(-1)?.forGood ? ' for good' : ''}.`);
     const cut = cutInWords(trace, names, event.at);
+    const hasTurns = parts[0]!.rows.some(({ cells }) => /[a-z]/.test(cells[1]!.text));
     return {
       parts: parts.filter(({ rows }) => rows.length > 0),
-      notes: [...outages, cut ?? '', folded].filter(Boolean),
+      notes: [hasTurns ? turnsNote : '', ...outages, cut ?? '', folded].filter(Boolean),
     };
   };
 }
@@ -60,7 +64,8 @@ function requestsPart({ trace, names, cited }: Scene, all: readonly ClientReques
   const latest = new Set(begun.filter((request) => !isOpenAfter(request, index)).slice(-endedMost));
   const isCited = ({ from, end }: ClientRequest): boolean => cited.has(from) || cited.has(end?.event ?? -1);
   const shown = begun.filter((request) => isOpenAfter(request, index) || latest.has(request) || isCited(request));
-  const figure = (event: number): number => Math.round(trace.events[event]!.at * 10) / 10;
+  const figure = (event: number): string =>
+    `${Math.round(trace.events[event]!.at * 10) / 10}${turnLetter(trace, event)}`;
   const rows = shown.map((request): StateRow => {
     const { call, lane, from, reply } = request;
     const end = isOpenAfter(request, index) ? undefined : request.end;

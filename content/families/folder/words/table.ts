@@ -12,6 +12,7 @@ import { type Delays, delaysOf } from './delays.ts';
 import { wholeText } from './messages.ts';
 import { notesOf } from './notes.ts';
 import { requestsOf } from './requests.ts';
+import { turnLetter } from './turns.ts';
 import { callText } from './values.ts';
 
 /** Enough for two entries of a log, which a story about leaders needs. */
@@ -99,7 +100,11 @@ export function clientsTable({ trace, names, cited, unfolded }: Scene): TraceTab
       const { what, deeds } = rowAt(index);
       return {
         event: index,
-        cells: [{ text: String(at), unit: 'ms' }, { text: names.short(node) }, { text: what, below: deeds.join('; ') }],
+        cells: [
+          { text: `${at}${turnLetter(trace, index)}`, unit: 'ms' },
+          { text: names.short(node) },
+          { text: what, below: deeds.join('; ') },
+        ],
       };
     }),
   };

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { wordsOf } from '#content/find-words.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 import { describeTrace, spokenEvent } from '#ui/execution/story/describe.ts';
 import { linesOf } from '#ui/execution/story/fold.ts';
 import { causality, causalPast } from '#ui/execution/story/happened-before.ts';
 import { sceneOf } from '#ui/execution/story/scene.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
+import { narrationOf } from '#ui/execution/viewer/stepping/narration.ts';
 import { delaysOf } from './delays.ts';
 import { missedDeadline, staleRead } from './testing/traces.ts';
 import { literal } from './values.ts';
@@ -17,15 +19,15 @@ test('a stale read is told by its requests, its replies and the values that its 
   expect(spoken(staleRead)).toMatchInlineSnapshot(`
     [
       "Node 0 starts, 0 ms",
-      "Node 0 gets the request write("v1"), 10 ms. Saves {stamp: 1, value: "v1"}; sends store {"v1"} to nodes 1 and 2; its message to node 1 is slow; its message to node 2 is lost",
+      "Node 0 gets the request write("v1"), 10 ms. Saves {stamp: 1, value: "v1"}; sends store {"v1", stamp: 1} to nodes 1 and 2; its message to node 1 is slow; its message to node 2 is lost",
       "Node 0 gets the request read(), 14 ms. Replies read() → "v1"",
-      "Node 2 gets the request read(), 20 ms. Sends query to node 1",
-      "Node 1 receives query from node 2, 24 ms. Sends found {null} to node 2",
-      "Node 2 receives found {null} from node 1, 28 ms. Replies read() → null",
+      "Node 2 gets the request read(), 20 ms. Sends query #3 to node 1",
+      "Node 1 receives query #3 from node 2, 24 ms. Sends found #3 {null, stamp: 0} to node 2",
+      "Node 2 receives found #3 {null, stamp: 0} from node 1, 28 ms. Replies read() → null",
     ]
   `);
   expect(describeTrace(staleRead, 5)).toMatchInlineSnapshot(
-    `"3 nodes, 6 events, time runs downward from 0 ms to 28 ms. The rule breaks at 28 ms: Node 2 receives found {null} from node 1."`,
+    `"3 nodes, 6 events, time runs downward from 0 ms to 28 ms. The rule breaks at 28 ms: Node 2 receives found #3 {null, stamp: 0} from node 1."`,
   );
 });
 
@@ -45,7 +47,7 @@ test('the words need no slug, and follow the learner’s language except in the 
   const trace = { ...staleRead, kata: 'not-in-the-catalogue', spelling: { read: 'Read', null: 'nil', query: 'Query' } };
   const telling = tellingOf(trace);
   expect(telling.event(5).label).toEqual(['Read() → nil']);
-  expect(telling.event(4).action).toBe('Receives query from node 2');
+  expect(telling.event(4).action).toBe('Receives query #3 from node 2');
   expect(stateReaderOf(trace)(3).flights.at(-1)).toMatchObject({ what: 'query', contents: '{id:\u00a03}' });
 });
 
@@ -66,6 +68,28 @@ test('the state holds what the judge knows, and no empty table', () => {
     ]
   `);
   expect(stateReaderOf(missedDeadline)(3).notes).toEqual(['Node 0 is down for good.']);
+});
+
+test('the diagram, the list and the requests show which of two reads in one millisecond came first', () => {
+  const readAt = (node: number, id: number) => {
+    const request = { id, name: 'read', arguments: [] };
+    return {
+      at: 427,
+      node,
+      kind: 'local' as const,
+      state: {},
+      ledger: { request, replies: [{ ...request, value: id }] },
+    };
+  };
+  const trace = { ...staleRead, events: [staleRead.events[0]!, readAt(2, 1), readAt(1, 2)] };
+  const cited = { causes: [1, 2], violatedAt: 2 };
+  const { ys, ticks, rule } = layoutSpaceTime(trace, { size: 'mini', width: 376, ...cited });
+  expect(ys[2]! - ys[1]!).toBeGreaterThan(20);
+  expect([ticks.at(-1)!.text, rule!.text]).toEqual(['427a', '427b']);
+  expect([0, 1, 2].map(narrationOf({ trace, ...cited }).figure)).toEqual(['0', '427a', '427b']);
+  const { parts, notes } = stateReaderOf(trace)(2);
+  expect(parts[0]!.rows.map(({ cells }) => cells[1]!.text)).toEqual(['427a–427a', '427b–427b']);
+  expect(notes).toEqual([expect.stringContaining('a comes before b')]);
 });
 
 test('a message that the network still holds is slow, and stays in flight', () => {

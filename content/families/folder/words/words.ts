@@ -10,11 +10,13 @@ import { isRepeat, leastFolded, repeatsInWords } from './repeats.ts';
 import { requestsOf } from './requests.ts';
 import { clientsState } from './state.ts';
 import { clientsTable, clientsTableNote } from './table.ts';
+import { turnLetter } from './turns.ts';
 import { unbroken } from './values.ts';
 
 export const words: KataWords = {
   laneNoun: 'Node',
   time: 'milliseconds',
+  turnLetter,
   tell,
   unseenCauses: beforeDeadline,
   isMinor({ trace }, index) {

@@ -122,14 +122,16 @@ function speak(plan: Plan, all: Marks, telling: Telling, everyCause: boolean): {
     if (label && about.kind === 'line') spoken.add(about.index);
     if (mark && badge) mark.badgeAt = badge;
     if (wanted.faint) continue;
-    const isCited = mark?.badge !== undefined || mark?.broken === true;
+    const line = about.kind === 'line' && everyCause ? marks.messages[about.index] : undefined;
+    // The fields of a message that a cited event sent or received may hold the bug.
+    const ends = line && wanted.brief ? [line.send, line.receive].map((end) => byIndex.get(end ?? -1)) : [mark];
+    const isCited = ends.some((end) => end?.badge !== undefined || end?.broken === true);
     // The violation gets its whole label, however much room that takes.
     if (wanted.variants.length === 0 || (found && (whole || !(mark?.broken || (isCited && everyCause))))) continue;
     if (mark && (isCited || everyCause)) crowded.push(mark.index);
     if (about.kind === 'rival' && broken !== undefined) crowded.push(broken);
     // Without its count, a fold would look like a time in which nothing happened.
     if (about.kind === 'break') crowded.push(wanted.since);
-    const line = about.kind === 'line' && everyCause ? marks.messages[about.index] : undefined;
     if (line && (line.lit || diagram.labelsEveryMessage)) crowded.push(line.receive ?? line.send!);
   }
   return { labels, crowded: [...new Set(crowded)] };

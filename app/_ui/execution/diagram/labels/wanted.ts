@@ -247,13 +247,17 @@ function ofLine(line: MessageLine, index: number, { telling, gap, diagram }: Spe
   const said = (text: string) => [[text, state].filter(Boolean).join(', ')];
   const names = namesIn(words, gap, diagram.hasShortMessages);
   const addressed = line.foldedEnd ? [...names.map((name) => `${name} ${line.foldedEnd}`), line.foldedEnd] : [];
+  const { fields } = words;
+  const withFields = [...addressed.slice(0, -1), ...names].flatMap((name) =>
+    fields ? [said(`${name} ${fields}`), [...said(name), fields]] : [],
+  );
   const whole = [...[...addressed, ...names].map(said), ...(state ? [[state]] : [])];
-  const variants = isNamed ? whole : [[state]];
+  const says = isNamed && fields ? { variants: withFields, brief: whole } : { variants: isNamed ? whole : [[state]] };
   const since = line.send ?? line.receive ?? 0;
   return {
     about: { kind: 'line', index },
     since,
-    variants,
+    ...says,
     size: small,
     badge: false,
     anchor: { kind: 'along', line: line.loop ?? line },

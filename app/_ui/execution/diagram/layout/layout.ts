@@ -92,7 +92,8 @@ function withAxisFor(trace: Trace, measures: Measures, direction: Direction): Me
   const { events } = trace;
   const moments = spansHours(trace) ? events.map(({ at }) => at) : events.slice(-1).map(({ at }) => at);
   const longest = Math.max(0, ...new Set(moments.map((at) => textWidth(onTheAxis(trace, at), 11))));
-  return { ...measures, axis: Math.max(measures.axis, Math.min(74, longest + 12)) };
+  const letterRoom = events.some((_, index) => wordsOf(trace).turnLetter(trace, index) !== '') ? 7 : 0;
+  return { ...measures, axis: Math.max(measures.axis, Math.min(74, longest + letterRoom + 12)) };
 }
 
 /** Lays out the diagram, then again with taller rows if much of the room would stay empty. */

@@ -46,7 +46,7 @@ export function ticksOf(
     const { at } = events[index]!;
     const y = scale.ys[index]!;
     const last = named.at(-1);
-    const text = onTheAxis(trace, at);
+    const text = onTheAxis(trace, at) + wordsOf(trace).turnLetter(trace, index);
     const isFree = !last || (isApart({ y, text }, last) && text !== last.text);
     if (isFree && !(isLong && at >= inFull)) named.push({ y, text });
   }
@@ -108,7 +108,7 @@ export function eventOnTheAxis(trace: Trace, index: number): string {
   const origin = spansHours(trace) && at >= inFull ? originOf(trace, at) : at;
   return onTheAxis(trace, origin) === onTheAxis(trace, at) && at > origin
     ? `+${short(at - origin)} ms`
-    : onTheAxis(trace, at);
+    : onTheAxis(trace, at) + wordsOf(trace).turnLetter(trace, index);
 }
 
 const short = (ms: number): string => String(Math.round(ms * 10) / 10);

@@ -3,6 +3,7 @@
  * a message always slopes down, and a gap of more than six typical ones is shortened and marked. An event gets more
  * room if its label needs it.
  */
+import { wordsOf } from '#content/find-words.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { bisect } from '#ui/execution/story/bisect.ts';
 import { gapInWords } from '#ui/execution/story/gaps.ts';
@@ -46,6 +47,7 @@ const quietFrom = 6;
 export function timeScale(trace: Trace, causes: Causality, options: TimeScaleOptions): TimeScale {
   const { top, row, proportional, folded, hidden, room } = options;
   const { events } = trace;
+  const { turnLetter } = wordsOf(trace);
   const usual = usualGap(events.filter((_, i) => !hidden.has(i)));
   const ys: number[] = [];
   const breaks: Break[] = [];
@@ -75,7 +77,9 @@ export function timeScale(trace: Trace, causes: Causality, options: TimeScaleOpt
       for (const cause of causes[i] ?? []) y = Math.max(y, ys[cause]! + row * 0.5);
       // A repeat leaves below the cross of the answer that it missed.
       if (earlier && gap === 0 && missesAnswer(event, earlier)) y = Math.max(y, before + row * 0.9);
-      if (followsFold) y = Math.max(y, before + row * 0.8);
+      // Events at the same height would look simultaneous.
+      const isInTurn = earlier !== undefined && turnLetter(trace, i) !== '';
+      if (followsFold || isInTurn) y = Math.max(y, before + row * 0.8);
       y += room.get(i) ?? 0;
       if (gap > quietFrom && !followsFold && missing === undefined)
         breaks.push({ y: (before + y) / 2, what: '', next: i });

@@ -1,4 +1,5 @@
 /** Everything that the viewer says about an execution's events, built once per execution. */
+import { wordsOf } from '#content/find-words.ts';
 import type { Names } from '#content/words/scene.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -17,7 +18,7 @@ export interface Narration {
   changes(event: number): string[];
   /** "168 ms", "tick 4" */
   when(event: number): string;
-  /** The same without its unit: "168", "4". */
+  /** The same without its unit, and with its letter if it has one: "168", "4", "427b". */
   figure(event: number): string;
   /** The number that the sentence gives an event; 0 if it gives none. */
   numberOf(event: number): number;
@@ -42,7 +43,7 @@ export function narrationOf({ trace, causes, violatedAt, rule }: Shown): Narrati
     names: namesOf(trace),
     telling: tellingOf(trace, { causes, violatedAt, rule }),
     when,
-    figure: (event) => when(event).replace(/ ms$|^tick /, ''),
+    figure: (event) => when(event).replace(/ ms$|^tick /, '') + wordsOf(trace).turnLetter(trace, event),
     numberOf: (event) => causeNumber(causes, event),
     violatedAt,
   };
