@@ -37,6 +37,8 @@ test('a learner fails the quorum register, steps through the stale read, and pas
   const state = page.getByRole('region', { name: 'State tables' });
   const picture = page.getByRole('region', { name: 'Execution diagram' });
   const reads = state.getByRole('row', { name: /^read\(\)/ });
+  await expect(state.getByRole('table', { name: 'All nodes’ fields' })).toContainText('copy.counter');
+  await page.keyboard.press('v');
   await expect(step).toContainText(/replies read\(\) → (null|"v\d+")/);
   await expect(reads.filter({ hasText: ', changed' })).toHaveCount(1);
   await expect(picture.locator('[data-request=answered]').first()).toBeVisible();

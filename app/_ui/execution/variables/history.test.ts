@@ -30,6 +30,15 @@ test('a value leads to its last change before this event, back to its node’s s
   expect([5, 1].map((event) => history.changeBefore(event, path))).toEqual([1, null]);
 });
 
+test('a node’s fields still hold when its time is up', () => {
+  const { at } = historyOf(traceWith({ fields: { n: '1' } }, { kind: 'local', ledger: { deadline: true } }));
+  expect(at(1)).toMatchObject({ kind: 'read', fields: { size: 1 } });
+});
+
+test('another node’s value leads to that node’s last change', () => {
+  expect(history.changeBefore(5, ['next'], 2)).toBe(2);
+});
+
 test('a restart begins afresh', () => {
   expect(history.at(6)).toEqual({ kind: 'down' });
   expect(history.changedBy(7)).toEqual([]);

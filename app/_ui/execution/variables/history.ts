@@ -24,8 +24,11 @@ export interface FieldHistory {
   changedBy(event: number): string[];
   /** Whether the kata's own tables show this field. */
   isTabled(field: string): boolean;
-  /** The latest event before this one that changed or first held a value. Null if there is none since the node started. */
-  changeBefore(event: number, path: Path): number | null;
+  /**
+   * The latest event before this one that changed or first held a value. Null if there is none since the node started.
+   * For another node's value, `latest` is that node's latest event.
+   */
+  changeBefore(event: number, path: Path, latest?: number): number | null;
 }
 
 /** An event with variables, and its node's one before. */
@@ -73,9 +76,9 @@ export function historyOf(trace: Trace): FieldHistory {
     );
   }
 
-  function changeBefore(event: number, [field, ...ids]: Path): number | null {
+  function changeBefore(event: number, [field, ...ids]: Path, latest = event): number | null {
     const valueAt = (link: Link | undefined) => link && entryAt(fieldsOf(link).get(field), ids);
-    for (let link = links[event]; link; link = link.earlier)
+    for (let link = links[latest]; link; link = link.earlier)
       if (link.event < event && differ(valueAt(link), valueAt(link.earlier))) return link.event;
     return null;
   }
@@ -92,7 +95,7 @@ function linksOf({ events, omitted }: Trace): (Link | undefined)[] {
   const latest = new Map<number, Link>();
   /** The lanes whose code may have run since their latest reading. */
   const stale = new Set<number>();
-  return events.map(({ node, kind, variables }, event) => {
+  return events.map(({ node, kind, variables, ledger }, event) => {
     if (gaps.has(event)) for (const lane of latest.keys()) stale.add(lane);
     if (kind === 'start' || takesDown(kind) || bringsBack(kind)) {
       latest.delete(node);
@@ -100,7 +103,8 @@ function linksOf({ events, omitted }: Trace): (Link | undefined)[] {
     }
     if (variables && !takesDown(kind))
       latest.set(node, { event, earlier: latest.get(node), isExact: !stale.delete(node) });
-    else if (acting.has(kind)) stale.add(node);
+    // A deadline is the judge's own event, and runs no code.
+    else if (acting.has(kind) && ledger?.deadline !== true) stale.add(node);
     return stale.has(node) ? undefined : latest.get(node);
   });
 }

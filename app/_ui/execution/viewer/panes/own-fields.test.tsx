@@ -26,7 +26,7 @@ const trace = traceWith(
 );
 
 function paneOf(trace: Trace, isProjected = false): string {
-  const shown = ofKata('raft-log', { trace, causes: [] });
+  const shown = ofKata(trace.clients ? 'quorum-register' : 'raft-log', { trace, causes: [] });
   const props = { shown, narration: narrationOf(shown), event: 1, moves: {} as Moves, isProjected };
   return renderToStaticMarkup(<StatePane {...props} code={{ language: 'javascript', source }} />);
 }
@@ -47,6 +47,16 @@ test('the pane makes hostile names and values visible', () => {
 
 test('the pane shows the lines that acted, and no others', () => {
   expect(textOf(paneOf(trace))).toMatch(/Lines that actedreceive\(from\) \{\s*$/);
+});
+
+test('a folder’s pane has a table of all nodes, and lists only the fields that the table cannot hold', () => {
+  const fields = { n: '1', next: map({ 1: '"a value that is too long for a cell"' }) };
+  const folder = { ...traceWith({ node: 1, kind: 'crash' }, { fields }), clients: true as const };
+  expect(textOf(paneOf(folder))).toMatch(
+    /^MemoryNode 0 Node 1 downn1–next\[1\].*…–Node 0 in fullnext map1 .*for a cell/,
+  );
+  expect(paneOf(folder).match(/<button[^>]*tabindex="0"/g)).toHaveLength(1);
+  expect(paneOf(traceForOthers(folder))).not.toContain('Memory');
 });
 
 test('a projector and an older verdict show neither fields nor code', () => {

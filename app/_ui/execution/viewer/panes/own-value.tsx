@@ -7,7 +7,8 @@ export interface Choosing {
   /** The id of the value that is the tab stop. */
   stop: string | undefined;
   onFocus(id: string): void;
-  onChoose(path: Path): void;
+  /** `latest` is the latest event of the value's node. Default: the current one. */
+  onChoose(path: Path, latest?: number): void;
 }
 
 export const idOf = (path: Path): string => JSON.stringify(path);
@@ -101,7 +102,7 @@ const Remark = ({ children }: { children: ReactNode }) => (
   </span>
 );
 
-const Spoken = ({ children }: { children: ReactNode }) => (
+export const Spoken = ({ children }: { children: ReactNode }) => (
   <span className="sr-only" translate="yes">
     {children}
   </span>

@@ -36,7 +36,9 @@ export const StatePane = memo(function StatePane({
   return (
     <>
       <div className="pane-body" tabIndex={0} role="region" aria-label="State tables">
-        {!isProjected && <OwnFields narration={narration} event={event} onFollow={moves.reveal} />}
+        {!isProjected && (
+          <OwnFields narration={narration} event={event} unfolded={shown.unfolded} onFollow={moves.reveal} />
+        )}
         <KataState shown={shown} event={event} />
       </div>
       {hasCode && !isProjected && <ActingCode narration={narration} event={event} code={code} />}
