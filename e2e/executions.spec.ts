@@ -77,6 +77,12 @@ execution(
     await expect(workbench.verdict.locator('.badge-broken')).toBeInViewport();
     await expect(workbench.verdict.getByRole('img', { name: /^Node 0 starts/ })).not.toBeInViewport();
 
+    // The marks that have scrolled out of sight stay one click away.
+    await workbench.verdict.locator('.st-window').evaluate((scroller) => scroller.scrollTo({ top: 0 }));
+    await expect(workbench.verdict.locator('.badge-broken')).not.toBeInViewport();
+    await workbench.verdict.getByRole('group', { name: 'Marked events below' }).getByRole('button').last().click();
+    await expect(workbench.verdict.locator('.badge-broken')).toBeInViewport();
+
     await page.setViewportSize({ width: 1440, height: 900 });
     await page.reload();
     await workbench.untilReady();

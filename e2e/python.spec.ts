@@ -54,7 +54,7 @@ test('a learner writes, runs, submits and steps through Raft in Python', async (
     await expect(page.getByRole('rowheader', { name: 'voted_for' }).first()).toBeVisible();
     const slider = page.getByRole('slider');
     const step = (await slider.getAttribute('aria-valuetext'))!;
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowLeft');
     await expect(slider).not.toHaveAttribute('aria-valuetext', step);
     await takeScreenshots(page, 'python-execution');
     await page.keyboard.press('Escape');

@@ -48,8 +48,12 @@ raft('the author plays on from a step, and Esc returns to that step', async ({ s
   const step = await slider.inputValue();
   await page.getByRole('button', { name: 'Go to broken rule' }).click();
   await takeOver(page).click();
-  await expect(brokenRules(page)).toContainText('one leader per term');
+  // The game begins just before the move that broke the rule.
+  await expect(afterMoves(page, 0)).toBeVisible();
+  await expect(brokenRules(page).getByText('one leader per term')).toBeHidden();
   await expect(page.getByRole('region', { name: 'Your move', exact: true })).toBeFocused();
+  await keyboard.press('Enter');
+  await expect(brokenRules(page)).toContainText('one leader per term');
   await takeScreenshots(page, 'take-over-raft', expectAccessible);
   await keyboard.press('Escape');
   await expect(takeOver(page)).toBeFocused();
@@ -151,7 +155,7 @@ test('in an attempt, Play from here keeps the clock and plays the code that was 
   await page.getByRole('button', { name: 'Go to broken rule' }).click();
   await takeOver(page).click();
   await expect(afterMoves(page, 0)).toContainText('// as replayed');
-  await expect(brokenRules(page)).toBeVisible();
+  await expect(brokenRules(page)).toBeHidden();
   await page.goBack();
   await expect(workbench.text).toContainText('// a later draft');
 });

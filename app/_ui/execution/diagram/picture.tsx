@@ -13,6 +13,7 @@ import { describeTrace } from '../story/describe.ts';
 import type { Line } from '../story/fold.ts';
 import { causality, relationsTo } from '../story/happened-before.ts';
 import { tellingOf } from '../story/telling.ts';
+import { FurtherMarks } from './further-marks.tsx';
 import { stopAt } from './layout/cursor.ts';
 import { layoutSpaceTime } from './layout/layout.ts';
 import { within } from './layout/window.ts';
@@ -118,6 +119,7 @@ function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scr
   const [width, height] = turned ? [layout.height, layout.width] : [layout.width, layout.height];
   return (
     <>
+      <FurtherMarks scroller={scroller} layout={layout} onPick={pick} />
       <div className="picture-sheet" style={{ width, height }}>
         <PictureMarks
           trace={trace}

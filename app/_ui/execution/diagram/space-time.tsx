@@ -10,6 +10,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace, spokenEvent } from '../story/describe.ts';
 import { causality, relationsTo } from '../story/happened-before.ts';
 import { EventList } from './event-list.tsx';
+import { FurtherMarks } from './further-marks.tsx';
 import { layoutSpaceTime } from './layout/layout.ts';
 import { within } from './layout/window.ts';
 import { PictureLegend } from './picture-parts.tsx';
@@ -108,6 +109,7 @@ export function SpaceTime({ list = true, fits = false, unfolded, ...props }: Spa
         className={[fits && 'st-window', width > room && 'st-wide'].filter(Boolean).join(' ') || undefined}
         style={{ maxHeight }}
       >
+        {(fits || width > room) && <FurtherMarks scroller={scroller} layout={layout} />}
         <div ref={box} className="st-sheet" style={width > room ? { gridTemplateColumns: `${width}px` } : undefined}>
           <svg
             className="st st-mini"

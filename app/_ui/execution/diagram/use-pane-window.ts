@@ -1,7 +1,7 @@
 'use client';
 /** Fits a verdict's diagram to the room in its pane, and scrolls it to the events that the text points at. */
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useState } from 'react';
-import { decidingEvent } from '../story/deciding-event.ts';
+import { eventsToOpenOn } from '../story/deciding-event.ts';
 import type { Shown } from '../story/execution.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';
 import { type PaneRoom, windowShowing } from './layout/window.ts';
@@ -32,12 +32,10 @@ export function usePaneWindow(
       window.removeEventListener('resize', measure);
     };
   }, [scroller, fits]);
-  const fitted = useMemo(() => {
-    const deciding = decidingEvent(shown);
-    const needed = deciding === undefined ? [] : [shown.violatedAt!, deciding];
-    const cited = shown.causes.toSorted((one, other) => other - one);
-    return room && windowShowing(layout.ys, needed, cited, room, layout.measures.heads);
-  }, [layout, shown, room]);
+  const fitted = useMemo(
+    () => room && windowShowing(layout.ys, eventsToOpenOn(shown), room, layout.measures.heads),
+    [layout, shown, room],
+  );
   const { height, offset } = fitted ?? {};
   useLayoutEffect(() => {
     if (offset !== undefined) scroller.current?.scrollTo({ top: offset });

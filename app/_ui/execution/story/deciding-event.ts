@@ -2,9 +2,9 @@
 import { wordsOf } from '#content/find-words.ts';
 import type { Shown } from './execution.ts';
 import { linesOf } from './fold.ts';
-import { ownCauses } from './with-cause.ts';
+import { causeEvents } from './with-cause.ts';
 
-/** Where the cause broke its rule, or else what the node at fault last did. Undefined if nothing broke. */
+/** Where the cause's mistake was made, or else what the node at fault last did. Undefined if nothing broke. */
 export function decidingEvent(shown: Shown): number | undefined {
   const { trace, causes, violatedAt, atFault } = shown;
   const { events } = trace;
@@ -13,7 +13,7 @@ export function decidingEvent(shown: Shown): number | undefined {
     indices.toSorted((one, other) => one - other).findLast((index) => index >= 0 && index <= violatedAt);
 
   const cited =
-    latestOf(causes.slice(ownCauses(shown).length)) ??
+    causeEvents(shown).find((index) => index >= 0 && index <= violatedAt) ??
     latestOf(causes.filter((index) => events[index]?.node === atFault));
   if (cited !== undefined) return cited;
   const lane = atFault ?? wordsOf(trace).diagram.atFault(trace, violatedAt);
@@ -27,5 +27,6 @@ export function decidingEvent(shown: Shown): number | undefined {
 export function eventsToOpenOn(shown: Shown): number[] {
   const deciding = decidingEvent(shown);
   if (deciding === undefined) return [];
-  return [deciding, shown.violatedAt!, ...shown.causes.toSorted((one, other) => other - one)];
+  const cited = shown.causes.toSorted((one, other) => other - one);
+  return [...new Set([deciding, ...causeEvents(shown), shown.violatedAt!, ...cited])];
 }

@@ -9,6 +9,7 @@ import { smallIcon } from '#ui/signs/icon.ts';
 import type { OwnGame } from '../steering/own-game.tsx';
 import { steerableIn } from '../story/execution.ts';
 import type { OwnCode } from '../variables/own-code.ts';
+import { playableStep } from './stepping/playable-step.ts';
 
 type State =
   | { kind: 'offered' | 'loading' | 'unreachable' }
@@ -53,7 +54,7 @@ export function useTakeOver(
         kata={kata}
         language={code.language}
         source={code.source}
-        opening={{ kind: 'counterexample', counterexample, step: state.step }}
+        opening={{ kind: 'counterexample', counterexample, step: playableStep(counterexample, state.step) }}
         timer={timer}
         onLeave={() => leave(state.opener)}
       />

@@ -8,7 +8,8 @@ import { DiagramBar, useLaneChoice } from '../diagram/diagram-bar.tsx';
 import { Picture } from '../diagram/picture.tsx';
 import { exportOf } from '../export/execution-file.ts';
 import { TraceLogs } from '../logs/trace-logs.tsx';
-import { shownOf, withoutLaterEvents } from '../story/execution.ts';
+import { decidingEvent } from '../story/deciding-event.ts';
+import { type Shown, shownOf, withoutLaterEvents } from '../story/execution.ts';
 import type { OwnCode } from '../variables/own-code.ts';
 import type { AttemptFrame } from './attempt-frame.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
@@ -19,7 +20,6 @@ import { StatePane } from './panes/state-pane.tsx';
 import { StoryHead } from './panes/story-head.tsx';
 import { StoryList } from './panes/story-list.tsx';
 import { Announcer } from './stepping/announcer.tsx';
-import { firstStep } from './stepping/first-step.ts';
 import { narrationOf } from './stepping/narration.ts';
 import { type Front, Peek } from './stepping/peek.tsx';
 import { storyOf } from './stepping/shown-lines.ts';
@@ -82,7 +82,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
   const shown = useMemo(() => ({ ...whole, unfolded }), [whole, unfolded]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(whole), [whole]);
-  const [startAt] = useState(() => at ?? firstStep(story, execution, props.steerable));
+  const [startAt] = useState(() => at ?? firstStep(execution, whole));
   const { cursor, lines, all, place, extent, hasShort, moves } = useStepping(story, startAt);
   const look = useLook();
   const { direction, cone, isFull, toggleFull } = look;
@@ -204,6 +204,12 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
       <Announcer narration={narration} event={cursor} />
     </div>
   );
+}
+
+function firstStep(execution: Execution, shown: Shown): number {
+  // The verdict has shown a passed step's end already.
+  if (execution.kind === 'sample' && execution.step) return 0;
+  return decidingEvent(shown) ?? shown.trace.events.length - 1;
 }
 
 const titles: Record<Execution['kind'], string> = {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { type PaneRoom, windowShowing } from './window.ts';
+import { type PaneRoom, sideBeyond, windowShowing } from './window.ts';
 
 /** An earlier cited event, the cause, the violation, and a cause far above it. */
 const ys = [2_700, 3_000, 3_280, 100];
 
-function shownIn(room: PaneRoom, needed = [2, 1]) {
-  const { height, offset } = windowShowing(ys, needed, [2, 1, 0], room);
+function shownIn(room: PaneRoom, wanted = [1, 2, 0]) {
+  const { height, offset } = windowShowing(ys, wanted, room);
   return {
     height,
     events: [...ys.keys()].filter((one) => ys[one]! >= offset + 64 && ys[one]! <= offset + height - 40),
@@ -21,9 +21,14 @@ test('a verdict’s diagram shows the violation and its cause, however little ro
     }
 });
 
-test('the violation wins if its cause is more than a pane away', () => {
-  expect(shownIn({ pane: 810, left: 420 }, [2, 3]).events).toEqual([1, 2]);
-  expect(shownIn({ pane: 200, left: -50 }).events).toEqual([2]);
+test('the cause wins if the violation is more than a pane away', () => {
+  expect(shownIn({ pane: 810, left: 420 }, [3, 2]).events).toEqual([3]);
+  expect(shownIn({ pane: 200, left: -50 }).events).toEqual([1]);
+});
+
+test('an earlier mark shows only if the first screen has room for both', () => {
+  expect(shownIn({ pane: 810, left: 300 }).events).toEqual([1, 2]);
+  expect(shownIn({ pane: 810, left: 420 }).events).toEqual([0, 1, 2]);
 });
 
 test('the diagram takes what is left of the first screen, or else the height of its pane', () => {
@@ -31,6 +36,18 @@ test('the diagram takes what is left of the first screen, or else the height of 
   expect(shownIn({ pane: 810, left: 100 })).toEqual({ height: 754, events: [0, 1, 2] });
 });
 
+test('a mark at or beyond an edge is out of sight on that side', () => {
+  const sideAt = ([x, y]: number[]) => sideBeyond({ x1: 0, y1: 100, x2: 300, y2: 500 }, { x: x!, y: y! });
+  const points = [
+    [50, 300],
+    [50, 102],
+    [50, 900],
+    [-20, 300],
+    [400, 300],
+  ];
+  expect(points.map(sideAt)).toEqual([null, 'above', 'below', 'left', 'right']);
+});
+
 test('a run that broke nothing opens at its start', () => {
-  expect(windowShowing(ys, [], [], { pane: 810, left: 600 })).toEqual({ height: 544, offset: 0 });
+  expect(windowShowing(ys, [], { pane: 810, left: 600 })).toEqual({ height: 544, offset: 0 });
 });

@@ -1,5 +1,5 @@
 /** The visible part of a layout, so that a trace of 50,000 events costs no more to show than one of 50. */
-import type { Segment } from '../shapes/geometry.ts';
+import type { Box, Point, Segment } from '../shapes/geometry.ts';
 import type { Lane, Stretch } from '../shapes/lanes.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 
@@ -87,22 +87,34 @@ const usualHeight = 352;
 const leastLeft = 256;
 
 /**
- * Sizes and scrolls a verdict's diagram. It fills its pane's first screen, and always shows the first of the `needed`
- * events. It grows for the others, up to the pane's height. Then it shows as many of the `cited` as fit. The lanes'
- * pinned names cover `heads` pixels at its top.
+ * Sizes and scrolls a verdict's diagram. It fills its pane's first screen, which always shows the first of `events`.
+ * It grows downwards for the others, up to the pane's height. The lanes' pinned names cover `heads` pixels at its top.
  */
 export function windowShowing(
   ys: readonly number[],
-  needed: readonly number[],
-  cited: readonly number[],
+  events: readonly number[],
   { pane, left }: PaneRoom,
   heads = 21,
 ): { height: number; offset: number } {
   const headRoom = heads + 3;
   const lengthOf = ({ from, to }: Window): number => to - from + 2 * labelRoom + headRoom;
-  const room =
-    left < leastLeft ? Math.max(pane, leastLeft) : Math.max(left, lengthOf(spanOf(ys, needed, pane - headRoom)) + 1);
-  const span = spanOf(ys, [...needed, ...cited], room - headRoom);
-  const height = Math.ceil(Math.max(lengthOf(span), room - buttonRoom, Math.min(room, usualHeight)));
-  return { height, offset: needed.length === 0 ? 0 : Math.max(0, (span.from + span.to - height - headRoom) / 2) };
+  const firstScreen = left < leastLeft ? Math.max(pane, leastLeft) : left;
+  const first = ys[events[0] ?? 0] ?? 0;
+  // An event further up would push the first one off the screen.
+  const reachable = events.filter((index) => lengthOf({ from: ys[index] ?? first, to: first }) <= firstScreen);
+  const span = spanOf(ys, reachable, Math.max(pane, firstScreen) - headRoom);
+  const height = Math.ceil(Math.max(lengthOf(span), firstScreen - buttonRoom, Math.min(firstScreen, usualHeight)));
+  return { height, offset: events.length === 0 ? 0 : Math.max(0, (span.from + span.to - height - headRoom) / 2) };
+}
+
+export type Side = 'above' | 'below' | 'left' | 'right';
+
+/** Pixels that a mark needs inside an edge, so that its number can be read. */
+const markRoom = 6;
+
+/** The side of `sight` beyond which a point lies; null if it is in sight. Both are in the screen's directions. */
+export function sideBeyond({ x1, y1, x2, y2 }: Box, { x, y }: Point): Side | null {
+  if (y < y1 + markRoom) return 'above';
+  if (y > y2 - markRoom) return 'below';
+  return x < x1 + markRoom ? 'left' : x > x2 - markRoom ? 'right' : null;
 }
