@@ -96,7 +96,8 @@ function tellingPaths(paths: readonly string[], all: readonly Fields[]): string[
   const values = paths.filter((path) => all.some((fields) => fields.get(path)?.hasClientValue));
   const parent = (path: string): string => path.slice(0, path.lastIndexOf('.'));
   const accompanies = (path: string): boolean => values.some((value) => parent(value) === parent(path));
-  const differs = (path: string): boolean => new Set(all.map((fields) => fields.get(path)?.text)).size > 1;
+  const differs = (path: string): boolean =>
+    new Set(all.map((fields) => JSON.stringify(fields.get(path)?.value))).size > 1;
   const isBulky = (path: string): boolean => all.some((fields) => fields.get(path)?.text.endsWith('…'));
   const others = paths.filter((path) => differs(path) || accompanies(path));
   // A nested value and its neighbours are one record, whose order should be the same in every type of message.
