@@ -14,6 +14,8 @@ export type Question = { seed: number } & (
   | (PlanSource & { kind: 'plan'; groups?: GroupIds | undefined; follow?: Following })
   /** If `isShrinking`, no learner reads the sentences. `goals` are the ids of those rules. */
   | ({ kind: 'judge'; isShrinking?: boolean; goals?: readonly string[] } & Witnessed)
+  /** Runs a mistake's own test. The answer is its sentence, or null. */
+  | ({ kind: 'test'; mistake: string } & Witnessed)
 );
 
 /** Each group's nodes, by its name. */
@@ -46,6 +48,8 @@ export interface Outline {
   scenes: string[];
   hasRequest: boolean;
   finalRequest?: unknown;
+  /** Each one's id and fields. `test` is true for a function. */
+  mistakes: unknown[];
 }
 
 /** The answer to `plan`. */

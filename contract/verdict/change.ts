@@ -10,12 +10,14 @@ import { rulesOf, stageResultSchema, type Verdict, violationSchema } from './ver
 
 const mistakeSchema = violationSchema.pick({ invariant: true, headline: true });
 
+const causeSchema = mistakeSchema.extend({ mistake: z.unknown().optional() });
+
 /** The little of a verdict that the next one is compared with. */
 export const baselineSchema = z.object({
   suite: z.string(),
   schedules: z.number(),
   stages: z.array(stageResultSchema),
-  lead: mistakeSchema.extend({ stage: z.string().optional(), cause: mistakeSchema.optional() }).nullish(),
+  lead: mistakeSchema.extend({ stage: z.string().optional(), cause: causeSchema.optional() }).nullish(),
 });
 export type Baseline = z.infer<typeof baselineSchema>;
 
@@ -59,7 +61,8 @@ const listed = (stages: readonly { title: string }[]): string => stages.map(({ t
 /** The mistake that the earlier verdict showed, if its rule now holds. Only a stage that holds was played in full. */
 function mended({ lead }: Baseline, verdict: Verdict): Change[] {
   if (!lead) return [];
-  const { invariant, headline: what } = lead.cause ?? lead;
+  // A rule may hold again although a named mistake remains, so only the rule counts as fixed.
+  const { invariant, headline: what } = lead.cause && !lead.cause.mistake ? lead.cause : lead;
   if (!what || !rulesOf(verdict)?.some(({ id, outcome }) => id === invariant && outcome === 'held')) return [];
   if (stagesOf(verdict).some(({ id, outcome }) => id === lead.stage && outcome === 'held'))
     return [{ kind: 'fixed', what }];

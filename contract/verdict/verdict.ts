@@ -57,8 +57,17 @@ const breach = {
   within: z.string().optional(),
 };
 
-/** The first broken rule that led to a violation. It cites events of that violation's counterexample. */
-const causeSchema = z.object(breach).extend(counterexampleSchema.pick({ causes: true, cited: true }).shape);
+/** A mistake that a folder's suite lists. Its author's `hint` and `step` count from 1. */
+const mistakeSchema = z.object({ id: z.string(), hint: z.int().optional(), step: z.int().optional() });
+export type NamedMistake = z.infer<typeof mistakeSchema>;
+
+/**
+ * The first broken rule that led to a violation, or else a `mistake` under that violation's own rule. It cites events of
+ * the violation's counterexample.
+ */
+const causeSchema = z
+  .object({ ...breach, mistake: mistakeSchema.optional() })
+  .extend(counterexampleSchema.pick({ causes: true, cited: true }).shape);
 export type Cause = z.infer<typeof causeSchema>;
 
 export const violationSchema = z.object({

@@ -48,15 +48,24 @@ export class Citation {
 /** "at tick 7". */
 export const at = (event: number, by?: object): Citation => new Citation(event, `at tick ${event}`, by);
 
-/** A template tag that builds a finding. Each `Citation` becomes a cause, and the last one supplies `by`. */
-export function finding(texts: TemplateStringsArray, ...parts: (string | number | Citation)[]): Finding {
-  const citations = parts.filter((part) => part instanceof Citation);
-  const cited: number[] = [];
-  const message = texts.reduce((sentence, text, index) => {
-    const part = parts[index - 1];
-    if (!(part instanceof Citation)) return sentence + String(part) + text;
-    cited.push(sentence.length + part.words.length);
-    return sentence + part.words + text;
-  });
-  return { message, causes: citations.map(({ event }) => event), cited, by: citations.at(-1)?.by };
+/**
+ * A template tag that builds a finding. Each `Citation` becomes a cause, and the last one supplies `by`. A part that is
+ * a finding brings its own citations.
+ */
+export function finding(texts: TemplateStringsArray, ...parts: (string | number | Citation | Finding)[]): Finding {
+  const found: Finding = { message: texts[0]!, causes: [], cited: [], by: undefined };
+  for (const [index, given] of parts.entries()) {
+    const part =
+      given instanceof Citation
+        ? { message: given.words, causes: [given.event], cited: [given.words.length], by: given.by }
+        : given;
+    if (typeof part === 'object') {
+      found.causes.push(...part.causes);
+      found.cited.push(...part.cited.map((end) => found.message.length + end));
+      if (part.causes.length > 0) found.by = part.by;
+      found.message += part.message;
+    } else found.message += String(part);
+    found.message += texts[index + 1]!;
+  }
+  return found;
 }

@@ -153,6 +153,65 @@ export interface Scene {
   restart(node: number): void;
 }
 
+/**
+ * What the kit can prove from a counterexample's messages, saves and replies. A *round* is a node's questions to others,
+ * a *value* is a string that only one request has, and its *version* is the numbers that travel beside it.
+ */
+export type FactName =
+  /** A round ended before a majority had answered. */
+  | 'too-few-answers'
+  /** The same, and one node's answer had arrived twice. */
+  | 'repeated-answer'
+  /** The same, and an answer to an earlier round had arrived. */
+  | 'stale-answer'
+  /** A node acted at once, without a value that a client had seen. */
+  | 'asked-nobody'
+  /** A reply had an open request's value, which no majority had confirmed. */
+  | 'unconfirmed'
+  /** Two values had one version. */
+  | 'same-version'
+  /** One value had two versions. */
+  | 'changed-version'
+  /** A node got a value, but kept an older one or none. */
+  | 'kept-older'
+  /** Nodes got the same two values, and kept different ones. */
+  | 'kept-different'
+  /** A node answered for a value and crashed, and its disk lacked that value. */
+  | 'unsaved'
+  /** A node acted on a message or request, and crashed before its next save. */
+  | 'acted-without-saving'
+  /** A restarted node did not show the value on its disk. */
+  | 'not-restored'
+  /** The time ran out, and a lost message had not been sent again. */
+  | 'not-resent'
+  /** A node got a message that its sender kept waiting on, and sent no answer. */
+  | 'unanswered'
+  /** A late message had already been answered. */
+  | 'resent-after-answer'
+  /** The time ran out, although a majority had answered. */
+  | 'kept-waiting'
+  /** No survivor sent a value to a node that had to output it. */
+  | 'never-sent'
+  /** A node got a value, and never output it. */
+  | 'held-back';
+
+/** A mistake that a verdict names if its counterexample proves it, by a `fact` or by a `test`. */
+export interface Mistake {
+  /** What the program did wrong, in up to 80 characters. */
+  headline: string;
+  fact?: FactName;
+  /** Like a rule, on the history up to the breach. Demand evidence: a test that fits most failures misleads. */
+  test?: Rule;
+  /** Only if this rule broke. */
+  rule?: RuleId;
+  /** Only if this kind of fault took place, as kata.json names it. */
+  fault?: string;
+  /** The step that teaches it, from 1. A lesson keeps quiet about it until then. */
+  step?: number;
+  /** The hint that helps, from 1. Default: that step's, or else the rule's. */
+  hint?: number;
+}
+
 export interface Suite {
   /** Makes up one request, or one client's. The judge decides when it comes, and which faults it meets. */
   request?(client: Client): Addressed | Conversation;
@@ -164,6 +223,8 @@ export interface Suite {
   always?: { [Id in RuleId]?: Rule };
   /** Rules that hold `settleMs` after the last fault and request. Their history ends then, or with the final replies. */
   eventually?: { [Id in RuleId]?: Rule };
+  /** Up to 30, by id. A verdict names the first that its counterexample proves, so list narrow ones first. */
+  mistakes?: Record<string, Mistake>;
 }
 
 /** A suite's default export. Each rule of kata.json belongs in `always` or in `eventually`, unless it is a budget. */
@@ -171,7 +232,7 @@ export declare function defineSuite(suite: Suite): Suite;
 
 /**
  * A template tag for a rule's sentence. A moment becomes a link, a sentence or a string stays as it is, and any other
- * value becomes JSON. The latest moment is where the rule broke, and the last one named gives the learner's line.
+ * value becomes JSON. The latest moment is where the rule broke, and an output named last gives the learner's line.
  */
 export declare function say(texts: TemplateStringsArray, ...parts: (Moment | Sentence | Json)[]): Sentence;
 

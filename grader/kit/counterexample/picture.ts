@@ -22,7 +22,7 @@ export function seenIn(outcome: Outcome, rule: string): Seen | undefined {
   if (outcome.kind !== 'played' || finding === undefined) return undefined;
   const cause = outcome.causeOf(rule);
   const own = outcome.told(finding);
-  const ofCause = (cause && outcome.told(cause.finding)) ?? [];
+  const ofCause = cause ? [...(outcome.told(cause.finding) ?? []), ...cause.finding.causes] : [];
   const told = own && [...new Set([...own, ...ofCause])].toSorted((a, b) => a - b);
   return { finding, cause, trace: outcome.trace(), told };
 }
@@ -65,5 +65,9 @@ export function pictureOf({ finding, cause, trace, told }: Seen): {
   };
   if (!cause) return { picture, cause: undefined };
   const { headline, message } = cause.finding;
-  return { picture, cause: { invariant: cause.rule, headline, message, ...citationsOf(cause.finding) } };
+  const { rule: invariant, mistake } = cause;
+  return {
+    picture,
+    cause: { invariant, headline, message, ...(mistake && { mistake }), ...citationsOf(cause.finding) },
+  };
 }

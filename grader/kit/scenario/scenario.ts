@@ -1,5 +1,5 @@
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
+import type { NamedMistake, ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import { isSteps, type Steps } from '#grader/check/steps.ts';
 import type { Random } from '#grader/sim/random.ts';
@@ -20,6 +20,8 @@ export type Shown<Observed> =
 export interface BrokenRule {
   rule: string;
   finding: Finding;
+  /** Set if the finding is no breach, but names the mistake behind one. */
+  mistake?: NamedMistake;
 }
 
 /** What a replay knows besides the schedule's data. */
@@ -264,7 +266,7 @@ function* attempt<Schedule, Observed, Kept>(
       const cause = plan.causeOf?.(observed, ruleId, findings);
       if (!cause) return null;
       const rule = plan.rules.find(({ id }) => id === cause.rule);
-      return { rule: cause.rule, finding: completed(cause.finding, rule) };
+      return { ...cause, finding: completed(cause.finding, rule) };
     },
     trace: () => plan.trace(observed),
     sample: () => (plan.sample ? plan.sample(observed) : plan.trace(observed)),

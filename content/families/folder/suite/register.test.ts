@@ -14,12 +14,14 @@ const wrong = mutants.find(({ file }) => file === 'no-write-back.ts')!.source;
 const asking = (source: string, seed: number) =>
   ({ kata: 'quorum-register', language: 'typescript', source, seed }) as const;
 
-test('a read without write-back is shown in at most 25 events, with its line, and replays @slow', async () => {
+test('a read without write-back is shown in at most 25 events, with its mistake’s line, and replays @slow', async () => {
   for (let seed = 1; seed <= byDepth(1, 10); seed++) {
-    const { invariant, counterexample, line, stage } = leadOf(await judge.grade(asking(wrong, seed)))!;
+    const { invariant, counterexample, line, cause, stage } = leadOf(await judge.grade(asking(wrong, seed)))!;
     expect([invariant, stage]).toEqual(['linearizable', 'reordering']);
     expect(counterexample.trace.events.length).toBeLessThanOrEqual(25);
-    expect(wrong.split('\n')[line! - 1]).toContain('environment.reply(');
+    // The second read's reply is innocent, so only the mistake has a line.
+    expect([line, cause?.mistake]).toEqual([undefined, { id: 'no-write-back', step: 7 }]);
+    expect(wrong.split('\n')[cause!.line! - 1]).toContain('environment.reply(');
 
     const replay = { seed: counterexample.seed, schedule: counterexample.schedule, invariant };
     const again = leadOf(await judge.grade({ ...asking(wrong, seed), replay }))!;

@@ -7,11 +7,13 @@ import type { Following, PlanSource, SentencePart, SuiteReply } from '#contract/
 import { described } from '#grader/sim/described.ts';
 import type { Json } from '../../kit.d.ts';
 import { askedNodes, groupsIn, idsByGroup } from './groups.ts';
+import { type ListedMistake, readMistakes } from './mistakes.ts';
 import { type Asked, misfitOf, type Signatures } from './signatures.ts';
 
 export interface Outline {
   eventually: ReadonlySet<string>;
   finalRequests: Asked[];
+  mistakes: ListedMistake[];
 }
 
 /** `node` is an index, if the suite has chosen one. */
@@ -42,6 +44,18 @@ const listOf = (value: unknown): unknown[] =>
 
 const isBlank = (part: SentencePart): boolean =>
   typeof part !== 'number' && (typeof part === 'string' ? part : part.value).trim() === '';
+
+function readSentence(sentence: unknown, seen: Witnessed, whose: string): SentencePart[] {
+  const citable = seen.events.length + (seen.ending?.lateMessage ? 1 : 0);
+  const isPart = (part: unknown): part is SentencePart =>
+    typeof part === 'string' ||
+    typeof fieldsOf(part)['value'] === 'string' ||
+    (Number.isInteger(part) && (part as number) >= 0 && (part as number) < citable);
+  const parts = listOf(sentence).slice(0, partsMax);
+  if (!parts.every(isPart)) return refuse(`${whose} cites something that is no event of its history.`);
+  if (parts.every(isBlank)) refuse(`${whose} returned an empty sentence.`);
+  return parts;
+}
 
 export class Author {
   /** Whether the current execution is a candidate for a smaller counterexample. */
@@ -93,11 +107,6 @@ export class Author {
   }
 
   judge(seen: Witnessed): Breach[] {
-    const citable = seen.events.length + (seen.ending?.lateMessage ? 1 : 0);
-    const isPart = (part: unknown): part is SentencePart =>
-      typeof part === 'string' ||
-      typeof fieldsOf(part)['value'] === 'string' ||
-      (Number.isInteger(part) && (part as number) >= 0 && (part as number) < citable);
     return listOf(
       this.#answer({ kind: 'judge', seed: 0, isShrinking: this.isShrinking, goals: this.#goals, ...seen }),
     ).map((breach) => {
@@ -108,11 +117,18 @@ export class Author {
         this.#description.rules[rule]!.budget
       )
         return refuse(`The suite reported the rule ${described(rule)}, which kata.json does not have.`);
-      const parts = listOf(sentence).slice(0, partsMax);
-      if (!parts.every(isPart)) return refuse(`The rule \`${rule}\` cites something that is no event of its history.`);
-      if (parts.every(isBlank)) refuse(`The rule \`${rule}\` returned an empty sentence.`);
-      return { rule, sentence: parts, isAboutCost: isAboutCost === true };
+      return {
+        rule,
+        sentence: readSentence(sentence, seen, `The rule \`${rule}\``),
+        isAboutCost: isAboutCost === true,
+      };
     });
+  }
+
+  /** The sentence of a mistake's own test, if the history shows that mistake. */
+  test(mistake: string, seen: Witnessed): SentencePart[] | undefined {
+    const answer = this.#answer({ kind: 'test', seed: 0, mistake, ...seen });
+    return answer === null ? undefined : readSentence(answer, seen, `The mistake \`${mistake}\``);
   }
 
   /** Refuses a request that the suite meant for a node whose group does not get it. `node` is an index. */
@@ -155,7 +171,11 @@ export class Author {
     for (const rule of listed)
       if (checked.filter((one) => one === rule).length !== 1)
         refuse(`kata.json has the rule ${JSON.stringify(rule)}. Put it in either \`always\` or \`eventually\`.`);
-    return { eventually: new Set(eventually as string[]), finalRequests: this.#readFinalRequests(finalRequest) };
+    return {
+      eventually: new Set(eventually as string[]),
+      finalRequests: this.#readFinalRequests(finalRequest),
+      mistakes: readMistakes(listOf(outline['mistakes']), this.#description),
+    };
   }
 
   #readFinalRequests(given: unknown): Asked[] {

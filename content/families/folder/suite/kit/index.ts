@@ -1,5 +1,5 @@
 /** The kit's side of a suite's own isolate: the module that kit.d.ts declares, and the answers to the judge. */
-import type { Breach, Kit, Outline, Question } from '#contract/judge/suite-link.ts';
+import type { Breach, Kit, Outline, Question, SentencePart } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
 import type * as Declared from '../../kit.d.ts';
 import type { History, Rule, Suite } from '../../kit.d.ts';
@@ -33,22 +33,40 @@ const kit: Kit = {
       case 'judge':
         searching.isRough = question.isShrinking === true;
         return judged(suite, question, doing);
+      case 'test':
+        doing(`The mistake \`${question.mistake}\``);
+        return tested(suite, question);
     }
   },
 };
 export default kit;
 
-function outlineOf({ request, scenes = {}, always = {}, eventually = {}, finalRequest, ...rest }: Suite): Outline {
+function outlineOf(suite: Suite): Outline {
+  const { request, scenes = {}, always = {}, eventually = {}, finalRequest, mistakes = {}, ...rest } = suite;
   const [unknown] = Object.keys(rest);
   if (unknown !== undefined)
-    throw new TypeError(`defineSuite takes request, finalRequest, scenes, always and eventually, but not ${unknown}`);
+    throw new TypeError(
+      `defineSuite takes request, finalRequest, scenes, always, eventually and mistakes, but not ${unknown}`,
+    );
   return {
     always: Object.keys(always),
     eventually: Object.keys(eventually),
     scenes: Object.keys(scenes).filter((id) => typeof scenes[id] === 'function'),
     hasRequest: typeof request === 'function',
     finalRequest: sendable(finalRequest),
+    mistakes: Object.entries(mistakes).map(([id, mistake]) => [
+      id,
+      { ...mistake, test: mistake?.test && typeof mistake.test === 'function' },
+    ]),
   };
+}
+
+function tested({ mistakes }: Suite, question: Question & { kind: 'test' }): SentencePart[] | null {
+  const sentence = mistakes![question.mistake]!.test!(historyOf(question).always());
+  if (!sentence) return null;
+  const parts = partsOf(sentence);
+  if (parts.some((part) => typeof part === 'number')) return parts;
+  throw new TypeError('Its sentence must cite an event, which the verdict then marks. Put one inside say`…`');
 }
 
 /** One rule may rely on what another checks, such as a reply's shape. So its error counts unless another is broken that is no goal. */

@@ -6,6 +6,7 @@ import { type Carried, unpacked } from './carried.ts';
 const valueUnitsMax = { usual: 400, inFlood: 40 };
 const floodMessagesMin = 1_500;
 const typeUnitsMax = 24;
+const sentenceUnitsMax = 80;
 
 /** How many characters a trace shows of each value, in an execution with this many messages. It never rises. */
 export const shownUnitsMax = (messages: number): number =>
@@ -52,6 +53,12 @@ export function typeAndBody(carried: Carried): { type: string | undefined; body:
 export function shownValue(value: Json | Clipped, unitsMax: number): Json {
   const text = value instanceof Clipped ? value.text : beginning(value, unitsMax);
   return text.length > unitsMax ? `${text.slice(0, unitsMax)}…` : (value as Json);
+}
+
+/** A value's JSON for a sentence, with an ellipsis if it is long. */
+export function shownJson(value: Json): string {
+  const text = beginning(value, sentenceUnitsMax);
+  return text.length > sentenceUnitsMax ? `${text.slice(0, sentenceUnitsMax)}…` : text;
 }
 
 /** V8's slice keeps its whole text alive, so this makes a copy. */

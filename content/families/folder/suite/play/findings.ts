@@ -1,13 +1,14 @@
 /** Turns the suite's sentences, which cite the history, into findings, which cite the trace. */
 import { inMilliseconds } from '#content/words/time.ts';
-import type { Breach } from '#contract/judge/suite-link.ts';
+import type { SentencePart } from '#contract/judge/suite-link.ts';
 import type { BudgetReport } from '#contract/verdict/budget.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import { authorsWords, gapBeside, unmarked } from './authors-words.ts';
 import { isExceeded, overrunInWords } from './budgets.ts';
 import type { Execution } from './execution.ts';
-import type { Turn } from './context.ts';
+import type { Letter, Turn } from './context.ts';
 import type { Judged } from './settling.ts';
+import { withWrites } from './writes.ts';
 
 /** A finished execution. */
 export interface Played {
@@ -15,6 +16,8 @@ export interface Played {
   turns: readonly Turn[];
   /** The event in which the program threw. */
   unfinished: Turn | undefined;
+  /** Undefined if the program threw. */
+  judged: Judged | undefined;
   /** By rule. */
   findings: ReadonlyMap<string, Finding>;
   /** Whether the `eventually` rules were checked. */
@@ -25,7 +28,7 @@ export interface Played {
   deadlines: readonly { at: number; node: number }[];
 }
 
-type Found = Pick<Played, 'findings' | 'hasSettled' | 'budgets' | 'deadlines'>;
+type Found = Pick<Played, 'judged' | 'findings' | 'hasSettled' | 'budgets' | 'deadlines'>;
 
 const messageUnitsMax = 1_500;
 
@@ -34,7 +37,7 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
   const deadlines: { at: number; node: number }[] = [];
   const { kata } = execution;
   for (const breach of judged?.breaches ?? []) {
-    const found = cited(execution, turns, judged!, breach);
+    const found = citingHistory(execution, turns, breach.sentence, judged!.lateLetter);
     const last = turns[found.causes.at(-1) ?? turns.length - 1]!;
     const { deadline = Infinity } = judged!;
     const isLate = found.causes.some((event) => turns[event]!.at > deadline);
@@ -53,7 +56,7 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
       // The last event has nothing to do with a scene's costs, so the sentence does not link to it.
       if (!(breach.isAboutCost && execution.cluster.scene)) found.cited.push(found.message.length);
     }
-    findings.set(breach.rule, found);
+    findings.set(breach.rule, withWrites({ execution, turns }, found));
   }
   const budgets = judged?.budgets ?? [];
   for (const budget of budgets.filter(isExceeded)) {
@@ -65,12 +68,18 @@ export function findingsOf(execution: Execution, turns: readonly Turn[], judged:
     const end = turns.length + deadlines.push({ at, node: 0 }) - 1;
     findings.set(budget.rule, { message, causes: [end], cited: [message.length], budget });
   }
-  return { findings, budgets, deadlines, hasSettled: judged?.deadline !== undefined };
+  return { judged, findings, budgets, deadlines, hasSettled: judged?.deadline !== undefined };
 }
 
 const clipped = (text: string): string => (text.length > messageUnitsMax ? `${text.slice(0, messageUnitsMax)}…` : text);
 
-function cited({ clients }: Execution, turns: readonly Turn[], { lateLetter }: Judged, { sentence }: Breach): Finding {
+/** A reply only reports what other code has decided, so only an output or a late message puts a line under suspicion. */
+export function citingHistory(
+  { clients }: Execution,
+  turns: readonly Turn[],
+  sentence: readonly SentencePart[],
+  lateLetter?: Letter,
+): Finding {
   const found: Finding = { message: '', causes: [], cited: [] };
   let reported: string | undefined;
   const worded = authorsWords(() => (reported ??= JSON.stringify(clients.entries.map(({ witnessed }) => witnessed))));
@@ -85,7 +94,7 @@ function cited({ clients }: Execution, turns: readonly Turn[], { lateLetter }: J
     found.message += `at ${inMilliseconds(turn.at)}`;
     found.cited.push(found.message.length);
     found.causes.push(turn.event);
-    found.by = entry === undefined ? lateLetter!.flight : entry.witnessed.kind === 'request' ? turn : entry;
+    found.by = entry === undefined ? lateLetter!.flight : entry.witnessed.kind === 'output' ? entry : entry.witnessed;
   }
   return found;
 }
