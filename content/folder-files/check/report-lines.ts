@@ -22,6 +22,7 @@ import {
   type Role,
   weakSpotIn,
 } from './check-kata.ts';
+import { missingTargets, toldSentences } from './mistake-lines.ts';
 import { usageNotes, usageSentence } from './usage-lines.ts';
 
 const homes: Record<Role, string> = {
@@ -96,6 +97,7 @@ function mutantLine(name: string, file: string, finding: Finding): ReportLine {
     mark: weakSpot ? 'note' : 'good',
     text: `${name} ${deaths(program, killed.length, verdicts.length)}.${verdicts.every(failsInScene) ? ' A scene catches it.' : hits}`,
     details: [
+      ...toldSentences(verdicts),
       ...others.slice(-1).map(otherDeath),
       ...(killed.length === 0 ? [killedByAdvice] : []),
       ...(weakSpot ? [warnings[weakSpot.kind]] : []),
@@ -196,6 +198,7 @@ export const closingNotes = ({ kata, findings, unbrokenRules }: Report): ReportL
   ...unjudgedNotes(programsOf(kata).length - findings.length),
   ...searchNotes(kata, findings),
   ...unbrokenRules.map((rule) => noteLine(`Nothing has broken the rule ${rule}. Add a mutant that does.`)),
+  ...missingTargets({ kata, findings }).map(noteLine),
   ...loneSolutionNotes(kata.description, findings),
   ...usageNotes(findings),
   ...slownessNotes(findings),

@@ -22,7 +22,8 @@ export function violationLines(verdict: Verdict, violation: Violation, paint: Pa
 
 function heading(verdict: Verdict, breach: Violation | Cause, paint: Paint): string {
   const { invariant, line, within } = breach;
-  const id = `${invariant}${'bonus' in breach && breach.bonus ? ', bonus' : ''}`;
+  const mistake = 'mistake' in breach ? breach.mistake : undefined;
+  const id = `${mistake?.id ?? invariant}${'bonus' in breach && breach.bonus ? ', bonus' : ''}`;
   // `submit` may get its verdict from an older site, which has no headlines.
   const words = breach.headline ?? rulesOf(verdict)?.find((rule) => rule.id === invariant)?.title;
   const name = words === undefined ? paint('bold', id) : `${paint('bold', shownTitle(words))} (${id})`;
