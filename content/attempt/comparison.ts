@@ -78,6 +78,12 @@ export function compareVerdicts(verdict: Verdict, previous: Previous | null, wri
 
 const storedAdvance = ({ advance, gain }: NonNullable<Comparison['lesson']>): number => advance ?? gain;
 
+/** The number of the step being written, from 1. Undefined outside a lesson, or if the learner may have written more. */
+export function writtenStep(verdict: Verdict, { lesson }: Comparison): number | undefined {
+  const steps = stepsPassed(verdict);
+  return lesson && steps && !lesson.writesAhead ? currentStep(steps, storedAdvance(lesson)) + 1 : undefined;
+}
+
 /** Whether the verdict fails only because the step after a new one is unwritten, which is no mistake. */
 export const gainedStep = ({ lesson }: Comparison): boolean => lesson?.turn === 'gained' && !lesson.writesAhead;
 

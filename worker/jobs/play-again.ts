@@ -1,6 +1,7 @@
 /** Plays a stored counterexample on new code. The judge answers with a verdict, which must never leave here as one. */
 import type { RunRequest } from '#contract/judge/request.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
+import { withoutMistake } from '#contract/verdict/named-mistakes.ts';
 import { CannotReplay, type Replay, type ReplayOrder } from '#contract/verdict/replay.ts';
 import type { ReplayFinding, RunOutcome } from '#contract/verdict/run-report.ts';
 import { rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
@@ -42,5 +43,6 @@ function findingOf(verdict: Played, { invariant, schedule }: Replay): ReplayFind
   if (violation === undefined)
     return { kind: 'nothing', trace: verdict.kind === 'passed' && schedule.length > 0 ? verdict.sample : undefined };
   const title = verdict.rules?.find(({ id }) => id === violation.invariant)?.title ?? violation.invariant;
-  return { kind: 'broken', title, violation };
+  // Whether a learner may be told a mistake is decided when a submission's verdict is stored.
+  return { kind: 'broken', title, violation: withoutMistake(violation) };
 }

@@ -16,7 +16,7 @@ import { completingJob } from '#prisma/queue/writes.ts';
 import type { Unrestricted } from '../access/reader.ts';
 import { sweepSpareDrafts } from '../attempt/spare-drafts.ts';
 import { describedSql } from '../queue/turns.ts';
-import { comparisonColumns } from '../submission/comparison.ts';
+import { verdictColumns } from '../submission/comparison.ts';
 
 export interface JobInput extends Job {
   kata: string;
@@ -109,9 +109,9 @@ const rejudgeAt = ({ kind }: Verdict): Prisma.Sql =>
 const outcomeColumns = async (worker: Unrestricted, finished: Finished): Promise<Prisma.Sql> =>
   finished.kind === 'run'
     ? Prisma.sql`report = ${JSON.stringify(finished.report)}::jsonb`
-    : Prisma.sql`verdict = ${JSON.stringify(finished.verdict)}::jsonb, "rejudgeAt" = ${rejudgeAt(finished.verdict)},
+    : Prisma.sql`"rejudgeAt" = ${rejudgeAt(finished.verdict)},
         "schedulesExplored" = ${finished.verdict.schedules}::int, "judgedAt" = ${new Date()}::timestamptz,
-        ${await comparisonColumns(worker, finished.id, finished.verdict)}`;
+        ${await verdictColumns(worker, finished.id, finished.verdict)}`;
 
 /** The queue may give up on a job whose worker is only waiting for the database, with a real outcome in hand. */
 const replacesOurError = (finished: Finished): Prisma.Sql =>

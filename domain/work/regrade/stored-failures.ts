@@ -3,6 +3,7 @@ import { graceMs, type Mode } from '#contract/attempt/attempt.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
+import { withoutMistakes } from '#contract/verdict/named-mistakes.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { Unrestricted } from '../access/reader.ts';
@@ -117,8 +118,10 @@ export async function judgeOnceMore(
   { id, kata, part }: Pick<StoredFailure, 'id' | 'kata' | 'part'>,
   { judge, mark }: Rejudging,
 ): Promise<Verdict | undefined> {
-  const [row] = await database.$queryRaw<{ language: string; source: Uint8Array; stored: Result; mode: Mode }[]>`
-    select language, source, ${resultIn('verdict')} as stored, a.mode::text
+  const [row] = await database.$queryRaw<
+    { language: string; source: Uint8Array; stored: Result; mode: Mode; hintsOff: boolean }[]
+  >`
+    select language, source, ${resultIn('verdict')} as stored, a.mode::text, a."hintsOff"
     from "Submission" s join "Attempt" a on a.id = s."attemptId" where s.id = ${id}::uuid and state = 'done'`;
   if (row === undefined) return undefined;
   const language = languageSchema.parse(row.language);
@@ -126,7 +129,7 @@ export async function judgeOnceMore(
   const suite = mark(verdict);
   if (suite === null) return verdict;
   const pass = regradeGain({ kata, mode: row.mode }, row.stored, verdict)
-    ? (verdict as Prisma.InputJsonObject)
+    ? (withoutMistakes(verdict, () => !row.hintsOff) as Prisma.InputJsonObject)
     : Prisma.DbNull;
   const sharesCompared = verdict.kind !== 'internal-error';
   const data = { suite, at: new Date(), outcome: verdict.kind, stagesCompared: true, sharesCompared, pass };

@@ -3,9 +3,16 @@
  * by then is passed over for good, because its learner has not seen one either. So workers need no lock, and no later
  * verdict takes a gained step back. A regrade compares only its own submission again.
  */
-import { type Comparison, compareVerdicts, gainedStep, type Previous } from '#content/attempt/comparison.ts';
+import {
+  compareVerdicts,
+  gainedStep,
+  writtenStep,
+  type Comparison,
+  type Previous,
+} from '#content/attempt/comparison.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
+import { withoutMistakes } from '#contract/verdict/named-mistakes.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
 import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
@@ -21,16 +28,19 @@ interface Row {
   language: string;
   contract: number | null;
   isOwnKata: boolean;
+  hintsOff: boolean;
   /** Only a lesson has sources. */
   source: Uint8Array | null;
   previousSource: Uint8Array | null;
   previous: Previous | null;
 }
 
-async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdict): Promise<Comparison> {
-  if (stagesOf(verdict).length === 0) return { changes: [] };
+/** Undefined if the verdict has no stages, and so nothing to compare. */
+async function selectRow(reader: Viewer | Unrestricted, id: string, verdict: Verdict): Promise<Row | undefined> {
+  if (stagesOf(verdict).length === 0) return undefined;
   const [row] = await reader.select<Row[]>`
-    select own.kata, own.language, a.contract, exists (select from "OwnKata" where slug = own.kata) as "isOwnKata",
+    select own.kata, own.language, a.contract, a."hintsOff",
+      exists (select from "OwnKata" where slug = own.kata) as "isOwnKata",
       case when "isLesson" then own.source end as source,
       case when "isLesson" and p."attemptId" = a.id then p.source end as "previousSource",
       (select to_jsonb(found) from (
@@ -48,6 +58,10 @@ async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdi
         and case when "isLesson" then outcome = 'passed' or progress is not null else "attemptId" = a.id end
       order by "createdAt" desc, id desc limit 1) as p on true
     where own.id = ${id}::uuid`;
+  return row;
+}
+
+async function compare(reader: Viewer | Unrestricted, row: Row | undefined, verdict: Verdict): Promise<Comparison> {
   if (!row?.source) return compareVerdicts(verdict, row?.previous ?? null);
   const language = languageSchema.parse(row.language);
   // Attempts outlive the catalogue, so a kata may be gone from it.
@@ -61,17 +75,34 @@ async function compare(reader: Viewer | Unrestricted, id: string, verdict: Verdi
   });
 }
 
-/**
- * The assignments for a statement that gives the submission this verdict. If comparing fails, they leave it to the next
- * start, because the verdict must not wait.
- */
-export async function comparisonColumns(reader: Unrestricted, id: string, verdict: Verdict): Promise<Prisma.Sql> {
-  const comparison = await compare(reader, id, verdict).catch((error: unknown) => {
+/** Undefined if comparing fails. That is left to the next start, because the verdict must not wait. */
+async function tryToCompare(
+  reader: Unrestricted,
+  id: string,
+  verdict: Verdict,
+): Promise<{ comparison: Comparison; hasHints: boolean } | undefined> {
+  try {
+    const row = await selectRow(reader, id, verdict);
+    return { comparison: await compare(reader, row, verdict), hasHints: row?.hintsOff === false };
+  } catch (error) {
     console.error(`judging: submission ${id} could not be compared with the one before it: ${String(error)}`);
-    return null;
-  });
-  return sql`comparison = ${comparison && JSON.stringify(comparison)}::jsonb,
-    "gainedStep" = ${comparison !== null && gainedStep(comparison)}::boolean`;
+    return undefined;
+  }
+}
+
+const comparisonColumns = (comparison: Comparison | undefined): Prisma.Sql => sql`
+  comparison = ${comparison ? JSON.stringify(comparison) : null}::jsonb,
+  "gainedStep" = ${comparison !== undefined && gainedStep(comparison)}::boolean`;
+
+/**
+ * The assignments for a statement that gives the submission this verdict. A named mistake is a hint, so an exam without
+ * hints stores none, and a lesson stores none that a later step teaches. No reader can then let one slip.
+ */
+export async function verdictColumns(reader: Unrestricted, id: string, verdict: Verdict): Promise<Prisma.Sql> {
+  const { comparison, hasHints = false } = (await tryToCompare(reader, id, verdict)) ?? {};
+  const reached = (comparison && writtenStep(verdict, comparison)) ?? Infinity;
+  const stored = withoutMistakes(verdict, ({ step = 0 }) => hasHints && step <= reached);
+  return sql`verdict = ${JSON.stringify(stored)}::jsonb, ${comparisonColumns(comparison)}`;
 }
 
 const noTrace = sql`${JSON.stringify({ nodes: 1, events: [] })}::jsonb`;
@@ -93,7 +124,7 @@ export async function compareStored(reader: Unrestricted, id: string): Promise<v
     select ${verdictWithoutTraces} from "Submission" where id = ${id}::uuid`;
   const verdict = verdictSchema.safeParse(row?.verdict).data;
   if (verdict)
-    await reader.select`update "Submission" set ${await comparisonColumns(reader, id, verdict)} where id = ${id}::uuid`;
+    await reader.select`update "Submission" set ${comparisonColumns((await tryToCompare(reader, id, verdict))?.comparison)} where id = ${id}::uuid`;
 }
 
 /** Compares the verdicts in lessons that lack a comparison, oldest first. Any number of machines may do this at once. */
@@ -108,4 +139,5 @@ export const readComparison = async (
   viewer: Viewer,
   { id, comparison }: Seen<Pick<Submission, 'id' | 'comparison'>>,
   verdict: Verdict,
-): Promise<Comparison> => (comparison as Comparison | null) ?? compare(viewer, id, verdict);
+): Promise<Comparison> =>
+  (comparison as Comparison | null) ?? compare(viewer, await selectRow(viewer, id, verdict), verdict);
