@@ -64,10 +64,26 @@ interface GuidedRule {
 export interface RuleGuide {
   kata: string;
   rules: readonly GuidedRule[];
+  /** How many hints there are, and each step's. */
+  hints: number;
+  stepHints: readonly (number | null)[];
 }
 
+interface GuidedTexts {
+  prompt: Outline;
+  hints: readonly Section[];
+  steps: readonly { hint: number | null }[];
+}
+
+export const ruleGuide = (kata: string, texts: GuidedTexts): RuleGuide => ({
+  kata,
+  rules: guidedRules(texts),
+  hints: texts.hints.length,
+  stepHints: texts.steps.map(({ hint }) => hint),
+});
+
 /** The rules that a verdict can link to: those that the prompt states. */
-export function guidedRules({ prompt, hints }: { prompt: Outline; hints: readonly Section[] }): GuidedRule[] {
+export function guidedRules({ prompt, hints }: Omit<GuidedTexts, 'steps'>): GuidedRule[] {
   const stated = new Set([...prompt.short, ...prompt.folds].flatMap(({ rules }) => rules));
   return [...stated].map((rule) => ({ rule, hint: hints.findIndex(({ rules }) => rules.includes(rule)) + 1 || null }));
 }

@@ -15,6 +15,8 @@ export interface RuleBroken<T extends Try> {
   mended: boolean;
   /** The latest submission that broke it. */
   last: T;
+  /** The headlines of the mistakes that verdicts named behind it, each once. */
+  mistakes: readonly string[];
 }
 
 /** Reads a submission's `brokenRules` column, without the stand-in for a stage that is not started. */
@@ -24,8 +26,12 @@ export const rulesIn = (column: string): string[] => column.split(',').filter((i
 export function brokenRulesOf<T extends Try>(tries: readonly T[]): RuleBroken<T>[] {
   const broken = new Map<string, RuleBroken<T>>();
   for (const last of tries)
-    for (const rule of last.rules)
-      broken.set(rule, { rule, tries: (broken.get(rule)?.tries ?? 0) + 1, mended: false, last });
+    for (const rule of last.rules) {
+      const { tries: before = 0, mistakes: known = [] } = broken.get(rule) ?? {};
+      const named = rule === last.rules[0] ? last.mistake : undefined;
+      const mistakes = named === undefined || known.includes(named) ? known : [...known, named];
+      broken.set(rule, { rule, tries: before + 1, mended: false, last, mistakes });
+    }
   for (const one of broken.values())
     one.mended = tries.findLast((each) => each === one.last || keeps(each, one)) !== one.last;
   return [...broken.values()];

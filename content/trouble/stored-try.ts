@@ -54,10 +54,11 @@ export interface JudgedColumns extends TryColumns {
   language: string;
   outcome: Try['outcome'];
   gainedStep: boolean;
+  mistake?: string | null;
 }
 
 /** A try that gained a step counts as unfinished, and breaks no rule. */
-export function judgedTryIn({ language, outcome, gainedStep, ...columns }: JudgedColumns): TryInLanguage {
+export function judgedTryIn({ language, outcome, gainedStep, mistake, ...columns }: JudgedColumns): TryInLanguage {
   const read = tryIn(columns);
   const failed = read.rules.length > 0 || columns.brokenRules !== '';
   // A step's check may throw where the stage only breaks a rule.
@@ -66,6 +67,7 @@ export function judgedTryIn({ language, outcome, gainedStep, ...columns }: Judge
     outcome: threw ? 'crashed' : failed ? 'failed' : outcome,
     ...read,
     ...(gainedStep && read.progress && { rules: [], progress: { ...read.progress, unfinished: true } }),
+    ...(mistake && !gainedStep && { mistake }),
     language: languageSchema.parse(language),
   };
 }

@@ -14,6 +14,8 @@ export interface Try {
   outcome: Exclude<Verdict['kind'], 'internal-error'>;
   /** Ids of the rules it broke. Its verdict opens with the first. */
   rules: readonly string[];
+  /** The headline of the mistake behind that first rule, if the verdict names one. */
+  mistake?: string | undefined;
   /** Both are absent if its verdict has no stages, or is a whole pass. */
   progress?: Progress | undefined;
   stages?: readonly Pick<StageResult, 'id' | 'outcome'>[] | undefined;

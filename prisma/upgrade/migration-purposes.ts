@@ -64,4 +64,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270105150000_comparisons':
     'Keeps whether each submission in practice gained a step, which the start works out for earlier ones.',
   '20270105180000_step_samples': 'Keeps the execution that shows a passed step, in practice only.',
+  '20270105190000_named_mistakes': 'Keeps the mistake that each verdict names, for the commonest ones in a class.',
 };

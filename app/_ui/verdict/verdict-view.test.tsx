@@ -123,7 +123,9 @@ it('a verdict offers only the hint of the cause', () => {
     { rule: 'cause', hint: 2 },
     { rule: 'harm', hint: 4 },
   ];
-  const text = textOf(<RuleGuideProvider guide={{ kata: 'k', rules }}>{viewOf(caused)}</RuleGuideProvider>);
+  const text = textOf(
+    <RuleGuideProvider guide={{ kata: 'k', rules, hints: 4, stepHints: [] }}>{viewOf(caused)}</RuleGuideProvider>,
+  );
   expect(text.match(/Show hint \d/g)).toEqual(['Show hint 2']);
 });
 

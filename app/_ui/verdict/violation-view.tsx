@@ -28,7 +28,7 @@ interface ViolationViewProps extends Finding, LineLinks {
 
 /** The caller shows the headline above it. */
 export function ViolationView(props: ViolationViewProps) {
-  const { violation, headline, why, kata, first, stepThrough, notes, fold, legend, ...links } = props;
+  const { violation, headline, result, why, kata, first, stepThrough, notes, fold, legend, ...links } = props;
   const { invariant: rule, message, cause } = violation;
   const [active, setActive] = useState<number | null>(null);
   const counterexample = useMemo(
@@ -55,12 +55,17 @@ export function ViolationView(props: ViolationViewProps) {
   return (
     <>
       <p className="explain mt-1">
+        {result && (
+          <b className="font-medium">
+            <AuthorText>{result}</AuthorText>.{' '}
+          </b>
+        )}
         <CitedSentence message={message} told={trimming.told} onActive={setActive} />
       </p>
       {/* A harm's line is only where it came to light, so its cause alone leads to the code and the hint. */}
       {cause ? (
         <div className="verdict-cause">
-          <h4>Cause: {withCode(cause.headline ?? '')}</h4>
+          <h4>Cause{!result && <>: {withCode(cause.headline ?? '')}</>}</h4>
           <p className="explain">
             <CitedSentence message={cause} told={trimming.told} onActive={setActive} />
           </p>
@@ -93,7 +98,11 @@ function Pointers({ violation, ...links }: { violation: Violation | Cause } & Li
   return (
     <div className="flex flex-wrap items-baseline gap-x-4">
       <Place line={violation.line} within={violation.within} {...links} />
-      <RuleLinks rule={violation.invariant} className="mt-1.5" />
+      <RuleLinks
+        rule={violation.invariant}
+        mistake={'mistake' in violation ? violation.mistake : undefined}
+        className="mt-1.5"
+      />
     </div>
   );
 }

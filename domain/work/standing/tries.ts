@@ -29,8 +29,8 @@ interface Row {
 let known = new Map<string, TryInLanguage>();
 const knownMax = 50_000;
 
-const tryHash = Prisma.sql`"resultHash" || "outlineHash" || coalesce("stepsHash" || "gainedStep"::int, '')`;
-const tryColumns = Prisma.sql`language, outcome, "brokenRules", progress, outline, "judgedPart", steps, "gainedStep"`;
+const tryHash = Prisma.sql`"resultHash" || "outlineHash" || coalesce("stepsHash" || "gainedStep"::int, '') || coalesce(':' || hashtext(mistake), '')`;
+const tryColumns = Prisma.sql`language, outcome, "brokenRules", progress, outline, "judgedPart", steps, "gainedStep", mistake`;
 
 /** The index has no attempts, so the few submissions to leave out are found first. */
 const readRows = rowsByLearner<Row>(

@@ -4,6 +4,7 @@ import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict
 import { withoutTypesetting } from '#content/words/visible-text.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import { currentStep, failedStepText } from '#contract/verdict/lesson.ts';
+import { namedMistakeIn } from '#contract/verdict/named-mistakes.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { failsAtStep, shortfallOf, shownHeadwayOf, stepsPassed } from '#contract/verdict/steps.ts';
@@ -29,12 +30,12 @@ export interface Gist {
 
 /** `leadOf` in SQL, for a gist's `lead`. The query unpacks a verdict's `violations` and `rules` as `v`. */
 export const leadColumn = Prisma.sql`(
-  select jsonb_build_object('rule', invariant, 'headline', headline, 'title',
+  select jsonb_build_object('rule', invariant, 'headline', case when cause->'mistake' is not null then cause->>'headline' else headline end, 'title',
     jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', invariant)))
   from jsonb_to_record(coalesce(
     jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)'),
     jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true)'),
-    v.violations->0)) as opening(invariant text, headline text)
+    v.violations->0)) as opening(invariant text, headline text, cause jsonb)
   where invariant is not null) as lead`;
 
 /** A gist's `steps`. The query unpacks them as `v`, and `attempt` is the id of the submission's attempt. */
@@ -56,7 +57,8 @@ export function listSummary(gist: Gist, rules: readonly RuleWords[] = []): Summa
   const steps = stepsPassed(result);
   if (steps === null) return whole;
   const shortfall = shortfallOf(result);
-  const lack = shortfall?.kind === 'violation' ? shortfall.violation.headline : undefined;
+  const lack =
+    shortfall?.kind === 'violation' ? (namedMistakeIn(shortfall.violation) ?? shortfall.violation).headline : undefined;
   const advance = gist.advance ?? (gist.gainedStep ? 1 : 0);
   const current = currentStep(steps, advance);
   const summary = gist.gainedStep && advance > 0 ? `Step ${current + 1} is next` : lack;

@@ -52,6 +52,16 @@ test('each rule or cause counts once, where it first showed', () => {
   ]);
 });
 
+test('each named mistake counts once, under its own headline', () => {
+  const naming = (id: string): Verdict => {
+    const verdict = failedAt(1, ['harm']);
+    const cause = { invariant: 'harm', headline: `Mistake ${id}`, message: '', causes: [0], mistake: { id } };
+    return { ...verdict, violations: [{ ...verdict.violations[0]!, cause }] };
+  };
+  const verdicts = [naming('tie'), naming('harm'), naming('tie'), failedAt(1, ['harm'])];
+  expect(told(verdicts.map(underClock))).toEqual(['harm: Mistake tie', 'harm: Mistake harm', 'harm: Headline of harm']);
+});
+
 test('runtime errors count as one mistake, and only with a picture', () => {
   const verdict = failedAt(0, ['vote']);
   const { counterexample } = verdict.violations[0]!;

@@ -115,7 +115,7 @@ export const isCleanRun = (attempt: string, work: readonly WorkItem[]): boolean 
     ({ outcome, gainedStep }) => outcome === 'passed' || outcome === 'internal-error' || gainedStep,
   );
 
-/** One per broken rule, or per cause if the verdict names one, in the order of `failures`. Runtime errors count as one. */
+/** One per broken rule, or per cause or mistake if the verdict names one, in the order of `failures`. Runtime errors count as one. */
 export function mistakesIn(failures: readonly Failure[]): Mistake[] {
   const found = new Map<string, Mistake>();
   for (const failure of failures) {
@@ -135,6 +135,9 @@ function mistakeWords(verdict: Verdict, name: string): ({ kind: string } & Pick<
   if (execution?.kind !== 'violation' || execution.violation.invariant === notStartedId) return null;
   const { invariant, headline, cause } = execution.violation;
   const title = rulesOf(verdict)?.find(({ id }) => id === invariant)?.title ?? titleFromId(invariant);
+  // No rule's id has a space.
+  if (cause?.mistake)
+    return { kind: `mistake ${cause.mistake.id}`, headline: withoutTypesetting(cause.headline!), cause: null };
   return {
     kind: cause?.invariant ?? invariant,
     headline: withoutTypesetting(headline ?? headlineFromTitle(title)),

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
-import { guidedRules } from '#content/kata-text/prompt-outline.ts';
+import { ruleGuide } from '#content/kata-text/prompt-outline.ts';
 import { now } from '#domain/clock.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
 import { selectDueExam } from '#domain/work/access/read-hidings.ts';
@@ -92,7 +92,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const mayStart = pageAttempt === null || about || (pageAttempt.state.kind === 'ended' && !asked.overtime);
   const opening = shown && mayStart && !attempt?.exam ? await renderOpening(actor, kata) : null;
   return (
-    <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown.inWordsOf('typescript')) }}>
+    <RuleGuideProvider guide={shown && ruleGuide(kata.slug, shown.inWordsOf('typescript'))}>
       <Workbench
         account={actor.id}
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}

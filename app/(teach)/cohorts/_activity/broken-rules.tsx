@@ -21,7 +21,7 @@ export function BrokenRules({ cohort, kata, rules }: BrokenRulesProps) {
   return (
     <>
       <ol className="broken-rules">
-        {shown.map(({ rule, title, learners: broke, still, triesUntilMended }) => (
+        {shown.map(({ rule, title, learners: broke, still, triesUntilMended, mistakes }) => (
           <li key={rule}>
             <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
               <WithCode>{title}</WithCode>
@@ -37,10 +37,29 @@ export function BrokenRules({ cohort, kata, rules }: BrokenRulesProps) {
               {triesUntilMended ?? '–'}
               <span className="sr-only"> {triesUntilMended === 1 ? 'try' : 'tries'} to fix</span>
             </span>
+            {mistakes.length > 0 && <Mistakes mistakes={mistakes} />}
           </li>
         ))}
       </ol>
       {showAll}
     </>
+  );
+}
+
+function Mistakes({ mistakes }: Pick<BrokenRule, 'mistakes'>) {
+  return (
+    <ul className="named-mistakes" aria-label="Commonest mistakes">
+      {mistakes.map(({ headline, learners, still }) => (
+        <li key={headline}>
+          <span className="wrap-anywhere">
+            <WithCode>{headline}</WithCode>
+          </span>
+          <span className="num">
+            {still} <span className="text-ink-3">of {learners}</span>
+            <span className="sr-only"> still {still === 1 ? 'makes' : 'make'} it</span>
+          </span>
+        </li>
+      ))}
+    </ul>
   );
 }

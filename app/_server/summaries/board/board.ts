@@ -68,6 +68,8 @@ export interface BrokenRule {
   still: number;
   /** The median number of submissions that broke it before the learner fixed it. Null if nobody has fixed it. */
   triesUntilMended: number | null;
+  /** The commonest mistakes that verdicts name behind it, counted likewise. Code is in backticks. */
+  mistakes: readonly { headline: string; learners: number; still: number }[];
 }
 
 /** What to teach next: the rules that learners break in one homework. */

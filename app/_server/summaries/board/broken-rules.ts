@@ -5,8 +5,10 @@ import { remembered } from '#content/course/remembered.ts';
 import { isPast } from '#content/course/window.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule, type Material, type RuleWords } from '#content/kata-files/material.ts';
-import { brokenRulesOf, medianOf } from '#content/trouble/broken-rules.ts';
+import { brokenRulesOf, medianOf, type RuleBroken } from '#content/trouble/broken-rules.ts';
 import { commonestLanguage, languageOfRule } from '#content/trouble/rule-language.ts';
+import type { Try } from '#content/trouble/stuck.ts';
+import { withoutTypesetting } from '#content/words/visible-text.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { showsOthersWork } from '#domain/kata/policy.ts';
@@ -79,12 +81,34 @@ export function commonBrokenRules(
         learners: breakers.length,
         still: breakers.length - mendedAfter.length,
         triesUntilMended: medianOf(mendedAfter),
+        mistakes: commonMistakes(breakers),
       };
     })
     .toSorted(
       (one, other) =>
         other.still - one.still || other.learners - one.learners || one.rule.localeCompare(other.rule, 'en'),
     );
+}
+
+/** A class can discuss only a few. */
+const mistakesMax = 3;
+
+/** A learner still makes a mistake if their last try that broke its rule names it, and they have not mended that rule. */
+function commonMistakes(breakers: readonly RuleBroken<Try>[]): BrokenRule['mistakes'] {
+  const made = breakers.flatMap(({ mistakes, mended, last }) =>
+    mistakes.map((headline) => ({ headline, isStill: !mended && last.mistake === headline })),
+  );
+  return [...Map.groupBy(made, ({ headline }) => headline)]
+    .map(([headline, all]) => ({
+      headline: withoutTypesetting(headline),
+      learners: all.length,
+      still: all.filter(({ isStill }) => isStill).length,
+    }))
+    .toSorted(
+      (one, other) =>
+        other.still - one.still || other.learners - one.learners || one.headline.localeCompare(other.headline, 'en'),
+    )
+    .slice(0, mistakesMax);
 }
 
 export interface CohortRule {

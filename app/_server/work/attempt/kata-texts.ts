@@ -1,7 +1,7 @@
 /** What an actor may read of a kata now: its texts, its rules, its pictures, and their own last work on it. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { KataTexts, Worded } from '#content/kata-files/material.ts';
-import { guidedRules, type RuleGuide } from '#content/kata-text/prompt-outline.ts';
+import { ruleGuide, type RuleGuide } from '#content/kata-text/prompt-outline.ts';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -64,7 +64,7 @@ export const selectPracticeWork = async (actor: Actor, slug: string): Promise<Wo
 export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleGuide | null> {
   if (!(await selectKata(actor, kata))) return null;
   const texts = await selectKataTexts(actor, kata);
-  return texts.kind === 'shown' ? { kata, rules: guidedRules(texts.inWordsOf('typescript')) } : null;
+  return texts.kind === 'shown' ? ruleGuide(kata, texts.inWordsOf('typescript')) : null;
 }
 
 /**

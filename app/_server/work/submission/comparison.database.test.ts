@@ -5,7 +5,7 @@ import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { failedAt, failedAtStep, passedWith } from '#contract/testing/verdicts.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Lesson } from '#contract/verdict/lesson.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Verdict, Violation } from '#contract/verdict/verdict.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { createJobStore } from '#domain/work/judging/job-store.ts';
 import { applyVerdicts } from '#domain/work/regrade/waiting.ts';
@@ -363,3 +363,65 @@ test.each(['retired-kata', 'own-0123456789ab'])(
     expect(await database().submission.findUnique({ where: { id } })).toMatchObject({ gainedStep: true });
   },
 );
+
+/** The verdict's only counterexample names a mistake that this step teaches. */
+function naming(verdict: Extract<Verdict, { kind: 'failed' }>, step: number): Verdict {
+  const headline = `Mistake of step ${step}`;
+  const named = (violation: Violation): Violation => ({
+    ...violation,
+    cause: {
+      invariant: violation.invariant,
+      headline,
+      message: 'Why.',
+      causes: [0],
+      mistake: { id: `m${step}`, step },
+    },
+  });
+  const shortfall = verdict.steps?.within?.shortfall;
+  if (shortfall?.kind === 'violation') shortfall.violation = named(shortfall.violation);
+  return { ...verdict, violations: verdict.violations.map(named) };
+}
+
+/** The newest submission's mistake. Its verdict, the list and the board must agree. */
+async function toldMistake(actor: Actor, id: string): Promise<string | undefined> {
+  const viewer = asViewer(actor);
+  const [tried] = (await readTries(await readVersions(viewer))).get(actor.id)!;
+  const { mistake } = tried!.tries.at(-1)!;
+  const { state } = (await selectOptionalSubmission(viewer, id))!;
+  const [{ summary } = {}] = await listSubmissions(viewer, { kata, limit: 1 });
+  expect(/Mistake of step \d+/.exec(JSON.stringify(state))?.[0]).toBe(mistake);
+  expect(/Mistake of step \d+/.exec(summary!)?.[0]).toBe(mistake);
+  return mistake;
+}
+
+test('a lesson names a mistake of the step being written or an earlier one, but none of a later step', async () => {
+  const actor = await someActor();
+  const attempt = await someAttempt(database(), actor.id);
+  await judged(attempt, written('a'), at(2));
+  const told = [];
+  for (const [index, [passed, step]] of [
+    [2, 3],
+    [2, 4],
+    [0, 3],
+    [0, 1],
+  ].entries())
+    told.push(await toldMistake(actor, await judged(attempt, written(`a b${index}`), naming(at(passed!), step!))));
+  expect(told).toEqual(['Mistake of step 3', undefined, 'Mistake of step 3', 'Mistake of step 1']);
+});
+
+test.for([
+  [false, 'Mistake of step 9'],
+  [true, undefined],
+] as const)('under a clock, a verdict names its mistake unless hints are off: %s', async ([hintsOff, mistake]) => {
+  const actor = await someActor();
+  const attempt = await someAttempt(database(), actor.id, {
+    mode: 'timed',
+    hintsOff,
+    deadlineAt: new Date(clock + 1e7),
+    limitSeconds: 600,
+  });
+  const id = await judged(attempt, written('a'), naming(failedAt(1, ['harm']), 9));
+  expect(await toldMistake(actor, id)).toBe(mistake);
+  const { verdict } = await database().submission.findUniqueOrThrow({ where: { id } });
+  expect(verdict).toMatchObject({ violations: [{ invariant: 'harm', headline: 'Headline of harm' }] });
+});

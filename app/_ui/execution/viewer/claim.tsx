@@ -5,6 +5,7 @@ import type { RuleWords } from '#content/kata-files/material.ts';
 import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
+import { namedMistakeIn } from '#contract/verdict/named-mistakes.ts';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { outcomes, runSigns, Status } from '#ui/signs/status.tsx';
@@ -40,7 +41,8 @@ export const Claim = memo(function Claim({ execution, rule, onPick }: ClaimProps
 function headOf(execution: Execution, rule: RuleShown | null) {
   switch (execution.kind) {
     case 'violation': {
-      const { invariant, bonus, headline = rule?.headline } = execution.violation;
+      const { invariant, bonus } = execution.violation;
+      const { headline = rule?.headline } = namedMistakeIn(execution.violation) ?? execution.violation;
       return (
         <>
           <span className="status text-shu">
