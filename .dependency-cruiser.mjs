@@ -137,7 +137,7 @@ export default {
     may(keys, contract, publicContent),
     may(solutionFiles, contract, publicContent),
     may(folderFiles, contract, publicContent),
-    packages(folderFiles, 'zod', '@rgrove/parse-xml', 'iconv-lite', 'image-size', 'jsonc-parser'),
+    packages(folderFiles, 'zod', '@rgrove/parse-xml', 'iconv-lite', 'image-size', 'jsonc-parser', 'mdast'),
     may(folderSuite, '^content/families/folder/kit[.]d[.]ts$'),
     may(levels, contract, kit, world),
     packages(levels, 'diff'),

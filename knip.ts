@@ -35,7 +35,7 @@ export default {
     'content/katas/*/mutants/*.ts',
     'content/{katas,folder-files,families/folder/testing/katas}/*/suite.ts',
     'content/families/*/{suite,suite/kit,facade}/index.ts',
-    'content/families/folder/suite/checks-alone.ts',
+    'content/families/folder/suite/{checks-alone,opening}.ts',
     'content/katas/*/{opening,words/words}.ts',
     'content/testing/print-mutant.ts',
     'grader/sandbox/testing/static-toy.ts',

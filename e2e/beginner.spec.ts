@@ -1,6 +1,6 @@
 // @slow
 import { catalogue, judgedKatas } from '#content/catalogue.ts';
-import { readOpening } from '#content/kata-files/read-kata.ts';
+import { readExample } from '#content/kata-files/read-kata.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { sample } from '#contract/testing/depth.ts';
 import { requestFor } from '#ops/build/judge-example.ts';
@@ -26,7 +26,7 @@ test('every code kata opens with its idea and one button, and few words lead the
   await page.goto('/');
   const home = await wordsOn(page);
   for (const { slug } of sample(judgedKatas, oneOfEachKind, (kata) => kata.slug)) {
-    const steps = (await readOpening(slug))?.steps ?? [];
+    const steps = (await readExample(slug))?.steps ?? [];
     await page.goto(`/katas/${slug}`);
     await expect(page.locator('main .btn-primary')).toHaveText([/^Start practice/]);
     await expect(page.getByRole('radio').or(new Workbench(page).prompt)).toHaveCount(0);

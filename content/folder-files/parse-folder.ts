@@ -22,6 +22,7 @@ import { FolderError, type FolderFiles } from './layout.ts';
 import { parseJson } from './parse-json.ts';
 import { parseHints, parseSteps } from './parse-lesson.ts';
 import { type Mutant, parseMutants, type Program } from './parse-mutants.ts';
+import { parseExecution, type WrittenExecution } from './parse-opening.ts';
 
 /** All that the judge needs. */
 export interface JudgedParts extends FolderSteps {
@@ -40,6 +41,8 @@ export interface WholeKata extends JudgedParts {
   mutants: Mutant[];
   hints: Section[];
   opening: KataText;
+  /** Set if opening.md asks for an execution. */
+  execution?: WrittenExecution | undefined;
   /** Released versions did not read these parts of this folder, so the check only warns of what they get wrong. */
   warnsOnly?: readonly JudgedPart[];
 }
@@ -72,6 +75,7 @@ export function parseFolder(files: FolderFiles): WholeKata {
     ...kata,
     cheats: programsIn(files, 'cheats'),
     mutants: parseMutants(text, kata.description, kata.solutions),
+    execution: parseExecution(kata.opening, kata.description, kata.solutions),
   };
 }
 

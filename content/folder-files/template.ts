@@ -4,6 +4,8 @@ import { applyEdits, modify } from 'jsonc-parser';
 import { folderKatas } from '../catalogue.ts';
 import { goPackageOf } from '../families/folder/contracts/names.ts';
 import { pythonModuleOf } from '../kata-definition/kata.ts';
+import { openingParts } from '../kata-text/opening-parts.ts';
+import { parsedText } from '../kata-text/parsed-text.ts';
 import type { FolderFiles } from './layout.ts';
 import { parseDescription } from './parse-folder.ts';
 
@@ -33,6 +35,10 @@ export function withSlug(files: FolderFiles, slug: string): FolderFiles {
       .replace(namePattern('from |import ', pythonModuleOf(old)), pythonModuleOf(slug))
       .replace(namePattern('"dojo/', goPackageOf(old)), goPackageOf(slug));
   const renamed = new Map([...files].map(([path, text]) => [path, renamedIn(text)]));
+  // An execution shows the protocol, so the copy's author must ask for one.
+  const { text, execution } = openingParts(parsedText(renamed, 'opening.md'));
+  if (execution[0])
+    renamed.set('opening.md', `${text.source.slice(0, execution[0].position!.start.offset).trimEnd()}\n`);
   // Only our katas have a place in the learning order, so the copy continues none.
   const fields = { $schema: './generated/kata.schema.json', slug, sequelOf: undefined };
   return renamed.set('kata.json', Object.entries(fields).reduce(withField, renamed.get('kata.json')!));

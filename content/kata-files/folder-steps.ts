@@ -112,8 +112,8 @@ function problemOfWords({ title, section, hasText }: WrittenStep): string | unde
   return `its text has ${grouped(text.length)} characters. Keep at most ${grouped(textUnitsMax)}, or make two steps.`;
 }
 
-function problemOfSettings(
-  { settings }: WrittenStep,
+export function problemOfSettings(
+  { settings }: Pick<WrittenStep, 'settings'>,
   description: Description,
   stages: readonly string[],
   hints: number,

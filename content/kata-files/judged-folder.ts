@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import type { Description } from '#contract/folder/description.ts';
 import { schedulesMax } from '#contract/folder/limits.ts';
+import type { OpeningPick } from '#contract/folder/opening.ts';
 import { checksPart, type FolderCheck } from '#contract/folder/steps.ts';
 import type { FolderKata, GoKata, JudgedKata, PythonKata } from '#contract/judge/judged-kata.ts';
 import { languages } from '#contract/language/languages.ts';
@@ -29,6 +30,15 @@ export const judgedFolder = (description: Description, suite: string, checks?: r
 export const judgedForAuthor = ({ description, suite, checks }: Omit<FolderKata, 'kitFile'>): JudgedKata => ({
   ...judgedFolder(description, suite, checks),
   ...(checks?.length && { parts: { [checksPart]: join(family, 'suite/checks-alone.ts') } }),
+});
+
+/** Its run is the execution for the kata's opening. The pick reaches its suite as a check would. */
+export const judgedForOpening = (
+  { description, suite }: Omit<FolderKata, 'kitFile'>,
+  pick: OpeningPick,
+): JudgedKata => ({
+  ...judgedFolder(description, suite, [{ ...pick, step: 0, rules: [] }]),
+  suiteFile: join(family, 'suite/opening.ts'),
 });
 
 const pythonKataOf = (description: Description): PythonKata => ({

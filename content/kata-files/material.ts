@@ -10,13 +10,14 @@ import { parsedText } from '../kata-text/parsed-text.ts';
 import { openingSections } from '../kata-text/prompt-outline.ts';
 import { type Section, sectionSource } from '../kata-text/sections.ts';
 import type { LessonStep } from '../kata-text/steps.ts';
-import type { Opening } from '../opening/opening.ts';
+import type { Opening, OpeningExample } from '../opening/opening.ts';
 import { visibleText, visibleTitle } from '../words/visible-text.ts';
 import { findDescription } from './find-description.ts';
 import { folderCode, folderPrompt, folderRules, type OwnStarter } from './folder-texts.ts';
 import {
   folderOf,
   oncePerKata,
+  readExample,
   readKataTexts,
   readOpening,
   readHints,
@@ -36,8 +37,10 @@ type Use = 'texts' | 'verdicts';
 
 export interface Material {
   texts: KataTexts;
-  /** Null if it has no opening with pictures. */
+  /** A hand-built kata's. */
   opening: Opening | null;
+  /** The execution in its opening. It shows the protocol, so it must never reach an exam or an attempt from memory. */
+  example: OpeningExample | null;
   /** A folder's opening.md, without its title. Empty if it has none. */
   openingText: readonly Section[];
   pictures: Setting['pictures'];
@@ -54,15 +57,24 @@ export interface Material {
 
 /** Throws for a slug outside the catalogue. */
 export const readShippedMaterial = oncePerKata(async (slug): Promise<Material> => {
-  const [texts, opening, rules, stages, steps] = await Promise.all([
+  const [texts, opening, example, rules, stages, steps] = await Promise.all([
     readKataTexts(slug),
     readOpening(slug),
+    readExample(slug),
     readRules(),
     readStages(),
     readSteps(slug),
   ]);
   const vocabulary = onceEach((language: Language, use: Use) => readVocabulary(folderOf(slug), language, use));
-  const shared = { texts, opening, rules: rules[slug] ?? [], stages: stages.get(slug) ?? [], steps, vocabulary };
+  const shared = {
+    texts,
+    opening,
+    example,
+    rules: rules[slug] ?? [],
+    stages: stages.get(slug) ?? [],
+    steps,
+    vocabulary,
+  };
   const description = findDescription(slug);
   if (description) {
     const files = await readMarkdown(slug);
@@ -113,6 +125,7 @@ export function folderMaterial(written: Written): Material {
       ...folderCode(description, starters),
     },
     opening: null,
+    example: null,
     rules: folderRules(description).map((rule) => ({ ...reworded(rule, visibleTitle), isAuthored: true })),
     stages: allStages(description).map(({ id, title }) => ({ id, title: visibleTitle(title) })),
     steps,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judgedKatas } from '../catalogue.ts';
+import { folderKatas, judgedKatas } from '../catalogue.ts';
 import type { Script } from '../opening/script.ts';
 import { countWords } from '../prose/prose.ts';
-import { readOpening } from './read-kata.ts';
+import { readExample, readOpening } from './read-kata.ts';
 
 const read = await Promise.all(judgedKatas.map(async ({ slug }) => ({ slug, opening: await readOpening(slug) })));
 const opened = read.flatMap(({ slug, opening }) => (opening ? { slug, opening } : []));
@@ -29,4 +29,10 @@ test.each(opened)(
 
 test.each(['outage-postmortem', '../katas/raft-election'])('%s has no opening to read', async (slug) => {
   expect(await readOpening(slug)).toBeNull();
+});
+
+test.each(folderKatas)('the folder $slug has a short execution in its opening', async ({ slug }) => {
+  const example = await readExample(slug);
+  expect(example, 'Run: npm run generate -- --openings').not.toBeNull();
+  expect(example!.trace.events.length, 'Pick a shorter one in opening.md').toBeLessThanOrEqual(25);
 });

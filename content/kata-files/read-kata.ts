@@ -9,7 +9,7 @@ import { parseOurText } from '../kata-text/parse-text.ts';
 import { parsedText } from '../kata-text/parsed-text.ts';
 import { type Section, sectionSource } from '../kata-text/sections.ts';
 import { type LessonStep, lessonSteps, settingsIn, writtenSteps } from '../kata-text/steps.ts';
-import { type Opening, openingSchema } from '../opening/opening.ts';
+import { type Opening, openingSchema, parseExample } from '../opening/opening.ts';
 import { findDescription } from './find-description.ts';
 import { folderCode, folderPrompt } from './folder-texts.ts';
 import { type OurFiles, ourSteps } from './worded.ts';
@@ -69,11 +69,20 @@ export const readKataTexts = oncePerKata(async (slug): Promise<KataTexts> => {
   return { prompt, hints, contracts, starters, signatures };
 });
 
-/** Null if the kata has no opening, or is not in the catalogue. */
+/** Null if the kata is a folder, has no opening, or is not in the catalogue. */
 export const readOpening = oncePerKata(async (slug): Promise<Opening | null> => {
   const json = findKata(slug) && (await readOrEmpty(join(folderOf(slug), 'opening.json')));
   return json ? openingSchema.parse(JSON.parse(json)) : null;
 });
+
+/** It lies outside the kata's folder, which holds only what an instructor could upload. */
+export const examplePath = (slug: string): string =>
+  join(/* turbopackIgnore: true */ process.cwd(), 'content', 'opening', 'folders', `${slug}.json`);
+
+/** The execution in any kata's opening. Null if it has none, or is not in the catalogue. */
+export const readExample = oncePerKata(async (slug) =>
+  findDescription(slug) ? parseExample(await readOrEmpty(examplePath(slug))) : readOpening(slug),
+);
 
 /** Each of the `textFiles`. One is empty if it is missing, or the kata is not in the catalogue. */
 export const readMarkdown = oncePerKata(async (slug): Promise<ReadonlyMap<string, string>> => {

@@ -1,4 +1,5 @@
 /** Splits a prompt into its title, its short part and the folds of its fine print. Pure. */
+import { openingParts } from './opening-parts.ts';
 import type { KataText } from './parse-text.ts';
 import { cutText, isBlank, type Section, titleText } from './sections.ts';
 import { isComment } from './tree.ts';
@@ -48,8 +49,9 @@ export function foldTitle(fold: Section): { title: string; inside: string } {
   return { title, inside };
 }
 
-/** An opening.md without its title, because the page has one. Empty if nothing is left. */
-export function openingSections(opening: KataText): Section[] {
+/** An opening.md without its execution, and without its title, because the page has one. Empty if nothing is left. */
+export function openingSections(whole: KataText): Section[] {
+  const opening = openingParts(whole).text;
   const top = findTitle(opening);
   const section = { ...cutText(opening, (heading) => heading === top).at(-1)!, heading: null };
   return isBlank(section) ? [] : [section];

@@ -7,6 +7,7 @@ import { findKata } from '../catalogue.ts';
 import { isConceptId } from '../concepts/concept.ts';
 import { elementsIn } from './allowed-html.ts';
 import { commentsIn, parseMarker, markedRules } from './markers.ts';
+import { openingParts } from './opening-parts.ts';
 import { pageHtml } from './page-html.ts';
 import { type KataText, sourceIn } from './parse-text.ts';
 import { bodyPiece, wholePiece } from './pieces.ts';
@@ -34,7 +35,8 @@ interface Folder {
 }
 
 /** By line. */
-export function textNotes(file: TextFile, text: KataText, folder: Folder): TextNote[] {
+export function textNotes(file: TextFile, whole: KataText, folder: Folder): TextNote[] {
+  const text = file === 'opening.md' ? openingParts(whole).text : whole;
   const { rules, pictures } = folder;
   const sections = shownSections(file, text);
   const pieces = sections.map(file === 'steps.md' ? bodyPiece : wholePiece);

@@ -1,11 +1,13 @@
 /** One line about a program that crashed, ran into a limit or was refused, for `grade` and for a kata's check. */
+import type { z } from 'zod';
 import { executionCpuMs } from '#contract/judge/execution-cpu.ts';
 import { printableLine } from '#contract/text/sanitise.ts';
 import { explainRecords } from '#contract/verdict/records.ts';
 import { explainTooManyEvents } from '#contract/verdict/too-many-events.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { crashedSchema, exhaustedSchema, rejectedSchema } from '#contract/verdict/verdict.ts';
 
-type Mishap = Extract<Verdict, { kind: 'crashed' | 'exhausted' | 'rejected' }>;
+/** Of a verdict or a run. */
+type Mishap = z.infer<typeof crashedSchema | typeof exhaustedSchema | typeof rejectedSchema>;
 
 /** The line's first words, which a terminal colours, and what follows them without a space. */
 export function mishapWords(verdict: Mishap): [label: string, rest: string] {
@@ -33,7 +35,7 @@ const exhaustion = (resource: 'time' | 'memory' | 'output', limit: number): stri
     output: `more than ${limit} KiB of output, messages and state.`,
   })[resource];
 
-function timeAdvice({ limit, endless }: Extract<Verdict, { kind: 'exhausted' }>): string {
+function timeAdvice({ limit, endless }: Extract<Mishap, { kind: 'exhausted' }>): string {
   // Only the limit for the whole verdict is higher.
   if (limit > executionCpuMs && !endless) return ' Together, the executions took too long. Do less work in each event.';
   if (!endless) return ' Check for an infinite loop.';

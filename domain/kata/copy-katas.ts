@@ -23,7 +23,7 @@ export async function copyOwnKatas(
   for (const [slug, copy] of slugs)
     await transaction.$executeRaw`
       with source as (
-        select k.*, v.files, v.pictures, v."weakSpots", v."solutionCosts"
+        select k.*, v.files, v.pictures, v."weakSpots", v."solutionCosts", v.opening
         from "OwnKata" k join "KataVersion" v on v.kata = k.slug and v.number = k.version
         where k.slug = ${slug}
       ), copied as (
@@ -34,7 +34,8 @@ export async function copyOwnKatas(
       ), katas as (
         insert into "OwnKata" (slug, "cohortId", name, version, listing, "showsSolutions", "createdAt")
         select ${copy}, ${to}::uuid, name, 1, listing, false, ${at}::timestamptz from source)
-      insert into "KataVersion" (kata, number, contract, files, pictures, "weakSpots", "solutionCosts", "createdAt")
-      select ${copy}, 1, 1, files, pictures, "weakSpots", "solutionCosts", ${at}::timestamptz from source`;
+      insert into "KataVersion"
+        (kata, number, contract, files, pictures, "weakSpots", "solutionCosts", opening, "createdAt")
+      select ${copy}, 1, 1, files, pictures, "weakSpots", "solutionCosts", opening, ${at}::timestamptz from source`;
   return slugs;
 }

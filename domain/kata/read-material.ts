@@ -11,6 +11,7 @@ import {
   withPictures,
 } from '#content/kata-files/material.ts';
 import { oncePerKata, readKataTexts } from '#content/kata-files/read-kata.ts';
+import { parseExample } from '#content/opening/opening.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { readKata, type AttemptedKata } from './own-rows.ts';
 import { oncePerVersion, type Version } from './read-version.ts';
@@ -19,7 +20,10 @@ import { oncePerVersion, type Version } from './read-version.ts';
 export const ownMaterial = (files: FolderFiles, { kata, pictures }: Pick<Version, 'kata' | 'pictures'>): Material =>
   withPictures(folderMaterial(parseWithoutMutants(files)), kata, pictures);
 
-const readOwnMaterial = oncePerVersion(ownMaterial);
+const readOwnMaterial = oncePerVersion((files, version): Material => ({
+  ...ownMaterial(files, version),
+  example: parseExample(version.opening),
+}));
 
 const readOurMaterial = oncePerKata(async (slug) =>
   withPictures(await readShippedMaterial(slug), slug, (await readShippedPictures(slug)).pictures),

@@ -9,14 +9,16 @@ export interface Version {
   number: number;
   files: FolderFiles;
   pictures: PictureList;
+  /** JSON of the execution that its opening shows. Null unless its author asked for one. */
+  opening: string | null;
 }
 
 /** Throws if there is no such version. */
 export async function readVersion(reading: Reading, kata: string, number: number): Promise<Version> {
-  const [row] = await reading.$queryRaw<{ files: Uint8Array; pictures: PictureList }[]>`
-    select files, pictures from "KataVersion" where kata = ${kata} and number = ${number}::int`;
+  const [row] = await reading.$queryRaw<({ files: Uint8Array } & Pick<Version, 'pictures' | 'opening'>)[]>`
+    select files, pictures, opening from "KataVersion" where kata = ${kata} and number = ${number}::int`;
   if (row === undefined) throw new Error(`The kata ${kata} has no version ${number}.`);
-  return { kata, number, files: decodeFiles(row.files), pictures: row.pictures };
+  return { ...row, kata, number, files: decodeFiles(row.files) };
 }
 
 /** Null if today's parser refuses a stored version, which an earlier release may have accepted. */

@@ -1,6 +1,8 @@
 /** The real judge checks uploads. @slow */
 import { beforeEach, expect, test } from 'vitest';
 import type { FolderFiles } from '#content/folder-files/layout.ts';
+import { parseExample } from '#content/opening/opening.ts';
+import { readVersion } from '#domain/kata/read-version.ts';
 import { zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { database } from '#server/database.ts';
@@ -31,6 +33,21 @@ test('the counter is fit, and becomes the newest version @full', async () => {
   expect(lines[2]!.text).toMatch(/^The solution gossip\.ts passes with 3 seeds\./);
   expect(lines[2]!.details).toEqual([expect.stringMatching(/ s of CPU time, .* \d+ of the 256 MiB/)]);
   expect(await versionsOf(kata)).toBe(2);
+});
+
+test('an upload’s version keeps an execution only if opening.md asks for one, and a stray caption is a problem', async () => {
+  const { kata } = await ownCourse();
+  const opened = (text: string) => withOneSolution(zebraFolder({}, { 'opening.md': `Zebras roam.\n\n${text}` }));
+  const stored = async (number: number) => parseExample((await readVersion(database(), kata, number)).opening);
+  expect((await checked(kata, opened(''))).outcome).toBe('fit');
+  expect(await stored(2)).toBeNull();
+
+  const { lines } = await checked(kata, opened('<!-- execution -->\n- Event 4: A zebra arrives.'));
+  expect(lines.at(-1)).toMatchObject({ mark: 'good', text: expect.stringMatching(/^The opening shows/) });
+  expect(await stored(3)).toMatchObject({ steps: [{ event: 3, sentence: 'A zebra arrives.' }] });
+
+  expect((await checked(kata, opened('<!-- execution -->\n- Event 41: It is late.'))).outcome).toBe('unfit');
+  expect(await versionsOf(kata)).toBe(3);
 });
 
 const hostile: Record<string, [FolderFiles, RegExp]> = {

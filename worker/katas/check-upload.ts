@@ -10,6 +10,7 @@ import {
   withoutGo,
 } from '#content/folder-files/check/check-kata.ts';
 import { openingLines } from '#content/folder-files/check/opening-lines.ts';
+import { playOpening } from '#content/folder-files/check/play-opening.ts';
 import { proofread } from '#content/folder-files/check/proofread.ts';
 import { closingNotes, findingLine, noteLine, uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { typeNotes } from '#content/folder-files/check/type-notes.ts';
@@ -45,8 +46,12 @@ export const checkUpload =
       lines.push(...openingLines(whole, pictures, remarks), ...proofread(files, pictures));
       const kata = judgeablePart(whole, working, lines);
       const { outcome, findings } = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
-      if (outcome === 'fit')
-        return (transaction) => accept(transaction, task.kata, { files, pictures }, lines, findings);
+      const played =
+        outcome === 'fit' && kata.execution ? await playOpening(kata, kata.execution, working.judge) : undefined;
+      if (played) lines.push(played.line);
+      const opening = played?.example ? JSON.stringify(played.example) : null;
+      if (outcome === 'fit' && played?.line.mark !== 'bad')
+        return (transaction) => accept(transaction, task.kata, { files, pictures, opening }, lines, findings);
     } catch (error) {
       if (!(error instanceof FolderError)) throw error;
       lines.push(...error.problems.map(problemLine));
@@ -125,7 +130,7 @@ const newContract = noteLine(
 async function accept(
   transaction: Prisma.TransactionClient,
   kata: string,
-  folder: Pick<Version, 'files' | 'pictures'>,
+  { opening, ...folder }: Pick<Version, 'files' | 'pictures' | 'opening'>,
   lines: readonly ReportLine[],
   findings: readonly Finding[],
 ): Promise<Ending> {
@@ -135,6 +140,6 @@ async function accept(
   const solutionCosts = solutionCostsIn(
     findings.flatMap(({ role, verdicts }) => (role === 'solution' ? verdicts : [])),
   );
-  await transaction.kataVersion.updateMany({ where: { kata, number: added.number }, data: { solutionCosts } });
+  await transaction.kataVersion.updateMany({ where: { kata, number: added.number }, data: { solutionCosts, opening } });
   return { outcome: 'fit', lines: added.changesContract ? [...lines, newContract] : lines };
 }

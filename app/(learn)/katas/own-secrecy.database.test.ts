@@ -2,22 +2,24 @@
 import { expect, it, vi } from 'vitest';
 import SettingsPage from '#app/(account)/settings/page.tsx';
 import ExamPage from '#app/exam/page.tsx';
+import { readExample } from '#content/kata-files/read-kata.ts';
 import { withClock } from '#domain/clock.ts';
 import { secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { listOpenKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { exportOwnData } from '#server/summaries/own-data/download.ts';
-import { sessionFor, withServerDatabase } from '#server/testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { judged } from '#server/testing/stored-work.ts';
 import { attemptNow } from '#server/work/attempt/events.ts';
 import { start } from '#server/work/attempt/requests.ts';
 import { answerDraftSave, answerDraftText } from '#server/work/draft/requests.ts';
-import { browserOf, refusal } from '#server/work/exam/testing/candidate.ts';
+import { browserOf, dueExam, refusal } from '#server/work/exam/testing/candidate.ts';
 import { homework, ownClass, title, zebraFailure } from '#server/work/exam/testing/own-class.ts';
 import { answerInspection } from '#server/work/inspection/request.ts';
+import { startClock } from '#server/work/level/testing/player.ts';
 import { learnerIn } from '#server/work/review/testing/classroom.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 import { answerSubmissionList, answerSubmit } from '#server/work/submission/requests.ts';
@@ -200,4 +202,81 @@ it('an exam takes the work that arrived in time, although its end has closed the
   await database().attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
   expect(await ada.save(29, id, 0, 'last words')).toMatchObject({ status: 200 });
   expect(await ada.submit(29, id, 'other words')).toMatchObject({ status: 202, attempt: id });
+});
+
+const register = 'quorum-register';
+const example = (await readExample(register))!;
+/** Its title, a caption, the player's own words, and the name under which it gets the diagram. */
+const exampleWords = /outlives|Node 0 crashes for good|One possible execution|drawings/;
+
+/** An own kata that shows the register's execution. */
+async function withExecution(terms: Parameters<typeof ownClass>[0], shown = example) {
+  const some = await ownClass(terms);
+  await database().kataVersion.updateMany({ where: { kata: some.slug }, data: { opening: JSON.stringify(shown) } });
+  return some;
+}
+
+/** Every address that could bring an opening. */
+const openingsAt = (minute: number, reader: Actor, slug: string, examAddress = '/'): Promise<string> =>
+  withClock(examMinute(minute), async () =>
+    [
+      await read(KataPage, reader, { slug }),
+      await read(KataPage, reader, { slug }, '/?about&start=practice'),
+      await read(ExamPage, reader, {}, examAddress),
+    ].join(),
+  );
+
+it('an own kata’s opening has an execution only if its check stored one, and shows its words safely', async () => {
+  const plain = await ownClass(homework);
+  expect(await openingsAt(5, plain.learner, plain.slug)).not.toContain('One possible execution');
+  const { learner, slug } = await withExecution(homework, { ...example, caption: '<img src=x> \u202eoutlives `put`' });
+  const { html, text } = await withClock(examMinute(5), () => readPage(KataPage, learner, { params: { slug } }));
+  expect(text).toMatch(/same stripes.*<img src=x> ⟨U\+202E⟩outlives.*One possible execution.*crashes for good/);
+  expect(html).not.toContain('<img src=x');
+});
+
+it.each([true, false])('an own kata’s execution waits until its exam is over (named: %s)', async (examNamed) => {
+  const { learner, slug, ada } = await withExecution({ examNamed });
+  // Learners may practise a named kata until its exam opens.
+  expect(exampleWords.test(await openingsAt(-30, learner, slug))).toBe(examNamed);
+  expect(await openingsAt(1, learner, slug)).not.toMatch(exampleWords);
+  const { id } = await ada.sit(1);
+  // The browser of a sitting is the one that `readPage` signs in.
+  await database().attempt.update({ where: { id }, data: { sessionId: sessionFor(learner)!.id } });
+  const sitting = await openingsAt(2, learner, slug);
+  expect(sitting).toContain('Rangers count zebras');
+  expect(sitting).not.toMatch(exampleWords);
+  await database().attempt.update({ where: { id }, data: { endedAt: examMinute(10), end: 'handed_in' } });
+  expect(await openingsAt(11, learner, slug)).not.toMatch(exampleWords);
+  expect(await openingsAt(61, learner, slug)).toMatch(exampleWords);
+});
+
+it('an instructor’s trial has no execution, on its start page or its workbench', async () => {
+  const { instructor, cohort, slug } = await withExecution({ examNamed: true });
+  const address = `/?trial=${cohort}&assignment=${slug}`;
+  const before = await withClock(examMinute(1), () => read(ExamPage, instructor, {}, address));
+  expect(before).toContain('Zebra census');
+  expect(before).not.toMatch(exampleWords);
+  const { id } = await startClock(instructor, slug, 'timed');
+  const trial = { examCohortId: cohort, assignment: slug, contract: 1 };
+  await database().attempt.update({ where: { id }, data: trial });
+  const during = await openingsAt(2, instructor, slug, address);
+  expect(during).toContain('Rangers count zebras');
+  expect(during).not.toMatch(exampleWords);
+});
+
+it('a folder of ours shows no execution while an exam on another kata is due or running, or from memory', async () => {
+  const { actor, ada } = await dueExam({ title });
+  expect(await openingsAt(-30, actor, register)).toMatch(exampleWords);
+  expect(await openingsAt(1, actor, register)).not.toMatch(exampleWords);
+  const { id } = await ada.sit(1);
+  await database().attempt.update({ where: { id }, data: { sessionId: sessionFor(actor)!.id } });
+  expect(await openingsAt(2, actor, register)).not.toMatch(exampleWords);
+
+  const learner = await someActor();
+  const attempt = await startClock(learner, register, 'from_memory');
+  expect(await openingsAt(1, learner, register)).not.toMatch(exampleWords);
+  // An attempt whose time is up opens on the start page.
+  await database().attempt.update({ where: { id: attempt.id }, data: { deadlineAt: examMinute(0) } });
+  expect(await openingsAt(5, learner, register)).not.toMatch(exampleWords);
 });

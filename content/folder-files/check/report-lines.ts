@@ -146,7 +146,7 @@ function errorLines(name: string, { kataError, id }: Extract<Verdict, { kind: 'i
   return [suiteFailure(kataError)];
 }
 
-const suiteFailure = ({ line, message }: KataFailure): string =>
+export const suiteFailure = ({ line, message }: KataFailure): string =>
   `suite.ts fails${line ? ` at line ${line}` : ''}: ${printableLine(message)}`;
 
 function failureLines(name: string, { role, program, verdicts, part }: Finding, verdict: Verdict): string[] {

@@ -1,18 +1,22 @@
 /** `kata check FOLDER`: reads the folder, refreshes its generated files, and prints each finding as it comes. */
+import { resolve } from 'node:path';
 import { checkKata, type Grading, programsOf, type Report, withoutGo } from '#content/folder-files/check/check-kata.ts';
 import { openingLines } from '#content/folder-files/check/opening-lines.ts';
+import { playOpening } from '#content/folder-files/check/play-opening.ts';
 import { proofread } from '#content/folder-files/check/proofread.ts';
 import { uncheckedLine } from '#content/folder-files/check/report-lines.ts';
 import { typeNotes } from '#content/folder-files/check/type-notes.ts';
 import { listFolder } from '#content/folder-files/list-folder.ts';
 import { parseDescription, parseFolder, type WholeKata } from '#content/folder-files/parse-folder.ts';
 import type { Program } from '#content/folder-files/parse-mutants.ts';
+import { unpickedExecution } from '#content/folder-files/parse-opening.ts';
 import { readWholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import type { Description } from '#contract/folder/description.ts';
 import type { ReportLine } from '#contract/folder/task.ts';
 import { type AuthorsJudge, billed, createJudge } from '#grader/judge.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
+import { root } from '#ops/build/root.ts';
 import { exitCodes, UsageError } from '../grade/exit-code.ts';
 import { warn } from '../grade/explain.ts';
 import { expectKata, orProblems } from '../grade/kata-folder.ts';
@@ -49,8 +53,8 @@ export async function checkFolder(folder: string, seeds: number): Promise<number
   printLines([...openingLines(whole, pictures, remarks), ...proofread(files, pictures)]);
   refresh(folder, whole.description, whole.mutants);
   const kata = await withoutUnjudgeable(whole);
-  const report = await judged(kata, folder, seeds);
-  print(...closingLines(report, programsOf(whole).length - programsOf(kata).length, paint));
+  const { report, opening } = await judged(kata, folder, seeds);
+  print(...closingLines(report, programsOf(whole).length - programsOf(kata).length, paint, opening));
   const remark = report.outcome === 'judge-failed' && whyNoJudge();
   if (remark) warn(`quorum-dojo: ${remark}`);
   return exits[report.outcome];
@@ -97,12 +101,21 @@ export const billedGrading = (judge: AuthorsJudge): Grading => ({
   countHits: (request, hitsMax) => judge.countHits(request, hitsMax),
 });
 
-async function judged(kata: WholeKata, folder: string, seeds: number): Promise<Report> {
+async function judged(
+  kata: WholeKata,
+  folder: string,
+  seeds: number,
+): Promise<{ report: Report; opening: ReportLine[] }> {
   const logged: string[] = [];
   const katas = [judgedForAuthor(kata)];
   const judge = createJudge({ katas, children: 1, forAuthor: true, log: (line) => logged.push(line) });
   try {
     for (const note of await typeNotes(kata, judge)) print(...paintedLines(note, folder, paint));
+    // It comes first, so that an author who is writing captions need not wait for the rest.
+    const isShipped = resolve(folder) === resolve(root, 'content/katas', kata.description.slug);
+    const execution = kata.execution ?? (isShipped && unpickedExecution(kata.description));
+    const opening = execution ? [(await playOpening(kata, execution, judge)).line] : [];
+    printLines(opening);
     const report = await checkKata(kata, billedGrading(judge), {
       seeds,
       onTrial: ({ file }, seed) => showStatus(`Judging ${shown(file)} with seed ${seed} …`),
@@ -110,7 +123,8 @@ async function judged(kata: WholeKata, folder: string, seeds: number): Promise<R
     });
     // The log would only repeat a suite's error.
     if (report.outcome === 'judge-failed') logged.forEach(warn);
-    return report;
+    const isSpoilt = report.outcome === 'fit' && opening[0]?.mark === 'bad';
+    return { report: isSpoilt ? { ...report, outcome: 'unfit' } : report, opening };
   } finally {
     await judge.close();
   }

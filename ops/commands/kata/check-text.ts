@@ -35,10 +35,12 @@ function pathOnDisk(folder: string, file: string): string {
 export const findingLines = (finding: Finding, folder: string, paint: Paint): string[] =>
   paintedLines(findingLine(finding), folder, paint);
 
-/** `skipped` counts the programs that this machine could not judge. */
-export function closingLines(report: Report, skipped: number, paint: Paint): string[] {
+/** `skipped` counts the programs that this machine could not judge. `earlier` are lines from before the findings. */
+export function closingLines(report: Report, skipped: number, paint: Paint, earlier: ReportLine[] = []): string[] {
   const notes = closingNotes(report);
-  const problems = [...report.findings.map(findingLine), ...notes].filter(({ mark }) => mark === 'bad').length;
+  const problems = [...earlier, ...report.findings.map(findingLine), ...notes].filter(
+    ({ mark }) => mark === 'bad',
+  ).length;
   const conclusions: Record<Report['outcome'], string> = {
     fit: `${paint('green', 'Fit to set')}${skipped > 0 ? `, apart from ${counted(skipped, 'unchecked program')}` : ''}.`,
     unfit: unfitLine(problems, paint),

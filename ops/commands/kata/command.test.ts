@@ -137,3 +137,13 @@ test('a folder in other letter case is checked and graded, and a cheat that was 
   const repeated = /To repeat: .*? -- (.*)/.exec(stdout)![1]!.split(' ');
   expect(kata.run('grade', ...repeated).status).toBe(0);
 });
+
+test('the check says what the opening shows, and a caption without an event makes the kata unfit', () => {
+  using kata = someKata();
+  for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
+  kata.edit('opening.md', /$/, '\n<!-- execution; requests: add -->\n- Event 39: All agree.\n');
+  const { status, stdout } = kata.run('kata', 'check', 'likes', '--seeds', '1');
+  expect(stdout).toMatch(/○ opening.md has a caption for event 39, but .*\n {2}- Event 1: Node /);
+  expect(stdout).toContain('mend the problem above');
+  expect(status).toBe(1);
+});

@@ -88,7 +88,8 @@ it('a copy takes each kata’s newest version along, and leaves withdrawn and un
   await addOwnVersion(database(), kata, newest);
   const weakSpots = [{ mutant: 'figure-eight', kind: 'missed' }];
   const solutionCosts = { thrifty: { least: 1, most: 2 } };
-  await database().kataVersion.updateMany({ where: { kata, number: 2 }, data: { weakSpots, solutionCosts } });
+  const checked = { weakSpots, solutionCosts, opening: '{"caption":"Zebras meet"}' };
+  await database().kataVersion.updateMany({ where: { kata, number: 2 }, data: checked });
   await showSolutions(instructor, { ...named, shown: true });
   const left = await addOwnKata(database(), cohort, zebraFolder({ slug: 'left' }));
   await uploadKata(instructor, cohort, zebraFolder({ slug: 'unchecked' }));
@@ -109,7 +110,7 @@ it('a copy takes each kata’s newest version along, and leaves withdrawn and un
   const { slug } = ownKatas[0]!;
   expect(slug).not.toBe(kata);
   expect((await readVersion(database(), slug, 1)).files).toEqual(newest);
-  expect(await database().kataVersion.findFirst({ where: { kata: slug } })).toMatchObject({ weakSpots, solutionCosts });
+  expect(await database().kataVersion.findFirst({ where: { kata: slug } })).toMatchObject(checked);
   expect(ruleNotes).toMatchObject([{ kata: slug }]);
   const own = (await readCourse(database(), id)).assignments.filter(({ definition }) => definition.own);
   expect(own).toMatchObject([{ id: slug, title: 'Kept', due: '2087-02-03T23:59' }]);

@@ -1,14 +1,15 @@
 'use client';
 /** Steps through a correct execution. It never plays by itself. Without scripts, and on paper, it shows every step. */
 import { useMemo } from 'react';
-import type { Opening } from '#content/opening/opening.ts';
+import type { OpeningExample } from '#content/opening/opening.ts';
 import { leadToStart } from '#ui/attempt/start/ways-to-start.tsx';
 import { LogBoxes } from '#ui/execution/logs/log-boxes.tsx';
 import { Figure } from '#ui/opening/figure.tsx';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
+import { AuthorText } from '#ui/text/with-code.tsx';
 import type { Drawings } from './layouts.ts';
 
-interface PlayerProps extends Pick<Opening, 'caption' | 'steps'> {
+interface PlayerProps extends Pick<OpeningExample, 'caption' | 'steps'> {
   /** From `drawingsOf`. */
   drawings: string;
 }
@@ -17,11 +18,13 @@ export function Player({ caption, steps, drawings }: PlayerProps) {
   const { layouts, logs } = useMemo(() => JSON.parse(drawings) as Drawings, [drawings]);
   const stepping = useSteps(steps.length);
   const { event } = steps[stepping.index]!;
-  const sentences = steps.map(({ sentence }) => sentence);
+  const sentences = steps.map(({ event, sentence }) => <AuthorText key={event}>{sentence}</AuthorText>);
   return (
-    <figure className="@container flex flex-col">
+    <figure className="@container flex flex-col wrap-anywhere">
       <figcaption className="px-4 pt-4 pb-3 max-wide:py-2">
-        <b className="text-16">{caption}</b>{' '}
+        <b className="text-16">
+          <AuthorText>{caption}</AuthorText>
+        </b>{' '}
         <span className="block text-13 text-ink-3">
           One possible execution. Time runs down, and arrows are messages.
         </span>
@@ -42,7 +45,7 @@ export function Player({ caption, steps, drawings }: PlayerProps) {
       />
       <ol className="hidden list-decimal space-y-1 border-t border-line py-3 pr-4 pl-9 print:block noscript:block">
         {sentences.map((sentence) => (
-          <li key={sentence}>{sentence}</li>
+          <li key={sentence.key}>{sentence}</li>
         ))}
       </ol>
     </figure>

@@ -27,14 +27,15 @@ export async function renderOpening(actor: Actor, kata: Kata): Promise<ReactElem
 async function renderIdea(kata: Kata): Promise<ReactElement> {
   const { slug, concepts, summary } = kata;
   const material = await readMaterial(database(), kata);
-  const { opening } = material;
-  const text = renderOpeningText(material);
-  // A folder's opening is a text, and may be missing.
-  if (text || !opening) return <Idea concepts={concepts}>{text ?? <p dir="auto">{summary}</p>}</Idea>;
-  const example = <Player caption={opening.caption} steps={opening.steps} drawings={drawingsOf(opening, slug)} />;
+  const { opening, example } = material;
+  const player = example && (
+    <Player caption={example.caption} steps={example.steps} drawings={drawingsOf(example, slug)} />
+  );
+  // A folder may have no opening.md.
+  const text = opening ? <Markdown text={opening.paragraphs.join('\n\n')} /> : renderOpeningText(material);
   return (
-    <Idea concepts={opening.concepts} example={example}>
-      <Markdown text={opening.paragraphs.join('\n\n')} />
+    <Idea concepts={opening?.concepts ?? concepts} example={player}>
+      {text ?? <p dir="auto">{summary}</p>}
     </Idea>
   );
 }

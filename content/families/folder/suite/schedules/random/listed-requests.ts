@@ -88,7 +88,7 @@ function planned(
     if (place < 0 && count < drawn.max) return planned(mix, kata, operations, drawn.max);
     if (place < 0)
       throw new KataError({
-        error: `steps.md asks for \`${operation}\`, but the suite’s \`request\` made too few of those in ${count} tries.${workload.cluster.source ? ' Of a client that reacts, a step can name only the first request.' : ''}`,
+        error: `opening.md or steps.md asks for \`${operation}\`, but the suite’s \`request\` made too few of those in ${count} tries.${workload.cluster.source ? ' Of a client that reacts, a step can name only the first request.' : ''}`,
       });
     decisions.push(workload.take(mix.asked[(first + nth) % mix.asked.length], place));
   }

@@ -1,0 +1,1 @@
+ALTER TABLE "KataVersion" ADD COLUMN "opening" TEXT;
