@@ -87,8 +87,9 @@ test('the manual has at most 33 pages and 40,500 words, with the README', () => 
   expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(40_500);
 });
 
-test('the README shows the register’s whole suite', () => {
-  expect(blocksOf('README.md', 'ts')).toEqual([textOf('content/katas/quorum-register/suite.ts')]);
+test('the README shows the register’s whole suite, apart from its named mistakes', () => {
+  const judging = textOf('content/katas/quorum-register/suite.ts').replace(/^ {2}mistakes: \{\n[^]*?^ {2}\},\n/m, '');
+  expect(blocksOf('README.md', 'ts')).toEqual([judging]);
 });
 
 test('the README’s commands begin at npm start, and have nothing to fill in', () => {
