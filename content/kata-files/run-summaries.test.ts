@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { KataWorld } from '#contract/judge/judge-session.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import { builtUp } from '../katas/raft-election/suite/testing/built-up.ts';
 import { mutantOf } from '../testing/mutants.ts';
 import { solutionsOf } from '../testing/solutions.ts';
 
@@ -61,6 +62,16 @@ test.each([
 test('a run of Raft cites both leaders and the crash, so that the diagram labels them', async () => {
   const { events } = await ran('raft-election', solutionsOf('raft-election')[0]!.source);
   expect(events).toMatchObject([{ state: { state: 'Leader' } }, { kind: 'crash' }, { state: { state: 'Leader' } }]);
+});
+
+test('a run of Raft does not blame a node that saves nothing yet, but says what it forgot', async () => {
+  expect(await ran('raft-election', builtUp(3))).toMatchObject({
+    outcome: 'short',
+    headline: expect.stringContaining('took over'),
+    message: expect.stringMatching(/No node saves anything yet, so node \d restarted in term 0\.$/),
+  });
+  const neverLoads = builtUp(4, ['environment.disk.load()', 'null']);
+  expect(await ran('raft-election', neverLoads)).toMatchObject({ outcome: 'harm', headline: 'A term went backwards' });
 });
 
 test('a run cites both charges of a handler that claims nothing', async () => {

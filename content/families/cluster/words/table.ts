@@ -54,15 +54,25 @@ export function sentInShort({ sent = [] }: TraceEvent, names: Names, phrasesOf: 
   return groups.map(({ sends, to }) => `${sends} ${enumerated(to)}`).join(', then ');
 }
 
-/** A persistent field, with the disk's value if that differs. A node that has never saved would start with `fresh`. */
-export const keptColumn = (head: string, key: string, text: (value: unknown) => string, fresh: unknown): OwnColumn => ({
+/**
+ * A persistent field, with the disk's value if that differs and the table `marksUnsaved`. A node that has never saved
+ * would start with `fresh`.
+ */
+export const keptColumn = (
+  head: string,
+  key: string,
+  text: (value: unknown) => string,
+  fresh: unknown,
+  marksUnsaved = true,
+): OwnColumn => ({
   head,
   kind: 'value',
   cell({ kind, state, ledger }) {
     const saved = member(ledger?.disk, key);
     if (takesDown(kind)) return saved === undefined ? { text: '–' } : besideDisk('', text(saved));
     const memory = text(state[key]);
-    if (ledger?.disk === undefined || memory === text(saved === undefined ? fresh : saved)) return { text: memory };
+    if (!marksUnsaved || ledger?.disk === undefined || memory === text(saved === undefined ? fresh : saved))
+      return { text: memory };
     return besideDisk(memory, saved === undefined ? 'empty' : text(saved));
   },
 });

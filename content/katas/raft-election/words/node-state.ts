@@ -1,5 +1,6 @@
 /** Reads a node's term, vote and role as its submission reports them, what its disk holds, and where its log ends. */
-import { inLine, isObject, numberIn } from '#content/words/reading.ts';
+import { inLine, isObject, numberIn, sameValue } from '#content/words/reading.ts';
+import { before, type Scene } from '#content/words/scene.ts';
 import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 export interface NodeState {
@@ -44,6 +45,21 @@ export function unsaved(event: TraceEvent): { vote: boolean; term: boolean } {
   const term = memory.term !== disk.term;
   // A crash loses a vote in memory unless the disk has it for this term. A node without a vote has none to lose.
   return { term, vote: typeof memory.vote === 'number' && (term || memory.vote !== disk.vote) };
+}
+
+/**
+ * Whether unsaved values deserve a mark. A program that saves nothing has probably not come to that yet, so its values
+ * are marked only if they have a part in the broken rule.
+ */
+export function marksUnsaved(scene: Scene): boolean {
+  if (scene.rule === 'durable-before-send') return true;
+  return scene.trace.events.some((event, index) => {
+    const earlier = before(scene, index);
+    if (!earlier) return false;
+    const hasSaved = !sameValue(event.ledger?.disk, earlier.ledger?.disk);
+    const lost = unsaved(earlier);
+    return hasSaved || (scene.rule !== undefined && event.kind === 'restart' && (lost.term || lost.vote));
+  });
 }
 
 /** A vote goes only to a candidate whose log is at least as up to date as the voter's own. */

@@ -14,6 +14,7 @@ export function electionNotes(
   states: readonly LaneState[],
   counted: ReadonlyMap<TraceEvent, Votes>,
   index: number,
+  notesUnsaved: boolean,
 ): string[] {
   const { names, trace } = scene;
   const rivals = rivalLeaders(states);
@@ -27,7 +28,7 @@ export function electionNotes(
     const name = names.head(state.lane);
     const { given } = counted.get(state.event)!;
     if (given.length > 1) notes.push(`${name} has voted for ${enumerated(given)} in one term.`);
-    if (state.kind === 'up') notes.push(unsavedNote(name, state.event));
+    if (notesUnsaved && state.kind === 'up') notes.push(unsavedNote(name, state.event));
   }
   notes.push(logsNote(trace.events[index], names));
   if (states.some(({ kind }) => kind === 'hidden'))

@@ -6,7 +6,7 @@ import type { Scene } from '#content/words/scene.ts';
 import { spelt, valueInLine } from '#content/words/spelling.ts';
 import type { PartsReader, StateCell } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { logEndInWords, diskOf, unsaved, nodeStateOf } from './node-state.ts';
+import { logEndInWords, diskOf, marksUnsaved, unsaved, nodeStateOf } from './node-state.ts';
 import { electionNotes, rivalLeaders } from './notes.ts';
 import { votesByEvent } from './votes.ts';
 
@@ -24,36 +24,40 @@ export function electionState(scene: Scene): PartsReader {
   const hasDisks = trace.events.some((event) => diskOf(event) !== null);
   const hasTimers = trace.events.some(({ timers }) => timers !== undefined);
   const byJudge = trace.events.some(({ ledger }) => ledger?.votes !== undefined);
+  const isMarked = marksUnsaved(scene);
+  const kept = persistent.map((key) => fieldOf(trace, key)).map((field) => (isMarked ? withUnsavedMark(field) : field));
   return (index) => {
     const states = statesAfter(index);
     const votes = votesTable(states, counted, byJudge);
     const parts = [
-      memoryTable(trace, states),
-      ...(hasDisks ? [diskTable(trace, states)] : []),
+      memoryTable(trace, states, kept),
+      ...(hasDisks ? [diskTable(states, kept)] : []),
       votes,
       ...(hasTimers ? [timersTable(states)] : []),
     ];
-    return { parts: parts.map((part) => ({ ...part, columns })), notes: electionNotes(scene, states, counted, index) };
+    return {
+      parts: parts.map((part) => ({ ...part, columns })),
+      notes: electionNotes(scene, states, counted, index, isMarked),
+    };
   };
 }
 
-function memoryTable(trace: Trace, states: readonly LaneState[]): Part {
+function memoryTable(trace: Trace, states: readonly LaneState[], kept: readonly Field[]): Part {
   const others = new Set(
     states.flatMap((state) => ('event' in state ? Object.keys(state.event.state) : [])).slice(0, 200),
   );
   for (const name of reported) others.delete(name);
   return memoryPart(states, [
     { ...fieldOf(trace, 'state'), brokenOn: rivalLeaders(states) },
-    ...persistent.map((key) => fieldOf(trace, key)),
+    ...kept,
     ...[...others].slice(0, mostOthers).map((key) => fieldOf(trace, key, key)),
   ]);
 }
 
-function diskTable(trace: Trace, states: readonly LaneState[]): Part {
+function diskTable(states: readonly LaneState[], kept: readonly Field[]): Part {
   const logs = states.map((state) => ('event' in state ? logEndInWords(state.event.ledger?.disk) : null));
   const logRow = { name: 'log ends with', cells: logs.map((log) => ({ text: log ?? '' })) };
-  const fields = persistent.map((key) => fieldOf(trace, key));
-  const { title, rows } = diskPart(states, fields);
+  const { title, rows } = diskPart(states, kept);
   return { title, rows: logs.some((log) => log !== null) ? [...rows, logRow] : rows };
 }
 
@@ -61,7 +65,12 @@ const fieldOf = (trace: Trace, key: string, name = spelt(trace, key)): Field => 
   key,
   name: inLine(name, 24),
   text: (value) => valueInLine(trace, value, 40),
-  isUnsaved: (event) => (key === 'votedFor' && unsaved(event).vote) || (key === 'currentTerm' && unsaved(event).term),
+  isUnsaved: () => false,
+});
+
+const withUnsavedMark = (field: Field): Field => ({
+  ...field,
+  isUnsaved: (event) => unsaved(event)[field.key === 'votedFor' ? 'vote' : 'term'],
 });
 
 type Counted = ReturnType<typeof votesByEvent>;

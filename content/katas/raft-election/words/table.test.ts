@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { sceneOf } from '#ui/execution/story/scene.ts';
+import { electionState } from './state.ts';
 import { electionTable, electionTableNote } from './table.ts';
 
 test('the note below the diagram names the nodes that the judge plays', () => {
@@ -25,8 +26,10 @@ const event = (rest: Partial<TraceEvent>): TraceEvent => ({
   ...rest,
 });
 
+const aboutDisk = { rule: 'durable-before-send' };
+
 function row(rest: Partial<TraceEvent>, ids?: number[]) {
-  const { cells } = electionTable(sceneOf({ nodes: 3, ids, events: [event(rest)] })).rows[0]!;
+  const { cells } = electionTable(sceneOf({ nodes: 3, ids, events: [event(rest)] }, aboutDisk)).rows[0]!;
   const [at, node, what, term, votedFor, role] = cells.map(({ text, versus }) => (versus ? [text, versus.text] : text));
   return { at, node, event: what, sent: cells[2]!.below, term, votedFor, role };
 }
@@ -64,9 +67,37 @@ test('a crashed node’s row shows only its disk', () => {
 });
 
 test('memory counts as unsaved if the disk differs, but not after a crash', () => {
-  const note = (...events: TraceEvent[]) => electionTableNote(sceneOf({ nodes: 3, events }));
+  const note = (...events: TraceEvent[]) => electionTableNote(sceneOf({ nodes: 3, events }, aboutDisk));
   expect(note(event({ state: state(1, 2) }))).toBe('Underlined: in memory, but not on disk.');
   expect(note(event({}), event({ kind: 'crash' }))).toBe('');
+});
+
+describe('unsaved values', () => {
+  const ledger = { disk: null };
+  const voted = [event({ kind: 'start', state: state(0, null), ledger }), event({ state: state(1, 2), ledger })];
+  const forgot = [...voted, { ...voted[1]!, kind: 'crash' as const }, { ...voted[0]!, kind: 'restart' as const }];
+  const savedOnlyTerm = [voted[0]!, event({ state: state(1, 2) })];
+
+  test.each([
+    [
+      'unmarked if the program saves nothing, and the rule is about something else',
+      voted,
+      'leader-has-majority',
+      false,
+    ],
+    ['unmarked in a run of a program that saves nothing', forgot, undefined, false],
+    ['marked if the rule is about them', voted, 'durable-before-send', true],
+    ['marked if a counterexample’s restart lost them', forgot, 'single-leader-per-term', true],
+    ['marked if the program saves other values', savedOnlyTerm, undefined, true],
+  ])('are %s', (_, events, rule, isMarked) => {
+    const scene = sceneOf({ nodes: 3, events }, { rule });
+    const { parts, notes } = electionState(scene)(1);
+    expect({
+      inEvents: electionTableNote(scene).includes('Underlined'),
+      inState: parts.some(({ rows }) => rows.some(({ cells }) => cells.some(({ odd }) => odd))),
+      inNotes: notes.some((note) => note.includes('A crash would')),
+    }).toEqual({ inEvents: isMarked, inState: isMarked, inNotes: isMarked });
+  });
 });
 
 test('a row shows a hostile state as harmless text', () => {

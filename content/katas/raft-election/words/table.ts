@@ -8,12 +8,14 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { takesDown } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { purposeOf, type Purpose } from './messages.ts';
+import { marksUnsaved } from './node-state.ts';
 
 export function electionTable(scene: Scene): TraceTable {
   const text = (value: unknown): string => shown(scene.trace, value);
+  const isMarked = marksUnsaved(scene);
   return clusterTable(scene, (message) => phrases[purposeOf(message)], [
-    keptColumn('Term', 'currentTerm', text, 0),
-    keptColumn('Voted\nfor', 'votedFor', text, null),
+    keptColumn('Term', 'currentTerm', text, 0, isMarked),
+    keptColumn('Voted\nfor', 'votedFor', text, null, isMarked),
     { head: 'Role', cell: (event) => roleCell(scene.trace, event) },
   ]);
 }

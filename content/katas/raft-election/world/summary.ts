@@ -19,7 +19,20 @@ export function summaryOf({ ids, disks }: Pick<History, 'ids' | 'disks'>, turns:
   const worst = failed.find(({ check }) => check === 'two-leaders') ?? failed[0];
   const story = leadersIn(turns);
   if (!worst) return story;
-  // A node without a disk fails a check, but its author should still see that the election works.
+  // A program that saves nothing has probably not come to that yet, so the run tells how far its election gets.
+  const restarted = turns[worst.found.causes.at(-1)!]!;
+  if (
+    failed.length === 1 &&
+    worst.check === 'term-falls' &&
+    restarted.kind === 'restart' &&
+    turns.every(({ disk }) => disk === null)
+  )
+    return {
+      ...story,
+      outcome: 'short',
+      message: `${story.message} No node saves anything yet, so node ${restarted.node.id} restarted in term ${restarted.term}.`,
+    };
+  // A node that misuses its disk fails a check, but its author should still see that the election works.
   const progress =
     story.outcome === 'fine' && worst.check === 'term-falls'
       ? [finding`Otherwise, ${story.headline.toLowerCase()}.`]
