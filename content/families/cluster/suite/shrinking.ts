@@ -25,15 +25,16 @@ export function* smallerSchedules<D, A extends ClusterAction>(
   // A replay needs the fates listed, even if the execution ends differently once it is cut short.
   if (world.fates === null) return yield* [exact, { ...schedule, world: listing(world, failed.fates) }];
   if (exact.world.endAt < world.endAt || callsIn(exact.actions) < callsIn(actions)) yield exact;
-  if (standIns.length > 0) yield { ...schedule, standIns: [] };
+  if (standIns.length > 0 && !schedule.needsStandIns) yield { ...schedule, standIns: [] };
   for (const fewer of withoutChunks(actions)) {
     const uncalled = turns.filter(
       ({ call, at, node }) => call && !fewer.some((one) => one.at === at && one.nodes.includes(node)),
     );
-    yield { world: withoutSteps(failed, new Set(uncalled)), actions: fewer, standIns };
+    yield { ...schedule, world: withoutSteps(failed, new Set(uncalled)), actions: fewer };
   }
   for (const gone of world.ids.length > 1 ? range(world.ids.length).toReversed() : [])
     yield {
+      ...schedule,
       world: worldWithout(world, gone),
       actions: actions.map((action) => ({ ...action, nodes: nodesWithout(action.nodes, gone) })),
       standIns: nodesWithout(standIns, gone),

@@ -16,6 +16,8 @@ export interface ClusterSchedule<D, A extends ClusterAction> {
   actions: readonly A[];
   /** The nodes that run the judge's own code. */
   standIns: readonly number[];
+  /** Set in a step's check, where the learner may not have written the stand-ins' role yet. Shrinking then keeps them. */
+  needsStandIns?: true;
 }
 
 /** A calm may last this long, in virtual milliseconds. A kata ends it as soon as it has seen enough. */

@@ -1,6 +1,14 @@
 /** The checks of the lesson's steps, in the order of steps.md. */
 import { booksOf } from '#content/families/election/suite/books/books.ts';
-import { schedule, stop, trouble, upTo } from '#content/families/election/suite/schedules/building-blocks.ts';
+import {
+  blink,
+  fault,
+  placedAt,
+  schedule,
+  stop,
+  trouble,
+  upTo,
+} from '#content/families/election/suite/schedules/building-blocks.ts';
 import {
   type ElectionCheck,
   type ElectionChecks,
@@ -17,6 +25,12 @@ import { electionPathOf, zooKeeper } from '../world/coordination.ts';
 
 const alone = (fresh: boolean): Schedule => schedule({ starts: [0], fresh, patient: false, drains: false });
 
+/** The calls of `create` that ZooKeeper served. */
+const creations = (election: Election) =>
+  (election as Election<ZooKeeperTypes>).events.flatMap((event) =>
+    event.kind === 'applied' && event.call.name === 'create' ? [event.call] : [],
+  );
+
 /**
  * No rule demands a znode of a node that never leads, so the first two checks look for theirs. They ask for little
  * else, or a typo in a later step's code would send the learner back to them.
@@ -26,21 +40,22 @@ const createsTheQueue: ElectionCheck = {
   rules: [],
   *started(subject) {
     const fresh = alone(true);
-    const { events } = (yield* playElection(zooKeeper, fresh, subject, silent)) as Election<ZooKeeperTypes>;
-    const calls = events.flatMap((event) => (event.kind === 'applied' ? [event.call] : []));
-    return calls.some(
-      (call) => call.name === 'create' && call.path === electionPathOf(fresh) && call.mode === 'PERSISTENT',
-    );
+    const election = yield* playElection(zooKeeper, fresh, subject, silent);
+    return creations(election).some(({ path, mode }) => path === electionPathOf(fresh) && mode === 'PERSISTENT');
   },
 };
 
 const joinsTheQueue: ElectionCheck = {
-  schedules: [alone(true)],
-  rules: ['only-ephemeral-children', 'only-its-own'],
+  // After the blink, the node is `CONNECTED` again, and must not join a second time.
+  schedules: [alone(true), { ...alone(false), faults: [fault(placedAt, 0, blink)], lastsMs: 10_000 }],
+  rules: ['only-ephemeral-children', 'only-its-own', 'no-litter'],
   *started(subject) {
     for (const isFresh of [true, false]) {
-      const { stocks } = booksOf(yield* playElection(zooKeeper, alone(isFresh), subject, silent));
+      const election = yield* playElection(zooKeeper, alone(isFresh), subject, silent);
+      const { stocks, reigns } = booksOf(election);
       if (stocks[0]!.every(({ claims }) => claims.length === 0)) return false;
+      // A right program may do without a queue, and take one znode as a lock. Alone, it then leads.
+      if (reigns.length === 0 && !creations(election).some(({ mode }) => mode.endsWith('SEQUENTIAL'))) return false;
     }
     return true;
   },

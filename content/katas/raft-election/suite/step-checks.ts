@@ -17,7 +17,7 @@ import { oneVotePerTerm, voteGrantedWhenFree } from './rules/votes.ts';
 import { cluster } from './schedules/directed-clusters.ts';
 import { generous, heartbeat, node, request, saved, silent } from './schedules/directed-nodes.ts';
 import { extremeSeeds, spreadSeed } from './schedules/directed-timers.ts';
-import { askedAt, beats, inRounds, refuses, said, votes } from './schedules/rounds/round.ts';
+import { askedAt, asks, beats, inRounds, refuses, said, votes } from './schedules/rounds/round.ts';
 import type { RaftSchedule } from './schedules/schedule.ts';
 
 interface Check {
@@ -41,6 +41,8 @@ const standing: Check = {
   schedules: [
     node({ seed: low, endAt: 1_000 }),
     { ...node({ seed: spreadSeed, endAt: 3_300 }), comparesTimeouts: true },
+    // Its requests must say where this log ends.
+    node({ seed: low, endAt: 350, disk: saved }),
   ],
   rules: [stateWellFormed, candidacyStartsNewTerm, messagesWellFormed, ...onTime, timeoutDrawnAnew],
 };
@@ -64,6 +66,10 @@ const winning: Check = {
     // Everybody refuses, in several elections.
     node({ seed: low, endAt: 500, behaviour: { ...silent, lost: 0 } }),
     { ...withWorld(cluster({ size: 1, seed: low }), { endAt: 500 }), liveness: null },
+    // Two elections bring one vote each, which would be a majority only together.
+    inRounds([0, 1, 2, 3, 4], [[], said(askedAt, votes(1)), said(askedAt, votes(2))], withoutLog),
+    // A vote arrives when the candidate has already stepped down.
+    inRounds([0, 1, 2], [[], said(askedAt, asks(1, 1), votes(2, -1))], withoutLog),
   ],
   rules: [stateWellFormed, leaderStoodForElection, leaderHasMajority, wonElectionTaken, leaderLeadsOn, candidateStands],
 };
@@ -82,6 +88,8 @@ const refusing: Check = {
     ),
     // A vote from its first election arrives in its second.
     inRounds([0, 1, 2], [[], [], said(askedAt, votes(1, -1))], withoutLog),
+    // A candidate hears from the leader of the term before.
+    inRounds([0, 1, 2], [[], said(askedAt, beats(1, -1))], withoutLog),
   ],
   rules: [termNeverFalls, olderTermRefused, ...answering, leaderHasMajority, electionNotLate],
 };

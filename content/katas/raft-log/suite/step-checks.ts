@@ -20,8 +20,8 @@ interface Check {
 }
 
 /** A calm would ask for everything: copies, replies and commits. */
-function withoutCalm(story: LogTimeline): LogSchedule {
-  const schedule = story.end();
+function withoutCalm(story: LogTimeline, start?: Pick<LogSchedule['world'], 'disks'>): LogSchedule {
+  const schedule = story.end(start);
   return withWorld(schedule, { endAt: schedule.world.calmAt });
 }
 
@@ -29,13 +29,16 @@ const requests = [indexStaysInLog, requestMatchesLog];
 const copies = [...requests, noFlood, logReachesEveryone];
 
 const appending: Check = {
-  schedules: [withoutCalm(led(3).propose(2))],
+  schedules: [withoutCalm(led(3).propose(2)), withoutCalm(led(2).elect(1))],
   rules: [stateWellFormed, startsFromDisk, electionsObeyed, termSaved, leaderOnlyAppends, everySaveSafe],
 };
 
 /** The requests are lost, so no reply comes. */
 const ticking: Check = {
-  schedules: [withoutCalm(led(3).mute(0).tick().propose(3).tick().standIns(1, 2))],
+  schedules: [
+    withoutCalm(led(3).mute(0).tick().propose(3).tick().standIns(1, 2)),
+    withoutCalm(led(2).mute(0).tick().standIns(1), { disks: [diskOf(1, [1]), null] }),
+  ],
   rules: [leaderOnlyAppends, tickReachesEveryPeer, ...requests],
 };
 
@@ -51,11 +54,19 @@ const committing: Check = {
   rules: [stateWellFormed, commitNeedsMajority, commitNeverFalls, proposalCommits],
 };
 
-/** Node 2 has missed two committed entries, and gets a request that starts after the first. */
+/** Node 2 has missed two committed entries. */
+const behind = (): LogTimeline => led(3).split(2).propose(2).tick(2).heal().standIns(0, 1);
+
+/** Node 0 has an entry from its own term, and the next leader has committed another at that index. */
+const replaced = (): LogTimeline => led(3).propose().split(0).elect(1).propose().tick().heal().standIns(1, 2);
+
 const fitting: Check = {
-  schedules: [1, 0].map((most) =>
-    withoutCalm(led(3).split(2).propose(2).tick(2).heal().tick(1, { back: -1, most }).standIns(0, 1)),
-  ),
+  schedules: [
+    // The request starts after the first missed entry.
+    ...[1, 0].map((most) => withoutCalm(behind().tick(1, { back: -1, most }))),
+    // The log is long enough for the request, but ends in the wrong term.
+    withoutCalm(replaced().tick(1, { back: -1, most: 0 })),
+  ],
   rules: [everyRequestAnswered, previousEntryChecked, entriesStored, replyNamesMatch, followerCommitsMatched],
 };
 
@@ -86,6 +97,6 @@ const byStage: Readonly<Record<string, Check[]>> = {
 
 export const checksOf = (stage: string, scenario: ScenarioOf<LogSchedule>): StepCheck[] =>
   (byStage[stage] ?? []).map(({ schedules, rules }) => ({
-    plays: () => schedules.map((schedule) => scenario.playOf(schedule)),
+    plays: () => schedules.map((schedule) => scenario.playOf({ ...schedule, needsStandIns: true })),
     rules: rules.map(({ id }) => id),
   }));
