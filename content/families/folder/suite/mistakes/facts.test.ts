@@ -132,7 +132,7 @@ const claims: Record<string, Claim> = {
     events.every(({ node, index, got }) => node !== event!.node || index > event!.index || !has(got?.body, value!)),
   '<N> answered <C> with <V> <@>\\.': ([node, call, value], [event]) =>
     event!.node === +node! && replies(event!, call!).some((one) => text(one.value) === value),
-  'Its write had not ended, and only <K> had confirmed <V> to <N>(, counting itself)?\\.': (
+  'Its write had no reply yet, and only <K> had confirmed <V> to <N>(, counting itself)?\\.': (
     [count, size, value, node, itself],
     _,
     trace,

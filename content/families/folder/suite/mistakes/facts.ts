@@ -5,15 +5,8 @@
 import type { FactName } from '../../kit.d.ts';
 import { askedNobody, repeatedAnswer, staleAnswer, tooFewAnswers, unconfirmed } from './rounds.ts';
 import type { Fact } from './timeline.ts';
-import {
-  actedWithoutSaving,
-  changedVersion,
-  keptDifferent,
-  keptOlder,
-  notRestored,
-  sameVersion,
-  unsaved,
-} from './values.ts';
+import { actedWithoutSaving, keptDifferent, keptOlder, notRestored, unsaved } from './values.ts';
+import { changedVersion, sameVersion } from './versions.ts';
 import { heldBack, keptWaiting, neverSent, notResent, resentAfterAnswer, unanswered } from './waits.ts';
 
 export const facts: Record<FactName, Fact> = {

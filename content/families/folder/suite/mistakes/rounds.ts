@@ -2,12 +2,13 @@
 import { counted } from '#contract/text/counted.ts';
 import { type Finding, finding } from '#grader/check/finding.ts';
 import {
-  type Fact,
   firstFound,
   holds,
   lacks,
-  type Message,
   messageName,
+  oncePerTimeline,
+  type Fact,
+  type Message,
   type Request,
   type Timeline,
 } from './timeline.ts';
@@ -22,25 +23,31 @@ export interface Round {
   requests: Request[];
 }
 
-export function findRounds(timeline: Timeline): Round[] {
+export const findRounds = oncePerTimeline((timeline: Timeline): Round[] => {
   const rounds: Round[] = [];
+  /** By node: its rounds since its start. */
+  const lives = Array.from({ length: timeline.size }, (): Round[] => []);
+  const latest = new Map<Request, Round>();
   for (const { event, node, kind, sent } of timeline.turns) {
-    const own = rounds.filter((round) => round.node === node && !timeline.crashBetween(node, round.begunIn, event));
-    const current = own.filter((round) =>
-      round.requests.every((one) => own.findLast(({ requests }) => requests.includes(one)) === round),
-    );
+    if (kind === 'crash') lives[node] = [];
+    const own = lives[node]!;
+    const retriable =
+      kind === 'timer' ? own.filter((round) => round.requests.every((one) => latest.get(one) === round)) : [];
     const questions: Message[] = [];
     for (const message of sent.map(({ id }) => timeline.messages[id]!).filter(({ question }) => !question)) {
       const retried =
-        current.findLast((round) => round.questions.some(({ text }) => text === message.text)) ??
-        current.findLast((round) => haveSameForm(round.questions[0]!, message));
-      (kind === 'timer' && retried ? retried.questions : questions).push(message);
+        retriable.findLast((round) => round.questions.some(({ text }) => text === message.text)) ??
+        retriable.findLast((round) => haveSameForm(round.questions[0]!, message));
+      (retried?.questions ?? questions).push(message);
     }
-    if (questions.length > 0)
-      rounds.push({ node, begunIn: event, questions, requests: servedBy(timeline, questions, own) });
+    if (questions.length === 0) continue;
+    const round = { node, begunIn: event, questions, requests: servedBy(timeline, questions, own) };
+    rounds.push(round);
+    own.push(round);
+    for (const request of round.requests) latest.set(request, round);
   }
   return rounds;
-}
+});
 
 /** The requests that a new round is for. `earlier` are the node's rounds since its start. */
 function servedBy(timeline: Timeline, questions: readonly Message[], earlier: readonly Round[]): Request[] {
@@ -98,7 +105,7 @@ const haveSameForm = (one: Message, other: Message): boolean =>
 export const heardInWords = ({ size }: Timeline, { node }: Round, heard: ReadonlySet<number>): string =>
   `${heard.size} of ${counted(size, 'node')}${heard.has(node) ? ', counting itself,' : ''}`;
 
-function findShortRounds(timeline: Timeline): Short[] {
+const findShortRounds = oncePerTimeline((timeline: Timeline): Short[] => {
   const rounds = findRounds(timeline);
   return timeline.requests
     .filter(({ takesReply }) => takesReply)
@@ -113,7 +120,7 @@ function findShortRounds(timeline: Timeline): Short[] {
         return heard.size < timeline.majority ? { request, round, endedIn, next, heard } : [];
       });
     });
-}
+});
 
 /** Ends a sentence on what the node did too early. */
 function endedEarly(timeline: Timeline, { request, round, endedIn, next, heard }: Short): Finding {
@@ -228,5 +235,5 @@ export const unconfirmed: Fact = (timeline) =>
     if (isOwn) holders.add(node);
     if (stores.length === 0 || holders.size >= timeline.majority) return undefined;
     const answered = finding`${timeline.capitalised(node)} answered ${request.call} with ${value.text} ${timeline.at(endedIn, reply.entry)}`;
-    return finding`${answered}. Its write had not ended, and only ${holders.size} of ${counted(timeline.size, 'node')} had confirmed ${value.text} to ${timeline.name(node)}${isOwn ? ', counting itself' : ''}.`;
+    return finding`${answered}. Its write had no reply yet, and only ${holders.size} of ${counted(timeline.size, 'node')} had confirmed ${value.text} to ${timeline.name(node)}${isOwn ? ', counting itself' : ''}.`;
   });

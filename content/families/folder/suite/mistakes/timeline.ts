@@ -60,7 +60,7 @@ export interface Save extends Content {
 export type Fact = (timeline: Timeline) => Finding | undefined;
 
 /** A counterexample beyond these is too long to reason about, so it gets no fact. */
-const limits = { events: 1_500, messages: 3_000, requests: 40 };
+const limits = { events: 600, messages: 600, requests: 24, textUnits: 200_000 };
 
 export class Timeline {
   readonly turns: readonly Turn[];
@@ -77,6 +77,7 @@ export class Timeline {
   /** Set if it broke because this message was sent after that time. */
   readonly late: Message | undefined;
   readonly #played: Played;
+  readonly #crashes: Turn[];
 
   /** Undefined if the execution is too long, or if the judge has forgotten some of its messages or saves. */
   static upTo(played: Played, breach: Finding): Timeline | undefined {
@@ -90,12 +91,16 @@ export class Timeline {
       letters.length > limits.messages ||
       execution.clients.counts.request > limits.requests;
     const isWhole = letters.every(({ clipped }) => !clipped) && led.every(({ saved }) => !(saved instanceof Clipped));
-    return isWhole && !isLong ? new Timeline(played, breach, led, letters) : undefined;
+    if (isLong || !isWhole) return undefined;
+    const timeline = new Timeline(played, breach, led, letters);
+    const textUnits = [...timeline.messages, ...timeline.saves].reduce((sum, { text }) => sum + text.length, 0);
+    return textUnits <= limits.textUnits ? timeline : undefined;
   }
 
   private constructor(played: Played, breach: Finding, turns: readonly Turn[], letters: readonly Letter[]) {
     this.#played = played;
     this.turns = turns;
+    this.#crashes = turns.filter(({ kind }) => kind === 'crash');
     this.size = played.execution.cluster.ids.length;
     this.majority = Math.floor(this.size / 2) + 1;
     this.values = this.#readHistory();
@@ -124,7 +129,7 @@ export class Timeline {
 
   /** The node's first crash between these events. */
   crashBetween(node: number, first: number, last: number): Turn | undefined {
-    return this.turns.slice(first, last).find((turn) => turn.node === node && turn.kind === 'crash');
+    return this.#crashes.find((crash) => crash.node === node && first <= crash.event && crash.event < last);
   }
 
   /** The nodes that have not crashed for good. */
@@ -157,7 +162,9 @@ export class Timeline {
       const { from, to, message } = letter.flight;
       const { type: given, body } = typeAndBody(message);
       const text = JSON.stringify([given, body]);
-      const type = given ?? Object.values(Object(body)).find((field) => this.#isWord(field));
+      const type =
+        given ??
+        (typeof body === 'object' && body !== null ? Object.values(body) : [body]).find((field) => this.#isWord(field));
       this.messages.push({
         letter,
         from,
@@ -239,4 +246,16 @@ export function firstFound<Item, Found>(
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** Several facts rest on one analysis, which this makes once per timeline and key. */
+export function oncePerTimeline<Key extends [] | [Value], Found>(
+  find: (timeline: Timeline, ...key: Key) => Found,
+): typeof find {
+  const known = new WeakMap<Timeline | Value, Found>();
+  return (timeline, ...key) => {
+    const holder = key[0] ?? timeline;
+    if (!known.has(holder)) known.set(holder, find(timeline, ...key));
+    return known.get(holder)!;
+  };
 }

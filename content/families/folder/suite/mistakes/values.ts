@@ -6,80 +6,15 @@ import {
   holds,
   lacks,
   messageName,
+  oncePerTimeline,
   shown,
   type Content,
   type Fact,
-  type Message,
   type Request,
   type Timeline,
   type Value,
 } from './timeline.ts';
-import { type Fields, findStores, findVersion, withVersion } from './versions.ts';
-
-/** A register's first value, which no request wrote. */
-const initial = { text: 'null', request: undefined };
-
-interface Versioned {
-  message: Message;
-  value: Value | typeof initial;
-  version: Fields;
-}
-
-/** A message and a later question, whose versions have the same fields, for which `isFound` holds. */
-function findVersions(
-  timeline: Timeline,
-  isFound: (first: Versioned, second: Versioned) => boolean,
-): Finding | undefined {
-  const all = [...Map.groupBy(timeline.messages, ({ text }) => text).values()].flatMap(([message]) => {
-    const values = timeline.valuesIn(message!);
-    return (values.length > 0 ? values : [initial]).flatMap((value) => {
-      const version = findVersion(timeline, message!, value);
-      return version ? { message: message!, value, version } : [];
-    });
-  });
-  const sent = ({ message, value, version }: Versioned): Finding =>
-    finding`${timeline.capitalised(message.from)} sent ${value.text} with ${shown(version)} ${timeline.at(message.sentIn)}.`;
-  return firstFound(all.entries(), ([index, second]) => {
-    if (second.message.question) return undefined;
-    const keys = Object.keys(second.version).join();
-    const first = all.slice(0, index).find((one) => Object.keys(one.version).join() === keys && isFound(one, second));
-    return first && finding`${sent(first)} ${sent(second)}`;
-  });
-}
-
-export const sameVersion: Fact = (timeline) =>
-  findVersions(
-    timeline,
-    (first, second) =>
-      first.value !== initial &&
-      second.value !== initial &&
-      first.value.request !== second.value.request &&
-      JSON.stringify(first.version) === JSON.stringify(second.version),
-  );
-
-export const changedVersion: Fact = (timeline) =>
-  findVersions(
-    timeline,
-    (first, second) =>
-      first.value === second.value &&
-      // Each node may give the first value a version of its own.
-      (first.value !== initial || (first.message.to === second.message.from && hasRisen(first, second))) &&
-      Object.keys(first.version).some((key) => {
-        // A message may name its sender, beside the value.
-        const isSender = [first, second].every(
-          ({ message, version }) => timeline.name(message.from) === `node ${JSON.stringify(version[key])}`,
-        );
-        return !isSender && JSON.stringify(first.version[key]) !== JSON.stringify(second.version[key]);
-      }),
-  );
-
-/** Whether the first number of the version is higher. */
-function hasRisen(first: Versioned, second: Versioned): boolean {
-  const [before, after] = [first, second].map(({ version }) =>
-    Number(/-?\d+/.exec(JSON.stringify(Object.values(version)))),
-  );
-  return after! > before!;
-}
+import { findStores, findVersion, initial, withVersion } from './versions.ts';
 
 /** An event that shows what a node holds. `values` is empty if it shows a null in their place. */
 interface Showing extends Content {
@@ -111,9 +46,9 @@ const findReads = (timeline: Timeline): { request: Request; showing: Showing }[]
 
 /** A node's saves, its answers to questions that bring it nothing to keep, and the replies that it gives at once. */
 function findShowings(timeline: Timeline): Showing[] {
-  const stores = timeline.values.flatMap((value) => findStores(timeline, value));
+  const stores = new Set(timeline.values.flatMap((value) => findStores(timeline, value)));
   const answers = timeline.messages.flatMap(({ question, from, sentIn, body }) =>
-    question && !stores.includes(question)
+    question && !stores.has(question)
       ? { body, text: JSON.stringify(body), node: from, event: sentIn, did: `answered ${messageName(question)} with` }
       : [],
   );
@@ -142,24 +77,21 @@ interface Source {
   words: string;
 }
 
-function findChoices(timeline: Timeline): Choice[] {
+const findChoices = oncePerTimeline((timeline: Timeline): Choice[] => {
   const showings = findShowings(timeline);
   const rounds = findRounds(timeline);
   return timeline.values.flatMap((value) => {
-    const choice = (source: Source, showing: Showing): Choice | [] => {
+    const choice = (source: Source, showing: Showing): Choice | undefined => {
       const { node, event, did, values } = showing;
-      if (!lacks(showing, value) || timeline.crashBetween(node, source.event, event)) return [];
+      if (!lacks(showing, value) || timeline.crashBetween(node, source.event, event)) return undefined;
       const [kept] = values;
-      const showed = `${did} ${withVersion(timeline, showing, kept ?? initial)}`;
       const sentence = (): Finding =>
-        finding`${timeline.capitalised(node)} ${source.words} ${timeline.at(source.event)}, but ${showed} ${timeline.at(event)}.`;
+        finding`${timeline.capitalised(node)} ${source.words} ${timeline.at(source.event)}, but ${did} ${withVersion(timeline, showing, kept ?? initial)} ${timeline.at(event)}.`;
       return { node, passedOver: value, kept, sentence };
     };
     const kept = findCopies(timeline, value);
     const ofReplicas = kept.flatMap(({ node, ...source }) =>
-      showings
-        .flatMap((one) => (one.node === node && one.event >= source.event ? choice(source, one) : []))
-        .slice(0, 1),
+      firstFound(showings, (one) => (one.node === node && one.event >= source.event ? choice(source, one) : undefined)),
     );
     // A reader chooses among the answers to its first round, and its own copy if it does not ask itself.
     const ofReaders = findReads(timeline).flatMap(({ request, showing }) => {
@@ -173,9 +105,9 @@ function findChoices(timeline: Timeline): Choice[] {
       const own = kept.find(({ node, event }) => node === request.node && event < request.askedIn);
       return own && first.questions.every(({ to }) => to !== request.node) ? choice(own, showing) : [];
     });
-    return [...ofReplicas, ...ofReaders];
+    return [...ofReplicas, ...ofReaders].filter((one) => one !== undefined);
   });
-}
+});
 
 /** Each time that a node was asked to keep the value, or saved it. A lone node must also keep what it confirms. */
 function findCopies(timeline: Timeline, value: Value): (Source & { node: number })[] {

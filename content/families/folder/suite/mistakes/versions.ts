@@ -1,8 +1,19 @@
-/** Finds the version that a program gives a value, and the messages that ask a node to keep it. */
+/** The versions that a program gives its values, such as timestamps, and the facts about them. */
+import { type Finding, finding } from '#grader/check/finding.ts';
 import type { Json } from '../../kit.d.ts';
-import { type Content, firstFound, holds, type Message, shown, type Timeline, type Value } from './timeline.ts';
+import {
+  firstFound,
+  holds,
+  oncePerTimeline,
+  shown,
+  type Content,
+  type Fact,
+  type Message,
+  type Timeline,
+  type Value,
+} from './timeline.ts';
 
-export type Fields = Record<string, Json>;
+type Fields = Record<string, Json>;
 
 const fieldsIn = (json: Json): Fields => (typeof json === 'object' && json !== null ? (json as Fields) : {});
 
@@ -16,6 +27,12 @@ function findHolder(json: Json, value: Pick<Value, 'text'>): { fields: Fields; k
   );
 }
 
+/** Each distinct list of keys that a message has. */
+const findForms = oncePerTimeline((timeline: Timeline): string[][] => {
+  const forms = timeline.messages.map(({ body }) => Object.keys(fieldsIn(body)));
+  return [...new Map(forms.map((keys) => [JSON.stringify(keys), keys])).values()];
+});
+
 /**
  * The numbers that travel beside a value, such as a counter and a tie-break. It leaves out the fields that all other
  * kinds of message have too, such as a request's id. Undefined if there are none.
@@ -23,8 +40,8 @@ function findHolder(json: Json, value: Pick<Value, 'text'>): { fields: Fields; k
 export function findVersion(timeline: Timeline, { body }: Content, value: Pick<Value, 'text'>): Fields | undefined {
   const holder = findHolder(body, value);
   if (!holder) return undefined;
-  const others = holder.fields === body ? timeline.messages.filter((one) => !(holder.key in fieldsIn(one.body))) : [];
-  const isAddress = (key: string): boolean => others.length > 0 && others.every((one) => key in fieldsIn(one.body));
+  const others = holder.fields === body ? findForms(timeline).filter((form) => !form.includes(holder.key)) : [];
+  const isAddress = (key: string): boolean => others.length > 0 && others.every((form) => form.includes(key));
   const version = Object.entries(holder.fields).filter(([key, field]) => {
     const text = JSON.stringify(field);
     return /\d/.test(text) && timeline.valuesIn({ text }).length === 0 && !isAddress(key);
@@ -39,9 +56,74 @@ export function withVersion(timeline: Timeline, content: Content, value: Pick<Va
 }
 
 /** The questions that ask a node to keep the value. If it travels with a version at all, those have one. */
-export function findStores(timeline: Timeline, value: Value): Message[] {
+export const findStores = oncePerTimeline((timeline: Timeline, value: Value): Message[] => {
   const all = timeline.messages.filter((message) => !message.question && holds(message, value));
   const versioned = all.filter((message) => findVersion(timeline, message, value));
   const lastType = (versioned.length > 0 ? versioned : all).findLast(({ from }) => from === value.request.node)?.type;
   return versioned.length > 0 ? versioned : all.filter(({ type }) => type === lastType);
+});
+
+/** A register's first value, which no request wrote. */
+export const initial = { text: 'null', request: undefined };
+
+interface Versioned {
+  message: Message;
+  value: Value | typeof initial;
+  version: Fields;
+}
+
+/** A message and a later question, whose versions have the same fields, for which `isFound` holds. */
+function findVersions(
+  timeline: Timeline,
+  isFound: (first: Versioned, second: Versioned) => boolean,
+): Finding | undefined {
+  const all = [...Map.groupBy(timeline.messages, ({ text }) => text).values()].flatMap(([message]) => {
+    const values = timeline.valuesIn(message!);
+    return (values.length > 0 ? values : [initial]).flatMap((value) => {
+      const version = findVersion(timeline, message!, value);
+      return version ? { message: message!, value, version } : [];
+    });
+  });
+  const sent = ({ message, value, version }: Versioned): Finding =>
+    finding`${timeline.capitalised(message.from)} sent ${value.text} with ${shown(version)} ${timeline.at(message.sentIn)}.`;
+  return firstFound(all.entries(), ([index, second]) => {
+    if (second.message.question) return undefined;
+    const keys = Object.keys(second.version).join();
+    const first = all.slice(0, index).find((one) => Object.keys(one.version).join() === keys && isFound(one, second));
+    return first && finding`${sent(first)} ${sent(second)}`;
+  });
+}
+
+export const sameVersion: Fact = (timeline) =>
+  findVersions(
+    timeline,
+    (first, second) =>
+      first.value !== initial &&
+      second.value !== initial &&
+      first.value.request !== second.value.request &&
+      JSON.stringify(first.version) === JSON.stringify(second.version),
+  );
+
+export const changedVersion: Fact = (timeline) =>
+  findVersions(
+    timeline,
+    (first, second) =>
+      first.value === second.value &&
+      // Each node may give the first value a version of its own.
+      (first.value !== initial || (first.message.to === second.message.from && hasRisen(first, second))) &&
+      Object.keys(first.version).some((key) => {
+        // A message may name its sender, beside the value.
+        const isSender = [first, second].every(
+          ({ message, version }) => timeline.name(message.from) === `node ${JSON.stringify(version[key])}`,
+        );
+        return !isSender && JSON.stringify(first.version[key]) !== JSON.stringify(second.version[key]);
+      }),
+  );
+
+/** Whether the first number of the version is higher. */
+function hasRisen(first: Versioned, second: Versioned): boolean {
+  const [before, after] = [first, second].map(({ version }) =>
+    Number(/-?\d+/.exec(JSON.stringify(Object.values(version)))),
+  );
+  return after! > before!;
 }
