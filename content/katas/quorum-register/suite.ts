@@ -22,7 +22,7 @@ export default defineSuite({
     'not-loaded': { fact: 'not-restored', step: 8, headline: 'A restarted node did not get its copy back' },
     tie: { fact: 'same-version', step: 3, headline: 'Two writes got the same timestamp' },
     restamped: { fact: 'changed-version', step: 3, headline: 'One value got two timestamps' },
-    'older-wins': { fact: 'kept-older', step: 3, headline: 'An older copy won over a newer one' },
+    'older-wins': { fact: 'kept-older', step: 3, headline: 'A node did not keep the newest copy' },
     'no-order': { fact: 'kept-different', step: 3, headline: 'Nodes disagree on which copy is newer' },
     'no-write-back': { fact: 'unconfirmed', step: 7, headline: 'A read returned a value before a majority had it' },
   },

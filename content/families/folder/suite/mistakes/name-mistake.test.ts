@@ -6,7 +6,9 @@ import type { Mistake, Suite } from '../../kit.d.ts';
 import { answered } from '../kit/checks.ts';
 import { say } from '../kit/say.ts';
 import { described, echoing, explored, lenient, refusal, toy } from '../testing/toy.ts';
+import { facts } from './facts.ts';
 import { wrongPrograms } from './testing/wrong-programs.ts';
+import { Timeline } from './timeline.ts';
 
 const lossy = described({ faults: ['loss'] });
 const asksOnce = echoing.replace('this.env.setTimer(100, () => this.ask(request));', '');
@@ -41,6 +43,22 @@ test('a mistake applies only to its rule and its fault', () => {
   };
   const suite = { ...suiteWith(mistakes), always: { other: () => undefined } };
   expect(explored(toy(description, asksOnce, suite)).violations[0]!.cause?.mistake?.id).toBe('c');
+});
+
+test('a null in a question is no value, so the numbers beside it are no version', () => {
+  const inLists = `export class Node {
+    constructor(env) { this.env = env; }
+    get(request) { this.env.send(this.env.peers[0] ?? this.env.id, ['ASK', request, null]); }
+    put(request) { this.get(request); }
+    receive() {}
+  }`;
+  const kata = toy(described(), inLists);
+  for (let index = 0; index < 10; index++) {
+    const played = kata.played(index);
+    const timeline = Timeline.upTo(played, { message: '', causes: [played.turns.length - 1], cited: [] })!;
+    expect(timeline.messages.every(({ type }) => type === 'ASK')).toBe(true);
+    expect(facts['changed-version'](timeline)).toBeUndefined();
+  }
 });
 
 test('an author’s own test gives the sentence and the marked event', () => {

@@ -164,7 +164,7 @@ export class Timeline {
       const text = JSON.stringify([given, body]);
       const type =
         given ??
-        (typeof body === 'object' && body !== null ? Object.values(body) : [body]).find((field) => this.#isWord(field));
+        [body, ...fieldValues(body), ...fieldValues(body).flatMap(fieldValues)].find((field) => this.#isWord(field));
       this.messages.push({
         letter,
         from,
@@ -220,6 +220,8 @@ export class Timeline {
     return values.filter((value) => values.every((other) => other === value || other.text !== value.text));
   }
 }
+
+const fieldValues = (json: Json): Json[] => (typeof json === 'object' && json !== null ? Object.values(json) : []);
 
 const contentFrom = (body: Json): Content => ({ body, text: JSON.stringify(body) });
 

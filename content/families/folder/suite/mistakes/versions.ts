@@ -109,8 +109,7 @@ export const changedVersion: Fact = (timeline) =>
     timeline,
     (first, second) =>
       first.value === second.value &&
-      // Each node may give the first value a version of its own.
-      (first.value !== initial || (first.message.to === second.message.from && hasRisen(first, second))) &&
+      (first.value !== initial || raisesAnswer(first, second)) &&
       Object.keys(first.version).some((key) => {
         // A message may name its sender, beside the value.
         const isSender = [first, second].every(
@@ -120,8 +119,12 @@ export const changedVersion: Fact = (timeline) =>
       }),
   );
 
-/** Whether the first number of the version is higher. */
-function hasRisen(first: Versioned, second: Versioned): boolean {
+/**
+ * Whether a node passed on an answer with a higher first number. Less proves nothing about a null: each node may give
+ * the first value a version of its own, and a question may have a null in the value's place.
+ */
+function raisesAnswer(first: Versioned, second: Versioned): boolean {
+  if (!first.message.question || first.message.to !== second.message.from) return false;
   const [before, after] = [first, second].map(({ version }) =>
     Number(/-?\d+/.exec(JSON.stringify(Object.values(version)))),
   );
