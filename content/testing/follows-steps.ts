@@ -17,6 +17,7 @@ import { folderCode } from '../kata-files/folder-texts.ts';
 import { folderOf, readSteps } from '../kata-files/read-kata.ts';
 import { formatSource } from '../source/format-source.ts';
 import { applied, type Edit } from './mutants.ts';
+import { expectToShowStep } from './step-stories.ts';
 
 /** The kata's starter, and the program after each step's edits. */
 export function builtBySteps(slug: string, language: Language, steps: readonly (readonly Edit[])[]): string[] {
@@ -49,6 +50,7 @@ export async function expectToFollowSteps(
       const turn = lessonTurn(verdict, { before: Math.max(0, written - 1), isUntouched: written === 0 });
       expect(turn, where).toBe(written === 0 ? 'untried' : 'gained');
       expect(showsUnwritten(verdict, { turn }) || isUnfinished(verdict), where).toBe(true);
+      expectToShowStep(verdict, written);
       await expectToReplay(verdict, language, source);
     }
 }

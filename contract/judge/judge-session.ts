@@ -355,4 +355,6 @@ export interface JudgeSession {
   concluding?(): Generator<void, SessionResult>;
   /** After the conclusion: plays at most one more step's check, so that the caller knows which one never returned. */
   checking?(): Generator<void, CheckedSteps>;
+  /** After the checks: finds the sample of the last step that passed. */
+  sampling?(): Generator<void, Trace | undefined>;
 }

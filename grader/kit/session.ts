@@ -14,6 +14,7 @@ import type {
   SessionResult,
   SessionStage,
 } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
 import { atOnce, type Steps } from '../check/steps.ts';
 import { type Concluding, conclusionOf, type Found, provisionalResult } from './conclusion.ts';
@@ -31,6 +32,7 @@ import type { Outcome } from './scenario/scenario.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { goalRules, stageOf, type StageSheet, stageSheet } from './stages.ts';
 import { checkNextStep } from './step-checks.ts';
+import { samplePassedStep } from './step-sample.ts';
 import { type CeilingReached, tooManyEvents } from './too-many-events.ts';
 import { Overrun, sessionLog } from './world/log.ts';
 import { unstartedOf } from './world/started.ts';
@@ -294,6 +296,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     },
     *checking(): Steps<CheckedSteps> {
       return (checked = concluded ? yield* checkNextStep(options, concluded, checked.steps) : { finished: true });
+    },
+    *sampling(): Steps<Trace | undefined> {
+      return checked.steps && (yield* samplePassedStep(options, checked.steps));
     },
   };
   return {

@@ -9,6 +9,7 @@
  */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
 import { isGoal } from '#contract/verdict/stages.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Finding } from '../check/finding.ts';
 import type { Random } from '../sim/random.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
@@ -33,6 +34,8 @@ export interface Stage<Schedule = unknown> extends WorldStage {
   needs?: readonly string[];
   /** One for each of its steps but the last, in steps.md's order. A kata has steps if any stage has this list. */
   checks?: readonly StepCheck[];
+  /** By step: what shows it once it has passed. Default: its check. See step-sample.ts. */
+  samples?: readonly StepSample[] | undefined;
   /** What earns its share although it does not hold: see earned-stages.ts. All stages of a ladder have this, or none. */
   quotas?(random: Random): readonly Quota[];
 }
@@ -55,6 +58,16 @@ export interface StepCheck extends Pick<WorldStage, 'started'> {
   origin?: Play | undefined;
   /** The ids of the rules that they must keep, causes first. */
   rules: readonly string[];
+}
+
+/** Where to find a short execution in which a program does what a step has brought. */
+export interface StepSample<Schedule = unknown> {
+  /** Of the stage's first scenario, the best first. If none of them shows it, the step's check may. */
+  schedules?: readonly Schedule[];
+  /** Replaces the scenario's `trace`, if that lacks the new thing. It must have the same events. */
+  trace?(observed: unknown): Trace;
+  /** The index of the event with which it has happened, or -1 if it never does. Default: the last. */
+  until?: ((trace: Trace) => number) | undefined;
 }
 
 /** Throws unless each scenario has a stage, and each stage or rule that a stage names exists. A suite may have none. */

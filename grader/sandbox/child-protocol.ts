@@ -56,9 +56,9 @@ export type ChildReply =
   | { kind: 'turn'; isSuites: boolean }
   /**
    * The verdict if the job ends abruptly from here on: see cut-short.ts. With `steps` it is final, and a step's check
-   * begins. Only the first of those replies has the `outcome`.
+   * begins. Only the first of those replies has the `outcome`. With `isWhole`, that lacks only its step's sample.
    */
-  | { kind: 'settled'; steps?: LocatedSteps; outcome?: Outcome }
+  | { kind: 'settled'; steps?: LocatedSteps; outcome?: Outcome; isWhole?: true }
   | { kind: 'loaded'; description: SuiteDescription }
   | { kind: 'judged'; outcome: Outcome }
   | WarmReply

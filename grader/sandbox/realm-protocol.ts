@@ -3,6 +3,7 @@
  */
 import type { Game, Steered } from '#contract/game/steering.ts';
 import type { CheckedSteps, Exploration, Explored, ExportKind, Missed } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */
@@ -36,6 +37,7 @@ export type RealmCommand =
   /** Goes on with the command that the realm interrupted with `provisional`. */
   | { kind: 'resume' }
   | { kind: 'check-step' }
+  | { kind: 'sample-step' }
   | { kind: 'run'; seed: number }
   /** Only in a browser. */
   | { kind: 'steer'; game: Game }
@@ -60,6 +62,7 @@ export type RealmReply =
   /** See `Suite.open`. */
   | { kind: 'provisional'; outcome: Outcome }
   | ({ kind: 'checked' } & CheckedSteps)
+  | { kind: 'sampled'; sample: Trace | undefined }
   | { kind: 'missed'; missed: Missed[] }
   | { kind: 'printed'; text: string }
   | { kind: 'steered'; steered: Steered }

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { builtBySteps, expectToFollowSteps, sharesOfSteps } from '#content/testing/follows-steps.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
-import { shortfallOf, stepsPassed } from '#contract/verdict/steps.ts';
+import { passedStepSample, shortfallOf, stepsPassed } from '#contract/verdict/steps.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { hastyJudge } from '#grader/sandbox/testing/hasty-judge.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import * as edits from './testing/by-steps.ts';
@@ -33,6 +34,32 @@ test(
     expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true, stages: { 0: { outcome: 'held' } } });
     expect(stepsPassed(verdict)?.passed).toBe(3);
     expect(shortfallOf(verdict)).toEqual({ kind: 'crash', error: expect.stringContaining('ran too long') });
+  },
+);
+
+test.for([
+  ['never returns', 'for (;;);'],
+  ['throws', "throw new Error('No.');"],
+  ['leaves a promise rejected', "Promise.reject(new Error('No.'));"],
+] as const)(
+  'a program that %s only in a step’s sample keeps the rest of its verdict',
+  { timeout: 60_000 },
+  async ([, fault]) => {
+    const hasty = hastyJudge(500);
+    // No check of this step has six ticks.
+    const source = (ticks: number) =>
+      applied([['const ids =', `if (ticks === ${ticks} && processes === 1) { ${fault} }\nconst ids =`]], programs[4]!);
+    const request = { kata, language: 'javascript', seed: 1, schedules: 150 } as const;
+    const verdict = await hasty.gradeEndless({ ...request, source: source(6) }).finally(() => hasty.close());
+    const usual = await judge.grade({ ...request, source: source(-1) });
+    expect(passedStepSample(usual)?.events).toHaveLength(6);
+    expect(passedStepSample(verdict)?.events.length).not.toBe(6);
+    const withoutSample = (one: Verdict) => ({
+      ...one,
+      elapsedMs: 0,
+      steps: 'steps' in one && { ...one.steps, sample: null },
+    });
+    expect(withoutSample(verdict)).toEqual(withoutSample(usual));
   },
 );
 

@@ -39,9 +39,14 @@ export const glimpsesIn = ({ events }: Trace) => events.map(({ glimpse }: Glimps
  * Adds variables and lines to the trace of a run or a sample. `again` must play it again, and return null if that goes
  * wrong. The first execution alone decides what is shown, so the second can change nothing else.
  */
-export function* inspected(played: Played, trace: Trace, again: Steps<Trace | null>): Steps<Trace> {
+export function* inspected(
+  played: Played,
+  trace: Trace,
+  again: Steps<Trace | null>,
+  extent: Extent = extents.full,
+): Steps<Trace> {
   if (!played.program.fieldsOf) return trace;
-  const closer = yield* inspecting(played, trace, extents.full, again);
+  const closer = yield* inspecting(played, trace, extent, again);
   if (!closer || !isRepeatedBy(trace, closer)) return trace;
-  return withVariables(trace, glimpsesIn(closer), played.program, extents.full);
+  return withVariables(trace, glimpsesIn(closer), played.program, extent);
 }

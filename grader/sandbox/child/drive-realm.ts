@@ -63,7 +63,8 @@ export async function driveRealm<Submission>(
         ...(suite && { suiteUse: suite.use() }),
       };
       if (job.kind !== 'grade' || !job.checksSteps) return settled;
-      return asOutcome(fitting(await withSteps(ask, settled, report), limits.answerKib * 1024) ?? tooLong);
+      const checked = asOutcome(fitting(await withSteps(ask, settled, report), limits.answerKib * 1024) ?? tooLong);
+      return await withSample(ask, checked, limits.answerKib * 1024, report);
     }
     if (outcome.kind === 'crashed') return { ...outcome, missed: await missed(ask), ...progress, ...(await output()) };
     return outcome.kind === 'ran' ? { ...outcome, ...(await output()) } : outcome;
@@ -123,6 +124,21 @@ async function withSteps(
   }
 }
 
+/** Tells the parent the whole verdict first, so that any trouble with the sample only leaves the sample out. */
+async function withSample(
+  ask: Ask<never>,
+  outcome: Outcome,
+  unitsMax: number,
+  report: (progress: ChildReply) => void,
+): Promise<Outcome> {
+  if (!('steps' in outcome) || !outcome.steps?.within) return outcome;
+  report({ kind: 'settled', outcome, isWhole: true });
+  const reply = await ask({ kind: 'sample-step' });
+  if (reply.kind !== 'sampled') return asOutcome(reply);
+  const sampled = { ...outcome, steps: { ...outcome.steps, sample: reply.sample } };
+  return JSON.stringify(sampled).length <= unitsMax ? sampled : outcome;
+}
+
 function asOutcome(reply: RealmReply): Outcome {
   const { kind } = reply;
   if (
@@ -131,6 +147,7 @@ function asOutcome(reply: RealmReply): Outcome {
     kind === 'advanced' ||
     kind === 'provisional' ||
     kind === 'checked' ||
+    kind === 'sampled' ||
     kind === 'missed' ||
     kind === 'printed' ||
     kind === 'steered'

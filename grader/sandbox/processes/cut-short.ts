@@ -21,8 +21,9 @@ const excessIn = ({ resource, records, limit }: Exhausted, when: string): string
     : excesses[resource](when);
 
 /** Undefined if the job came to its own end, or had no verdict yet. */
-export function cutShort({ outcome, steps }: Settled, ended: Outcome): Outcome | undefined {
+export function cutShort({ outcome, steps, isWhole }: Settled, ended: Outcome): Outcome | undefined {
   if ('traceHash' in ended || (outcome?.kind !== 'explored' && outcome?.kind !== 'crashed')) return undefined;
+  if (isWhole) return outcome;
   const kept = ended.kind === 'kata-error' ? { ...outcome, suiteUse: { share: 0, failure: ended } } : outcome;
   if (!steps) return { ...kept, remarks: [...(outcome.remarks ?? []), stoppedEarly(ended)] };
   const shortfall = shortfallOf(ended);

@@ -223,6 +223,8 @@ export function openRealm(
       }
       case 'check-step':
         return { kind: 'checked', ...(session!.checking ? yield* session!.checking() : { finished: true }) };
+      case 'sample-step':
+        return { kind: 'sampled', sample: session!.sampling && (yield* session!.sampling()) };
       case 'run': {
         const options = { seed: command.seed };
         const result = suite.running ? yield* suite.running(program!, options) : suite.run(program!, options);

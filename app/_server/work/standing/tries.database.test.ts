@@ -22,3 +22,14 @@ it('a try’s steps follow each verdict that a worker or a regrade stores', asyn
   expect(await after(failedAtStep(2))).toEqual(['failed', ['later'], 2]);
   expect(await after(failure)).toEqual(['failed', ['order'], undefined]);
 });
+
+it('only a verdict in practice keeps its step’s sample, and a try’s steps do not depend on it', async () => {
+  const plain = failedAtStep(1);
+  const sampled = { ...plain, steps: { ...plain.steps!, sample: { nodes: 1, events: [] } } };
+  const stored = (id: string, verdict: Verdict) => database().submission.update({ where: { id }, data: { verdict } });
+  const inPractice = await judged(await pastAttempt(await someActor(), untimed), 1, failure);
+  const { steps, stepsHash } = await stored(inPractice, plain);
+  expect(await stored(inPractice, sampled)).toMatchObject({ verdict: sampled, steps, stepsHash });
+  const timed = await judged(await pastAttempt(await someActor()), 1, failure);
+  expect((await stored(timed, sampled)).verdict).toEqual(plain);
+});

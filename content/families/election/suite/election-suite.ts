@@ -25,6 +25,7 @@ import { seededSchedule } from './schedules/seeded.ts';
 import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
 import { staged, stagesOf } from './stages.ts';
 import type { ElectionChecks } from './step-checks.ts';
+import type { ElectionSamples } from './step-samples.ts';
 
 export interface Variant {
   world: KitWorld;
@@ -34,6 +35,7 @@ export interface Variant {
   rules: OwnRules;
   schedules: ServiceSchedules;
   checks: ElectionChecks;
+  samples: ElectionSamples;
 }
 
 interface OwnRules {
@@ -102,6 +104,6 @@ export function electionSuite(variant: Variant): { suite: KitSuite; rules: Elect
     scenarios,
     others.map(({ id }) => id),
     variant.checks,
-  );
+  ).map((stage) => ({ ...stage, samples: variant.samples[stage.id] }));
   return { suite: defineSuite({ ...variant.world, scenarios, stages, rules }), rules };
 }

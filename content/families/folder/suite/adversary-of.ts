@@ -6,6 +6,7 @@ import { Follower } from './schedules/follower.ts';
 import { LeaderChanges } from './schedules/leaders/leader-changes.ts';
 import { LongCut } from './schedules/long-cuts.ts';
 import { mixOf } from './schedules/mix.ts';
+import { OneFault } from './schedules/one-fault.ts';
 import { ListedRequests } from './schedules/random/listed-requests.ts';
 import { RandomFaults } from './schedules/random/random-faults.ts';
 import { NoRequests, SceneRequests } from './schedules/random/timed-requests.ts';
@@ -18,6 +19,7 @@ export function adversaryOf(kata: Kata, schedule: Seeded | Script | SceneSchedul
   if (schedule.kind === 'scene') return new SceneFollower(stagedScene(kata, schedule.id));
   if (schedule.kind === 'script') return new Follower(schedule);
   const mix = mixOf(kata.description, schedule);
+  if (schedule.requestsMax !== undefined) return new OneFault(kata, mix, schedule);
   if (schedule.requests !== undefined) return new RandomFaults(mix, new ListedRequests(mix, kata, schedule.requests));
   if (schedule.workload !== undefined) return new RandomFaults(mix, new SceneRequests(mix, kata, schedule.workload));
   const { style, faults } = mix;

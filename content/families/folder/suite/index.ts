@@ -12,6 +12,7 @@ import { clusterOf, type Schedule } from './cluster.ts';
 import { quotasFor } from './quotas.ts';
 import { withScenes } from './run.ts';
 import { schedulesOfCheck } from './schedules/of-check.ts';
+import { stepSample } from './schedules/one-fault.ts';
 import { sceneSchedules } from './schedules/scenes.ts';
 
 /** `checks` is absent if the folder has no steps. */
@@ -27,6 +28,9 @@ export default function suiteOf(description: Description, checks?: readonly Fold
     checks: checks
       ?.filter(({ stage }) => stage === id)
       .map((check) => ({ plays: () => plays(schedulesOfCheck(description, check)), rules: check.rules })),
+    samples:
+      checks &&
+      [...checks.filter(({ stage }) => stage === id), undefined].map((check) => stepSample(description, id, check)),
   });
   const faultStages = stagesFor(description.faults).map(({ id, title }, index): Stage<Schedule> => {
     const brings = (schedule: Schedule): boolean => stageIndex(schedule) === index;

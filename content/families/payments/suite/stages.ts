@@ -12,6 +12,7 @@ import {
   repeatsTheAnswer,
   storesADecline,
 } from './step-checks.ts';
+import { samples } from './step-samples.ts';
 
 /** In a directed schedule, a call that is merely slow asks for nothing new: a handler awaits it like any other. */
 const stageOfTrouble: Record<Trouble['kind'], 'failures' | 'handler' | null> = {
@@ -66,6 +67,7 @@ export function handlerStages(store: Store, scenarios: Scenarios, own: OwnStages
     const demanded = any.rules.map(({ id }) => id).filter((id) => !notYet.includes(id));
     return {
       ...stage,
+      samples: samples[stage.id],
       checks: (checks[stage.id] ?? []).map(({ schedules, rules = demanded }) => ({
         plays: () => schedules.map((schedule) => any.playOf(schedule)),
         rules,

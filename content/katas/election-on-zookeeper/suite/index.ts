@@ -5,6 +5,7 @@ import world from '../world/index.ts';
 import { noHerd, onlyEphemeralChildren } from './rules.ts';
 import { schedules } from './schedules.ts';
 import { checks } from './step-checks.ts';
+import { samples } from './step-samples.ts';
 
 const { suite, rules } = electionSuite({
   world,
@@ -13,6 +14,7 @@ const { suite, rules } = electionSuite({
   rules: { tied: onlyEphemeralChildren, others: [noHerd] },
   schedules,
   checks,
+  samples,
 });
 
 export { rules };

@@ -14,17 +14,19 @@ import { processRules } from './rules/process.ts';
 import * as runs from './rules/randomness.ts';
 import * as simulate from './rules/simulate.ts';
 import { processChecks, simulateChecks, verifyChecks } from './step-checks.ts';
+import { concurrencySamples, processSamples, simulateSamples, verifySamples } from './step-samples.ts';
 
 const stages = [
-  { ...processStage, scenarios: [drivenProcesses, oneModule], checks: processChecks },
+  { ...processStage, scenarios: [drivenProcesses, oneModule], checks: processChecks, samples: processSamples },
   {
     ...simulateStage,
     scenarios: [simulatedRuns, manyRuns, shortRuns, longRuns, lopsidedRuns],
     needs: [processStage.id],
     checks: simulateChecks,
+    samples: simulateSamples,
   },
-  { ...concurrentPairsStage, scenarios: [concurrency] },
-  { ...verifyStage, scenarios: [verification], checks: verifyChecks },
+  { ...concurrentPairsStage, scenarios: [concurrency], samples: concurrencySamples },
+  { ...verifyStage, scenarios: [verification], checks: verifyChecks, samples: verifySamples },
 ];
 
 export default defineSuite({

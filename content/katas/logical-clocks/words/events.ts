@@ -20,12 +20,18 @@ export function clocksTelling(scene: Scene): KataTelling {
       const event = trace.events[index]!;
       const label = corrupted && event.ledger ? corruptedLabelOf(event) : labelOf(event, inShort);
       if (showsBoth(scene, index)) label.push(lamportInShort(event.state));
+      const paired = pairedTicks(event);
+      if (paired) label.push(`paired with ${paired}`);
       const waits = shown !== undefined && isUnreceived(event);
       const truth = event.ledger && stampInFull(event.ledger);
       const stamp = stampInFull(event.state);
       return {
         action: actionOf(event, names.inText),
-        outcome: [stamp, truth && `${corrupted ? 'the judge corrupted it from' : 'should be'} ${truth}`]
+        outcome: [
+          stamp,
+          truth && `${corrupted ? 'the judge corrupted it from' : 'should be'} ${truth}`,
+          paired && `your code pairs it with ${paired}`,
+        ]
           .filter(Boolean)
           .join('; '),
         label: waits ? [...label, 'sent, not received'] : label,
@@ -47,6 +53,12 @@ export function clocksTelling(scene: Scene): KataTelling {
       return Object.hasOwn(brokenClocks, rule) ? brokenClocks[rule]!(tick) : null;
     },
   };
+}
+
+/** In a passed step's sample: the earlier events that the program's answer pairs this one with. Empty if there are none. */
+function pairedTicks({ state: { pairedWith } }: TraceEvent): string {
+  if (!Array.isArray(pairedWith) || pairedWith.length === 0) return '';
+  return `${pairedWith.length > 1 ? 'ticks' : 'tick'} ${pairedWith.map(Number).join(', ')}`;
 }
 
 /** An opening cites correct events without a broken rule, and its sentences are about both clocks. */

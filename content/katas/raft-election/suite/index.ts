@@ -38,6 +38,7 @@ import { smallerSchedules } from './schedules/smaller.ts';
 import { twoLeaders } from './schedules/two-leaders.ts';
 import { stageNeeded, stages, withoutLaterStages } from './stages.ts';
 import { checksOf } from './step-checks.ts';
+import { samples } from './step-samples.ts';
 
 /**
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
@@ -195,7 +196,12 @@ export default defineSuite({
   // The prompt's 60,000 events a second allow each of seven nodes to tick eight times a millisecond.
   ceiling: 6_000_000,
   scenarios,
-  stages: stages.map((stage) => ({ ...stage, scenarios, checks: checksOf(stage.id, scenarios[0]!) })),
+  stages: stages.map((stage) => ({
+    ...stage,
+    scenarios,
+    checks: checksOf(stage.id, scenarios[0]!),
+    samples: samples[stage.id],
+  })),
 
   rules: [...rules, ...liveness].map(({ id, bonus }: { id: string; bonus?: boolean }) => ({
     id,

@@ -23,6 +23,7 @@ import { seeded } from './schedules/seeded.ts';
 import { smaller } from './schedules/smaller.ts';
 import { stages } from './stages.ts';
 import { checksOf } from './step-checks.ts';
+import { samples } from './step-samples.ts';
 
 /** Causes before their consequences. */
 const rules = [
@@ -90,6 +91,11 @@ export default defineSuite({
   // The player holds the last submission's nodes.
   reset: () => void (usual = new Player()),
   scenarios: [cluster],
-  stages: stages.map((stage) => ({ ...stage, scenarios: [cluster], checks: checksOf(stage.id, cluster) })),
+  stages: stages.map((stage) => ({
+    ...stage,
+    scenarios: [cluster],
+    checks: checksOf(stage.id, cluster),
+    samples: samples[stage.id],
+  })),
   rules,
 });

@@ -70,7 +70,7 @@ export function mixOf(description: Description, { stage, style, size, seed }: Se
 }
 
 /** A margin that is too small shows only if a minority's clocks are as slow as they may be, and the rest as fast. */
-function wrongClocks(random: Random, size: number): Clock[] {
+export function wrongClocks(random: Random, size: number): Clock[] {
   const { offsetMsMax, driftMax } = clockLimits;
   const spreadMs = random.pick([0, 2_000, offsetMsMax, offsetMsMax]);
   const drifts = random.chance(0.25) ? [-1, -0.5, 0, 0.5, 1] : undefined;

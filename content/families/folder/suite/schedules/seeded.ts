@@ -27,6 +27,8 @@ export interface Seeded {
   requests?: string;
   /** The id of the scene that a `short` one takes its requests from. */
   workload?: string;
+  /** Set if it shows a passed step, in at most so many requests: see one-fault.ts. */
+  requestsMax?: number;
 }
 
 /**

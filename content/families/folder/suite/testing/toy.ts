@@ -6,6 +6,7 @@ import type { Question } from '#contract/judge/suite-link.ts';
 import { playOnce } from '#grader/kit/scenario/playing.ts';
 import type { Outcome, Play } from '#grader/kit/scenario/scenario.ts';
 import { schedulesOf } from '#grader/kit/scenario/schedules.ts';
+import { samplePassedStep } from '#grader/kit/step-sample.ts';
 import { checkedSteps } from '#grader/kit/testing/checked-steps.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { tallyLog } from '#grader/kit/world/log.ts';
@@ -94,6 +95,12 @@ export function toy(description: Description, source: string, authors: Suite = l
       const outcome = play(this.fromData([{ kind: 'scene', id }]));
       if (outcome.kind === 'crashed') throw outcome.crash;
       return outcome.observed as Played;
+    },
+    /** The sample of a stage's first step. */
+    sample(stage: string) {
+      const options = { ...suite, program, subject, seed: 1, harms: new Set<string>(), evidence: undefined };
+      const steps = { perStage: [], within: { stage, held: 1 } };
+      return finished(samplePassedStep({ ...options, unfinishedAs: 'crashed' }, steps));
     },
     run: () => finished(suite.running(program, { seed: 1 })),
     verdict(schedules: number) {

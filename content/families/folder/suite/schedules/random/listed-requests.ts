@@ -74,7 +74,7 @@ export class ListedRequests implements Requests {
 }
 
 /** The arguments are the suite's own. Its rules must already allow for requests that are left out or overtaken. */
-function planned(
+export function planned(
   mix: Mix,
   kata: Kata,
   operations: readonly string[],
