@@ -103,6 +103,7 @@ test('a question on a step reaches the instructor there, and its answer waits at
   await new Workbench(page).untilReady();
   await page.getByRole('link', { name: 'Step through' }).click();
   await expect(button(page, 'Ask about this step')).toBeVisible();
+  await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('n');
   await expect(field(page, 'Your question')).toBeFocused();
   await takeScreenshots(page, 'ask-at-step', expectAccessible);
