@@ -52,8 +52,7 @@ raft('the author plays on from a step, and Esc returns to that step', async ({ s
   await expect(afterMoves(page, 0)).toBeVisible();
   await expect(brokenRules(page).getByText('one leader per term')).toBeHidden();
   await expect(page.getByRole('region', { name: 'Your move', exact: true })).toBeFocused();
-  await keyboard.press('Enter');
-  await expect(brokenRules(page)).toContainText('one leader per term');
+  await expect(brokenRules(page)).toContainText('One vote per node and term');
   await takeScreenshots(page, 'take-over-raft', expectAccessible);
   await keyboard.press('Escape');
   await expect(takeOver(page)).toBeFocused();

@@ -12,12 +12,12 @@ function shownIn(room: PaneRoom, wanted = [1, 2, 0]) {
   };
 }
 
-test('a verdict’s diagram shows the violation and its cause, however little room the text leaves', () => {
+test('a verdict’s diagram shows the cause on the first screen, however little room the text leaves', () => {
   for (const pane of [400, 560, 810, 1_300])
     for (let left = -300; left < pane; left += 25) {
       const { height, events } = shownIn({ pane, left });
-      expect(events, `${left} of ${pane}`).toEqual(expect.arrayContaining([1, 2]));
-      expect(height).toBeLessThanOrEqual(pane);
+      expect(events, `${left} of ${pane}`).toContain(1);
+      expect(height).toBeLessThanOrEqual(left < 256 ? pane : left);
     }
 });
 
@@ -26,9 +26,8 @@ test('the cause wins if the violation is more than a pane away', () => {
   expect(shownIn({ pane: 200, left: -50 }).events).toEqual([1]);
 });
 
-test('an earlier mark shows only if the first screen has room for both', () => {
-  expect(shownIn({ pane: 810, left: 300 }).events).toEqual([1, 2]);
-  expect(shownIn({ pane: 810, left: 420 }).events).toEqual([0, 1, 2]);
+test('it shows as many of the other marks as fit, the most important first', () => {
+  expect([300, 420, 700].map((left) => shownIn({ pane: 810, left }).events)).toEqual([[1], [1, 2], [0, 1, 2]]);
 });
 
 test('the diagram takes what is left of the first screen, or else the height of its pane', () => {

@@ -87,8 +87,9 @@ const usualHeight = 352;
 const leastLeft = 256;
 
 /**
- * Sizes and scrolls a verdict's diagram. It fills its pane's first screen, which always shows the first of `events`.
- * It grows downwards for the others, up to the pane's height. The lanes' pinned names cover `heads` pixels at its top.
+ * Sizes and scrolls a verdict's diagram. It fills its pane's first screen, and shows the first of `events`, with as
+ * many of the others as fit. If it grew further, the pane's edge would hide marks, and the numbers that lead to them. The
+ * lanes' pinned names cover `heads` pixels at its top.
  */
 export function windowShowing(
   ys: readonly number[],
@@ -99,10 +100,7 @@ export function windowShowing(
   const headRoom = heads + 3;
   const lengthOf = ({ from, to }: Window): number => to - from + 2 * labelRoom + headRoom;
   const firstScreen = left < leastLeft ? Math.max(pane, leastLeft) : left;
-  const first = ys[events[0] ?? 0] ?? 0;
-  // An event further up would push the first one off the screen.
-  const reachable = events.filter((index) => lengthOf({ from: ys[index] ?? first, to: first }) <= firstScreen);
-  const span = spanOf(ys, reachable, Math.max(pane, firstScreen) - headRoom);
+  const span = spanOf(ys, events, firstScreen - headRoom);
   const height = Math.ceil(Math.max(lengthOf(span), firstScreen - buttonRoom, Math.min(firstScreen, usualHeight)));
   return { height, offset: events.length === 0 ? 0 : Math.max(0, (span.from + span.to - height - headRoom) / 2) };
 }
