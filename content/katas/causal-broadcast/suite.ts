@@ -35,8 +35,8 @@ const overtook =
   (history) => {
     const early = findEarlyDelivery(history);
     if (early?.cause.kind !== kind) return;
-    const { delivery, cause } = early;
-    return say`“${cause.value}” and “${delivery.value}” have ${whose}. Node ${delivery.node} did not wait for the first ${delivery}.`;
+    const { request, cause } = early;
+    return say`“${cause.value}” and “${request.value}” have ${whose}. Either the second left ${request} without naming the first as a cause, or its receiver did not wait.`;
   };
 
 export default defineSuite({
@@ -86,8 +86,16 @@ export default defineSuite({
   },
 
   mistakes: {
-    'origin-order': { test: overtook('request', 'one origin'), step: 3, headline: 'An origin’s order was not kept' },
-    'other-cause': { test: overtook('output', 'two origins'), step: 4, headline: 'Another origin’s cause was ignored' },
+    'origin-order': {
+      test: overtook('request', 'one origin'),
+      step: 3,
+      headline: 'A value overtook one from its own origin',
+    },
+    'other-cause': {
+      test: overtook('output', 'two origins'),
+      step: 4,
+      headline: 'A value overtook one from another origin',
+    },
     stuck: { fact: 'held-back', step: 3, headline: 'A value arrived, but kept waiting' },
     'no-relay': { fact: 'never-sent', fault: 'crashes', step: 7, headline: 'A survivor did not pass a value on' },
     'not-sent': { fact: 'never-sent', step: 2, headline: 'A node never sent a value to a peer' },

@@ -19,7 +19,7 @@ export default defineSuite({
     'old-round': { fact: 'stale-answer', hint: 4, step: 5, headline: 'An answer to an earlier round counted' },
     'no-majority': { fact: 'too-few-answers', hint: 1, step: 7, headline: 'A round ended without a majority' },
     'not-saved': { fact: 'unsaved', step: 8, headline: 'A node vouched for a copy that it had not saved' },
-    'not-loaded': { fact: 'not-restored', step: 8, headline: 'A restarted node did not get its copy back' },
+    'not-loaded': { fact: 'not-restored', step: 8, headline: 'A restart lost a copy or its timestamp' },
     tie: { fact: 'same-version', step: 3, headline: 'Two writes got the same timestamp' },
     restamped: { fact: 'changed-version', step: 3, headline: 'One value got two timestamps' },
     'older-wins': { fact: 'kept-older', step: 3, headline: 'A node did not keep the newest copy' },

@@ -6,6 +6,7 @@ import { byDepth } from '#contract/testing/depth.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import type { FactName } from '../../kit.d.ts';
 import type { Played } from '../play/findings.ts';
+import { explored } from '../testing/toy.ts';
 import { facts } from './facts.ts';
 import { wrongPrograms } from './testing/wrong-programs.ts';
 import { Timeline } from './timeline.ts';
@@ -46,23 +47,25 @@ const replies = (event: Event, call: string) => (event.replies ?? []).filter((on
 const diskBefore = ({ events }: Reading, { node, index }: Event) =>
   events.findLast((one) => one.node === node && one.index < index && 'saved' in one)?.saved;
 
-/** Whether the node sent a question of this type that just `count` nodes had answered by then. */
-function wasAnsweredBy(trace: Reading, until: Event, type: string, count: number, countsItself: boolean) {
-  const own = trace.sent.filter(({ from, event }) => from === until.node && event.index <= until.index);
-  return own
-    .filter((one) => one.type === type)
-    .some((question) =>
-      own.some(({ event: since }) => {
-        const heard = trace.events
-          .filter(({ node, index, got }) => node === until.node && index <= until.index && got)
-          .filter(({ got }) => {
-            const asked = trace.trigger(got!);
-            return asked?.from === until.node && isCopy(asked, question) && trace.sentIn(asked).index >= since.index;
-          })
-          .map(({ got }) => got!.from);
-        return new Set(countsItself ? [...heard, until.node] : heard).size === count;
-      }),
-    );
+/** Whether just `count` nodes had by then answered the question of this type that `begun` sent, or its retries. */
+function wasAnsweredBy(trace: Reading, begun: Event, until: Event, type: string, count: number, countsItself: boolean) {
+  const questions = begun.sent.filter((one) => one.type === type);
+  const heard = trace.events
+    .filter(({ node, index, got }) => node === until.node && index <= until.index && got)
+    .filter(({ got }) => {
+      const asked = trace.trigger(got!);
+      return (
+        asked?.from === until.node &&
+        trace.sentIn(asked).index >= begun.index &&
+        questions.some((one) => isCopy(one, asked))
+      );
+    })
+    .map(({ got }) => got!.from);
+  return (
+    begun.node === until.node &&
+    questions.length > 0 &&
+    new Set(countsItself ? [...heard, until.node] : heard).size === count
+  );
 }
 
 /** `did` as in "answered “query” with", "answered read() with" or "saved". */
@@ -92,17 +95,14 @@ type Claim = (found: string[], cited: Event[], trace: Reading, before: { cited: 
 
 /** One entry per sentence that a fact can say. Capitals stand for the `parts`. */
 const claims: Record<string, Claim> = {
-  '<N> (?:went on to <T>|answered <C>) <@>, when only <K>(, counting itself,)? had answered its <T>\\.': (
-    [node, next, call, count, size, itself, type],
-    [event],
-    trace,
-  ) =>
-    event!.node === +node! &&
-    (call ? replies(event!, call).length > 0 : event!.sent.some((one) => one.type === next)) &&
-    +size! === trace.nodes &&
-    2 * +count! <= trace.nodes &&
-    wasAnsweredBy(trace, event!, type!, +count!, itself !== undefined),
-  '<N> answered <C> <@>, when it had asked no node since that request came\\.': ([node, call], [event], trace) =>
+  '<N> (?:went on to <T>|answered <C>) <@>, when only <K>(, counting itself,)? had answered the <T> that it sent <@>\\.':
+    ([node, next, call, count, size, itself, type], [event, begun], trace) =>
+      event!.node === +node! &&
+      (call ? replies(event!, call).length > 0 : event!.sent.some((one) => one.type === next)) &&
+      +size! === trace.nodes &&
+      2 * +count! <= trace.nodes &&
+      wasAnsweredBy(trace, begun!, event!, type!, +count!, itself !== undefined),
+  '<N> answered <C> <@>, without a round of questions for that request\\.': ([node, call], [event], trace) =>
     event!.node === +node! &&
     replies(event!, call!).some(({ id }) => {
       const asked = trace.events.find(({ request }) => request?.id === id)!;
@@ -251,7 +251,7 @@ const claims: Record<string, Claim> = {
     [event, enough].every((one) => one!.node === +node!) &&
     +size! === trace.nodes &&
     2 * +count! > trace.nodes &&
-    wasAnsweredBy(trace, enough!, type!, +count!, itself !== undefined) &&
+    wasAnsweredBy(trace, event!, enough!, type!, +count!, itself !== undefined) &&
     trace.events.some(
       ({ request, node: own }) =>
         own === +node! &&
@@ -297,8 +297,11 @@ test('every sentence of every fact is true of its trace', { timeout: 600_000 }, 
   const wrong: string[] = [];
   for (const { name, open } of wrongPrograms) {
     const kata = open();
-    for (let index = 0; index < byDepth(30, 300); index++) {
-      const outcome = kata.play(kata.scheduleAt(index));
+    const plays = Array.from({ length: byDepth(20, 300) }, (_, index) => kata.scheduleAt(index));
+    // Few schedules read from a node that has just restarted.
+    if (name === 'never loads') plays.push(kata.fromData(explored(kata, 500).violations[0]!.counterexample.schedule));
+    for (const [index, play] of plays.entries()) {
+      const outcome = kata.play(play);
       if (outcome.kind === 'crashed') continue;
       const played = outcome.observed as Played;
       // A fact must be true in any execution, also in one that breaks no rule.

@@ -66,7 +66,9 @@ function servedBy(timeline: Timeline, questions: readonly Message[], earlier: re
     timeline.values.some(
       (value) =>
         (value.request === request || value.text === JSON.stringify(request.reply?.value)) &&
-        findStores(timeline, value).find((one) => one.from === node && one.sentIn >= request.askedIn) === questions[0],
+        questions.includes(
+          findStores(timeline, value).find((one) => one.from === node && one.sentIn >= request.askedIn)!,
+        ),
     );
   const served = related.filter((one) => open.includes(one) || spreads(one));
   return served.length > 0 ? served : waiting;
@@ -127,10 +129,10 @@ function endedEarly(timeline: Timeline, { request, round, endedIn, next, heard }
   const [question] = round.questions;
   const did = next ? `went on to ${messageName(next.questions[0]!)}` : `answered ${request.call}`;
   const lack = question
-    ? `only ${heardInWords(timeline, round, heard)} had answered its ${messageName(question)}`
-    : 'it had asked no node since that request came';
-  const at = timeline.at(endedIn, next ? next.questions[0]!.letter.flight : request.reply!.entry);
-  return finding`${timeline.capitalised(round.node)} ${did} ${at}, when ${lack}.`;
+    ? finding`when only ${heardInWords(timeline, round, heard)} had answered the ${messageName(question)} that it sent ${timeline.at(round.begunIn)}`
+    : 'without a round of questions for that request';
+  const by = next ? next.questions[0]!.letter.flight : request.reply!.entry;
+  return { ...finding`${timeline.capitalised(round.node)} ${did} ${timeline.at(endedIn)}, ${lack}.`, by };
 }
 
 export const tooFewAnswers: Fact = (timeline) => {
