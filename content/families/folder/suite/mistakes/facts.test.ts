@@ -298,8 +298,9 @@ test('every sentence of every fact is true of its trace', { timeout: 600_000 }, 
   for (const { name, open } of wrongPrograms) {
     const kata = open();
     const plays = Array.from({ length: byDepth(20, 300) }, (_, index) => kata.scheduleAt(index));
-    // Few schedules read from a node that has just restarted.
-    if (name === 'never loads') plays.push(kata.fromData(explored(kata, 500).violations[0]!.counterexample.schedule));
+    // Few schedules show these bugs, so their counterexamples come too.
+    if (['never loads', 'no-relay'].includes(name))
+      plays.push(kata.fromData(explored(kata, 500).violations[0]!.counterexample.schedule));
     for (const [index, play] of plays.entries()) {
       const outcome = kata.play(play);
       if (outcome.kind === 'crashed') continue;
