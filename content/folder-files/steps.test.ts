@@ -25,6 +25,11 @@ test('steps.md yields the lesson in each language’s words, and checks with the
   expect(worded[1]).toMatchObject({ title: 'Tell with `Send`', stage: 'calm', hint: 1 });
 });
 
+test('a stage’s last step may have a check too', () => {
+  const { checks } = withSteps(steps.replace('stage: loss', 'stage: loss; nodes: 2'));
+  expect(checks?.at(-1)).toMatchObject({ step: 5, stage: 'loss', nodes: 2, isLast: true });
+});
+
 test('a file from Windows reads the same, and a blank one gives no lesson', () => {
   const bare = steps.replace('# Steps\n\n', '');
   expect(withSteps(`\uFEFF${bare.replaceAll('\n', '\r\n')}`)).toEqual(withSteps(bare));
@@ -55,7 +60,7 @@ test.each([
   ['stage: duplicates', 'stage: calm', 'step 4 ("Bear duplicates"): its stage comes too late. The order is calm,'],
   [/## Bear loss[^#]*/, '', 'steps.md: the stage loss has no step.'],
   [/; nodes.*counted/, '', 'step 1 ("Count alone"): it needs a check'],
-  ['stage: loss', 'stage: loss; nodes: 2', 'so it takes no check. Remove nodes.'],
+  ['stage: restarts', 'stage: restarts; nodes: 2', 'so it takes no check. Remove nodes.'],
   ['Count alone', 'x'.repeat(61), `("${'x'.repeat(40)}…"): its title must have 1 to 60 characters.`],
   ['Call `send`.', '', 'step 1 ("Count alone"): it has no text.'],
   ['Call `send`.', 'x'.repeat(1_001), 'its text has 1,001 characters.'],

@@ -33,7 +33,7 @@ export function problemsOfSteps(steps: readonly WrittenStep[], description: Desc
   );
   if (misplaced.length > 0) return misplaced;
   return [
-    ...problemsBy((step, index) => problemOfCheck(step, places[index] !== places[index + 1])),
+    ...problemsBy((step, index) => problemOfCheck(step, steps[index + 1])),
     ...stages.flatMap((id, place) => (places.includes(place) ? [] : `steps.md: the stage ${id} has no step. Add one.`)),
   ];
 }
@@ -46,14 +46,17 @@ export interface FolderSteps {
 
 /** The steps must have no problems. */
 export function folderSteps(written: readonly WrittenStep[], description: Description): FolderSteps {
-  const checks = written.flatMap((step, index) => (hasCheck(step) ? checkOf(step, index + 1, description) : []));
+  const checks = written.flatMap((step, index): FolderCheck | [] => {
+    if (!hasCheck(step)) return [];
+    return { ...checkOf(step, index + 1, description), ...(endsStage(step, written[index + 1]) && { isLast: true }) };
+  });
   return { steps: lessonSteps(written), checks: written.length > 0 ? checks : undefined };
 }
 
 /** Drops the settings that can go wrong when another step or a hint is commented out, and that a step can do without. */
 export const withoutLooseSettings = (steps: readonly WrittenStep[], hints: number): WrittenStep[] =>
   steps.map((step, index) => {
-    const isLast = step.settings.get('stage') !== steps[index + 1]?.settings.get('stage');
+    const isLast = endsStage(step, steps[index + 1]);
     const isLoose = (name: string, value: string): boolean =>
       name === 'hint' ? !isWithin(value, 1, hints) : isLast && checkSettings.includes(name);
     return { ...step, settings: new Map([...step.settings].filter((setting) => !isLoose(...setting))) };
@@ -74,6 +77,9 @@ export function withEveryStage(steps: readonly WrittenStep[], description: Descr
   }
   return filled;
 }
+
+const endsStage = (step: WrittenStep, next: WrittenStep | undefined): boolean =>
+  step.settings.get('stage') !== next?.settings.get('stage');
 
 const hasCheck = ({ settings }: WrittenStep): boolean => checkSettings.some((name) => settings.has(name));
 
@@ -149,9 +155,9 @@ export function problemOfSettings(
   );
 }
 
-function problemOfCheck(step: WrittenStep, isLast: boolean): string | undefined {
-  if (hasCheck(step) !== isLast) return undefined;
-  return isLast
-    ? `a stage’s last step passes with the stage, so it takes no check. Remove ${listOf(checkSettings.filter((name) => step.settings.has(name)))}.`
-    : `it needs a check, because its stage has a later step. Add one of ${listOf(checkSettings)}.`;
+function problemOfCheck(step: WrittenStep, next: WrittenStep | undefined): string | undefined {
+  if (!next && hasCheck(step))
+    return `the last step passes with the kata, so it takes no check. Remove ${listOf(checkSettings.filter((name) => step.settings.has(name)))}.`;
+  if (hasCheck(step) || endsStage(step, next)) return undefined;
+  return `it needs a check, because its stage has a later step. Add one of ${listOf(checkSettings)}.`;
 }

@@ -1,7 +1,7 @@
 /** Reads a try from the columns that the database derives from its verdict. Pure. */
 import { z } from 'zod';
 import { languageSchema } from '#contract/language/languages.ts';
-import { stepsPassed } from '#contract/verdict/steps.ts';
+import { openStageOf, stepsPassed } from '#contract/verdict/steps.ts';
 import { rulesIn } from './broken-rules.ts';
 import { outcomesIn, progressIn } from './progress.ts';
 import type { TryInLanguage } from './rule-language.ts';
@@ -31,10 +31,10 @@ export function tryIn(columns: TryColumns): Omit<Try, 'outcome'> {
   const checks = columns.steps ? stepsSchema.safeParse(columns.steps).data : undefined;
   if (!checks || !whole.progress) return whole;
   const stages = whole.stages?.map((stage) => ({ ...stage, title: '' }));
-  const steps = stepsPassed({ kind: null, stages, steps: checks });
+  const result = { kind: null, stages, steps: checks };
+  const steps = stepsPassed(result);
   if (!steps) return whole;
-  const open = stages?.find(({ outcome }) => outcome !== 'held');
-  if (!checks.shortfall || checks.within?.stage !== open?.id) return { ...whole, steps };
+  if (!checks.shortfall || checks.within?.stage !== openStageOf(result)?.id) return { ...whole, steps };
   const { rule } = checks.shortfall;
   return { ...whole, steps, rules: rule === null ? [] : [rule], progress: { ...whole.progress, unfinished: false } };
 }

@@ -1,11 +1,13 @@
 /** The checks of a folder's steps, as steps.md describes them and the judge takes them. */
 
-/** What a step asks, although its stage does not hold yet. */
+/** What a step asks, although its stage does not hold yet. A stage's last step asks it besides. */
 export interface FolderCheck {
   /** Its step's place in steps.md, from 1. */
   step: number;
   /** The id of the stage whose faults it has. */
   stage: string;
+  /** Its step is that stage's last. */
+  isLast?: true;
   /** Default: several of the kata's sizes. */
   nodes?: number;
   /** See `roundsOf`. Default: a few of the suite's requests, which may overlap. */

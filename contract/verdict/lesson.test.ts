@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import { failedAt, failedAtStep } from '../testing/verdicts.ts';
+import { failedAt, failedAtStep, ruleThat } from '../testing/verdicts.ts';
 import { executionOf, stepName } from './execution.ts';
 import { leadOf } from './lead.ts';
 import { lessonTurn, showsUnwritten } from './lesson.ts';
+import { stagesOf } from './shown-outcome.ts';
 import { asLesson, shownHeadwayOf, stepsPassed } from './steps.ts';
-import type { StageResult, Verdict } from './verdict.ts';
+import { rulesOf, type StageResult, type Verdict, violationsOf } from './verdict.ts';
 
 const after = (before: number, verdict: Verdict, isUntouched = false) => {
   const turn = lessonTurn(verdict, { before, isUntouched });
@@ -33,6 +34,30 @@ test('a lesson opens with the current step’s shortfall, and the stored verdict
   expect(executionOf(verdict, stepName)).toMatchObject({ violation: { invariant: 'step' } });
   expect(leadOf(verdict)?.invariant).toBe('later');
   expect(leadOf(asLesson(failedAtStep(2)))?.invariant).toBe('later');
+});
+
+test('a lesson shows no rule and no stage as broken that a later step mends', () => {
+  const broken = (verdict: Verdict) => rulesOf(verdict)!.flatMap(({ id, outcome }) => (outcome === 'broken' ? id : []));
+  const shown = (verdict: Verdict) => violationsOf(verdict).map(({ invariant }) => invariant);
+  const checked = asLesson({ ...failedAtStep(1), rules: [ruleThat('held', 'step'), ruleThat('broken', 'later')] });
+  expect([shown(checked), broken(checked)]).toEqual([['step'], ['step']]);
+
+  const whole = { ...failedAt(1, ['restart', 'other', 'lead']), steps: failedAtStep(3).steps };
+  whole.violations[0]!.stage = 'Restarts';
+  const staged = asLesson(whole);
+  expect([shown(staged), broken(staged)]).toEqual([
+    ['other', 'lead'],
+    ['other', 'lead'],
+  ]);
+  expect(stagesOf(staged).map(({ outcome }) => outcome)).toEqual(['held', 'broken', 'not-reached']);
+  expect(broken(asLesson({ ...whole, steps: undefined }))).toContain('restart');
+});
+
+test('a stage that held keeps its last step open if that step’s own check fails', () => {
+  const { steps } = failedAtStep(1);
+  const verdict = { ...failedAt(1, ['later']), steps: { ...steps!, within: { ...steps!.within!, held: 2 } } };
+  expect(stepsPassed(verdict)?.passed).toBe(2);
+  expect(leadOf(asLesson(verdict))?.invariant).toBe('step');
 });
 
 test('only a step that was tried, or that broke again, is a mistake', () => {

@@ -147,7 +147,7 @@ export type Shortfall = z.infer<typeof shortfallSchema>;
 const stepChecksSchema = z.object({
   /** How many steps each stage has. A stage's last step passes with the stage, and the others have checks. */
   perStage: z.array(z.number().int().positive()),
-  /** The first stage that its schedules did not pass, and how many of its checks held. */
+  /** The first stage that its schedules or its last step's check did not pass, and how many of its checks held. */
   within: z
     .object({ stage: z.string(), held: z.number().int().nonnegative(), shortfall: shortfallSchema.optional() })
     .optional(),

@@ -34,6 +34,8 @@ export interface Stage<Schedule = unknown> extends WorldStage {
   needs?: readonly string[];
   /** One for each of its steps but the last, in steps.md's order. A kata has steps if any stage has this list. */
   checks?: readonly StepCheck[];
+  /** What its last step asks besides that the stage holds, because the search seldom finds that mistake so early. */
+  lastCheck?: StepCheck | undefined;
   /** By step: what shows it once it has passed. Default: its check. See step-sample.ts. */
   samples?: readonly StepSample[] | undefined;
   /** What earns its share although it does not hold: see earned-stages.ts. All stages of a ladder have this, or none. */
@@ -56,6 +58,8 @@ export interface StepCheck extends Pick<WorldStage, 'started'> {
   plays(): readonly Play[];
   /** Set if their data would fit several scenarios: a directed schedule of theirs, whose seed then tells a replay. */
   origin?: Play | undefined;
+  /** Whether a shrunk execution needs no later step either, like the one that failed. Default: all in its stage. */
+  admits?(smaller: unknown, original: unknown): boolean;
   /** The ids of the rules that they must keep, causes first. */
   rules: readonly string[];
 }

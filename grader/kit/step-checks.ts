@@ -1,7 +1,7 @@
 /**
  * A lesson splits a stage into steps. The last passes with the stage, and each earlier one has a check: a few schedules
  * that need nothing of the later steps. Checks are played once the verdict is settled, and only in the first stage that
- * did not hold, so they change no outcome and no trace hash.
+ * did not hold, so they change no outcome and no trace hash. If the stage before that has a `lastCheck`, it comes first.
  */
 import type { CheckedSteps, LocatedShortfall, LocatedSteps, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
@@ -22,6 +22,7 @@ const budget = { triesMax: 120, eventsMax: 3_000 };
 interface Failure extends Scheduled {
   outcome: Outcome;
   rule: string | undefined;
+  admits?: StepCheck['admits'];
 }
 
 /**
@@ -36,13 +37,22 @@ export function* checkNextStep(
   const { stages, replay } = options;
   if (replay || !result.stages || stages.every(({ checks }) => checks === undefined)) return { finished: true };
   const perStage = stages.map(({ checks = [] }) => checks.length + 1);
-  const open = stages[result.stages.findIndex(({ outcome }) => outcome !== 'held')];
+  const openIndex = result.stages.findIndex(({ outcome }) => outcome !== 'held');
+  const open = stages[openIndex];
   if (!open) return { steps: { perStage }, finished: true };
   const { id: stage, title, checks = [] } = open;
   const at = (held: number): CheckedSteps => ({
     steps: { perStage, within: { stage, held } },
     finished: held === checks.length,
   });
+  const previous = stages[openIndex - 1];
+  if (previous?.lastCheck && before?.within?.stage !== stage) {
+    const within = { stage: previous.id, held: perStage[openIndex - 1]! - 1 };
+    if (!before?.within) return { steps: { perStage, within }, finished: false };
+    const failure = yield* firstFailure(options, previous.lastCheck);
+    const shortfall = failure && (yield* shortfallOf(options, failure, previous.id));
+    return shortfall ? { steps: { perStage, within: { ...within, shortfall } }, finished: true } : at(0);
+  }
   if (!before?.within) return at(0);
   const { held } = before.within;
   const check = checks[held]!;
@@ -56,14 +66,14 @@ export function* checkNextStep(
   return { steps: { perStage, within: { stage, held, ...(shortfall && { shortfall }) } }, finished: true };
 }
 
-function* firstFailure(options: Concluding, { plays, origin, rules }: StepCheck): Steps<Failure | undefined> {
+function* firstFailure(options: Concluding, { plays, origin, rules, admits }: StepCheck): Steps<Failure | undefined> {
   const originsSeed = origin && seedOf(options, origin);
   for (const [index, play] of plays().entries()) {
     const seed = originsSeed ?? (options.seed + index) >>> 0;
     const outcome = yield* playOnce(options, play, seed, tallyLog(options.subject.meter));
     if (outcome.kind === 'crashed') return { play, seed, outcome, rule: undefined };
     const rule = rules.find((id) => outcome.findings.has(id));
-    if (rule !== undefined) return { play, seed, outcome, rule };
+    if (rule !== undefined) return { play, seed, outcome, rule, admits };
   }
   return undefined;
 }
@@ -75,7 +85,7 @@ function seedOf({ scenarios, seed }: Concluding, directed: Play): number {
 
 function* shortfallOf(
   { program, subject, stages, harms, effort = 1 }: Concluding,
-  { play, seed, outcome, rule }: Failure,
+  { play, seed, outcome, rule, admits }: Failure,
   stage: string,
 ): Steps<LocatedShortfall | undefined> {
   const shrinking: Shrinking = {
@@ -89,6 +99,7 @@ function* shortfallOf(
     if (outcome.crash instanceof Overrun) return undefined;
     return { kind: 'crash', ...(yield* crashOf(shrinking, play, seed, keptCrash(outcome.crash))) };
   }
+  if (admits) shrinking.admits = (smaller) => admits(smaller, outcome.observed);
   const id = rule!;
   const finding = outcome.findings.get(id)!;
   const events = outcome.told(finding)?.length ?? outcome.trace().events.length;

@@ -81,7 +81,7 @@ test.each<[what: string, first: string, titles: string[], note?: string]>([
   ['indented settings', add.replace('<!--', '    <!--') + share, ['Add', 'Share']],
   ['a word processor’s line ends', add.replaceAll('\n', '\u2028') + share, ['Add', 'Share']],
   ['a withdrawn step', withdrawn(add) + share, ['Share']],
-  ['a withdrawn last step', add + withdrawn(share), ['Add'], 'so it takes no check'],
+  ['a withdrawn last step', add + withdrawn(share), ['Add']],
   ['a newly found step with a mistake', step('# Add', 'stage: clam') + share, ['Share'], 'there is no stage "clam"'],
   ['HTML directly above a heading', `${add}</div>\n${share}`, ['Add', 'Share']],
 ])('steps.md with %s stays fit', (_what, first, titles, note) => {

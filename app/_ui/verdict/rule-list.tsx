@@ -75,8 +75,9 @@ function remarksOn(verdict: Verdict, groups: readonly RuleGroup[], notes: RuleNo
   const has = (outcome: Outcome): boolean => groups.some((group) => group.outcome === outcome);
   const stopped =
     verdict.kind === 'crashed' ? 'The judge stopped at the error' : 'The judge stops early after a failure';
+  const tester = 'steps' in verdict && verdict.steps ? 'a step' : 'an execution';
   return [
-    has('not-reached') && 'The judge checks a rule only if an execution puts it to the test.',
+    has('not-reached') && `The judge checks a rule only if ${tester} puts it to the test.`,
     has('held') && verdict.kind !== 'passed' && `${stopped}, so other rules may still break.`,
     notes?.kind === 'withheld' &&
       'The full list would give the task away, so it’s hidden until your from-memory attempt ends.',

@@ -28,6 +28,8 @@ export interface Shrinking {
   eventsMax: number;
   /** The index of a schedule's stage. A counterexample may not gain a fault that the learner has yet to meet. */
   stageOf(play: Play, rule?: string, finding?: Finding): number;
+  /** Whether a smaller execution that breaks the rule may be shown. Default: any may. */
+  admits?(observed: unknown): boolean;
 }
 
 /** A counterexample this short is easy enough to follow, so no further breach is shrunk. */
@@ -56,6 +58,7 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
     const finding = outcome?.kind === 'played' ? outcome.findings.get(rule) : undefined;
     if (outcome?.kind !== 'played' || finding === undefined) return undefined;
     if (shrinking.stageOf(play, rule, finding) > broken.stage) return undefined;
+    if (shrinking.admits?.(outcome.observed) === false) return undefined;
     const events = outcome.told(finding)?.length ?? budget.log.events - before;
     const observed = outcome.kept();
     return { schedule: play.writtenOut(observed), seed, shows: finding, observed, events };

@@ -4,7 +4,7 @@ import { receiptSchema, submissionSchema } from '#contract/api/submissions.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { type StepsPassed, stepsPassed, stepsPassedText } from '#contract/verdict/steps.ts';
+import { asLesson, type StepsPassed, stepsPassed, stepsPassedText } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { exitCodeOf } from '../grade/exit-code.ts';
 import { verdictText } from '../grade/verdict-text.ts';
@@ -26,7 +26,7 @@ export async function submit(args: string[], terminal: Terminal): Promise<number
     const { id } = await askSite(site, '/submissions', receiptSchema, { ...practice, idempotencyKey: randomUUID() });
     terminal.warn(`Submitted as practice: ${origin}/submissions/${id}`);
     const { verdict, currentStep } = await awaitVerdict(site, id);
-    terminal.print(json ? harmlessJson(verdict) : harmlessText(verdict, terminal.colours));
+    terminal.print(json ? harmlessJson(verdict) : harmlessText(asLesson(verdict), terminal.colours));
     const steps = stepsPassed(verdict);
     if (steps) terminal.warn(lessonLine(steps, currentStep));
     return exitCodeOf(verdict.kind);

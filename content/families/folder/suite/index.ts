@@ -6,12 +6,12 @@ import type { FolderCheck } from '#contract/folder/steps.ts';
 import type { RunResult, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { scenario } from '#grader/kit/scenario/scenario.ts';
-import type { Stage } from '#grader/kit/stages.ts';
+import type { Stage, StepCheck } from '#grader/kit/stages.ts';
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
 import { clusterOf, type Schedule } from './cluster.ts';
 import { quotasFor } from './quotas.ts';
 import { withScenes } from './run.ts';
-import { schedulesOfCheck } from './schedules/of-check.ts';
+import { keepsRoundsApart, schedulesOfCheck } from './schedules/of-check.ts';
 import { stepSample } from './schedules/one-fault.ts';
 import { sceneSchedules } from './schedules/scenes.ts';
 
@@ -21,17 +21,24 @@ export default function suiteOf(description: Description, checks?: readonly Fold
   const cluster = scenario(plan);
   const plays = (schedules: readonly Schedule[]) => schedules.map((schedule) => cluster.playOf(schedule));
   const scenes = sceneSchedules(description);
-  const stageWith = (id: string, title: string): Stage<Schedule> => ({
-    id,
-    title,
-    scenarios: [cluster],
-    checks: checks
-      ?.filter(({ stage }) => stage === id)
-      .map((check) => ({ plays: () => plays(schedulesOfCheck(description, check)), rules: check.rules })),
-    samples:
-      checks &&
-      [...checks.filter(({ stage }) => stage === id), undefined].map((check) => stepSample(description, id, check)),
+  const playable = (check: FolderCheck): StepCheck => ({
+    plays: () => plays(schedulesOfCheck(description, check)),
+    rules: check.rules,
+    ...(check.requests !== undefined && { admits: keepsRoundsApart }),
   });
+  const stageWith = (id: string, title: string): Stage<Schedule> => {
+    const own = checks?.filter(({ stage }) => stage === id);
+    const last = own?.find(({ isLast }) => isLast);
+    const earlier = own?.filter((check) => check !== last);
+    return {
+      id,
+      title,
+      scenarios: [cluster],
+      checks: earlier?.map(playable),
+      lastCheck: last && playable(last),
+      samples: earlier && [...earlier, undefined].map((check) => stepSample(description, id, check)),
+    };
+  };
   const faultStages = stagesFor(description.faults).map(({ id, title }, index): Stage<Schedule> => {
     const brings = (schedule: Schedule): boolean => stageIndex(schedule) === index;
     const quotas: Stage['quotas'] = (random) =>

@@ -2,7 +2,7 @@
 import { textIn } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { isFailover, moneyAsked } from './calls.ts';
+import { isError, isFailover, moneyAsked } from './calls.ts';
 import { inMoney, moneyOf, type Money } from './money.ts';
 import { movesOf, type Move } from './moves.ts';
 import type { Write } from './records.ts';
@@ -41,9 +41,20 @@ export function paymentsSceneOf<Store extends StoreWords>(scene: Scene, store: S
     writeAt: new Map(
       writes.filter(({ event }) => scene.trace.events[event]!.message).map((write) => [write.event, write]),
     ),
-    unclaimed: store.unclaimed(scene.trace),
+    unclaimed: needsClaims(scene) ? store.unclaimed(scene.trace) : new Set(),
     unrecognised: unrecognisedCharges(scene.trace, moves),
   };
+}
+
+/** A claim makes no difference while requests take turns and nothing fails, and a lesson brings it only after those. */
+function needsClaims({ trace: { events }, rule }: Scene): boolean {
+  const running = new Set<number>();
+  for (const { node, kind, state, message } of events) {
+    if (kind === 'start') running.add(node);
+    if (running.size > 1 || (running.has(node) && message && isError(message))) return true;
+    if (typeof state.answer === 'number') running.delete(node);
+  }
+  return rule === 'charged-with-a-claim';
 }
 
 function unrecognisedCharges({ events }: Trace, moves: readonly Move[]): ReadonlyMap<number, 'no' | 'new'> {

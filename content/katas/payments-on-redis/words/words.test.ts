@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { storeFails } from '#content/families/payments/suite/schedules/building-blocks.ts';
 import { shown } from '#content/families/payments/words/testing/shown.ts';
 import { redis } from '../world/redis.ts';
 
@@ -53,9 +54,12 @@ test('the viewer points out a key that never expires', async () => {
   expect(notes).toEqual(['The record for k has no time to live.']);
 });
 
-test('a charge is marked as “without a claim” only if it precedes every write', async () => {
-  expect((await shown(redis, `await redis.get('k'); ${charge}`)).labels).toContain('charges without a claim');
-  expect((await shown(redis, claim + charge)).labels).not.toContain('charges without a claim');
+test('a charge is marked as “without a claim” only if it precedes every write, and a claim could matter', async () => {
+  const lookup = `await redis.get('k').catch(() => {});`;
+  const label = 'charges without a claim';
+  expect((await shown(redis, lookup + charge, storeFails(0, 0))).labels).toContain(label);
+  expect((await shown(redis, lookup + claim + charge, storeFails(0, 0))).labels).not.toContain(label);
+  expect((await shown(redis, lookup + charge)).labels).not.toContain(label);
 });
 
 test.each([`'\\u202e\\u001b[2J'.repeat(9000)`, `'{"__proto__":1,"\\u202e":[]}'`, `'['.repeat(400) + ']'.repeat(400)`])(

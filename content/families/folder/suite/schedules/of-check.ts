@@ -4,6 +4,8 @@ import type { Description } from '#contract/folder/description.ts';
 import { stagesFor } from '#contract/folder/stages.ts';
 import { type FolderCheck, schedulesPerCheck } from '#contract/folder/steps.ts';
 import { isGoal } from '#contract/verdict/stages.ts';
+import type { Request } from '../play/clients.ts';
+import type { Played } from '../play/findings.ts';
 import type { SceneSchedule } from './scenes.ts';
 import { type Seeded, usualSizeOf } from './seeded.ts';
 
@@ -23,4 +25,23 @@ export function schedulesOfCheck(
     seed: nth,
     ...(requests !== undefined && { requests }),
   }));
+}
+
+/**
+ * Whether a shrunk execution still keeps apart the rounds of requests that a check lists. If they overlapped, it would
+ * show a failure that only a later step mends.
+ */
+export function keepsRoundsApart(smaller: Played, original: Played): boolean {
+  const requests = original.execution.clients.entries.filter(({ witnessed }) => witnessed.kind === 'request');
+  // A round's requests come at the same time.
+  const times = new Map(requests.map(({ request, witnessed }) => [request!.decision.name, witnessed.at]));
+  const roundTime = ({ decision }: Request) => times.get(decision.name);
+  const open = new Set<Request>();
+  for (const { witnessed, request, cancelled = [] } of smaller.execution.clients.entries) {
+    for (const closed of witnessed.kind === 'reply' ? [request!] : cancelled) open.delete(closed);
+    if (witnessed.kind !== 'request') continue;
+    if (open.values().some((other) => roundTime(other) !== roundTime(request!))) return false;
+    if (request!.decision.operation.reply) open.add(request!);
+  }
+  return true;
 }
