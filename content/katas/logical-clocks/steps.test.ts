@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { builtBySteps, expectToFollowSteps, sharesOfSteps } from '#content/testing/follows-steps.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
+import { testOmissions } from '#content/testing/step-omissions.ts';
 import { passedStepSample, shortfallOf, stepsPassed } from '#contract/verdict/steps.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { hastyJudge } from '#grader/sandbox/testing/hasty-judge.ts';
@@ -21,6 +22,35 @@ test.for([
 });
 
 const programs = builtBySteps(kata, 'javascript', edits.javascript);
+
+testOmissions(kata, programs, [
+  ['counting', 'lamport-advances-by-one', ['this.lamport++;', '']],
+  [
+    'advancing the clocks',
+    'own-entry-counts-events',
+    ['stamp = this.localEvent();', 'stamp = { lamport: this.lamport, vector: [...this.vector] };'],
+  ],
+  ['catching up', 'lamport-exceeds-both', ['this.lamport = Math.max(this.lamport, message.lamport);', '']],
+  ['the local event', 'own-entry-counts-events', ['...nodes[process].localEvent()', 'lamport: 0, vector: [0]']],
+  [
+    'the send',
+    'own-entry-counts-events',
+    ['nodes[process].send(take(others))', '{ to: take(others), lamport: 0, vector: ids.map(() => 0) }'],
+  ],
+  ['removing the entry', 'delivered-once', ['take(queues[process])', 'take([...queues[process]])']],
+  ['comparing every entry', 'concurrent-pairs-complete', ['a.every((x, i) => x <= b[i]) && ', '']],
+  ['the Lamport times', 'verify-reports-every-fault', ['trace[a].lamport >= trace[b].lamport || ', '']],
+  ['messages', 'verify-reports-every-fault', [" || (kind === 'receive' && earlier.message === message)", '']],
+]);
+
+// No execution of the step before shows these.
+test.each<[mistake: string, step: number, edit: Edit]>([
+  ['always picks the first receiver', 6, ['take(others)', 'others[0]']],
+  ['takes an equal vector for less', 8, [' && a.some((x, i) => x < b[i])', '']],
+])('a program that %s stays at step %i', { timeout: 60_000 }, async (_, step, edit) => {
+  const source = applied([edit], programs[step]!);
+  expect(stepsPassed(await judge.grade({ kata, language: 'javascript', source, seed: 1 }))?.passed).toBe(step - 1);
+});
 
 test(
   'an endless loop that only a step’s check reaches costs no stage, and the step says why',
