@@ -71,7 +71,7 @@ describe.each(bespokeKatas)('the checks of $slug', async ({ slug }) => {
     for (const { file, source } of solutionsOf(slug)) {
       const program = inProcessProgram(source, { inSteps: true });
       for (const seed of byDepth([1], [1, 20, 300, 4_000]))
-        for (const { id: stage, checks = [] } of suite.stages.filter((one) => one.checks?.length)) {
+        for (const { id: stage, checks = [] } of suite.stages) {
           const stages = suite.stages.map(({ id }) => ({ id, outcome: id === stage ? 'broken' : 'held' }));
           const options = {
             ...suite,

@@ -1,9 +1,9 @@
 /** The order in which one builds a candidate. */
 import type { ScenarioOf } from '#grader/kit/scenario/scenario.ts';
-import type { Stage } from '#grader/kit/stages.ts';
+import type { Stage, StepCheck } from '#grader/kit/stages.ts';
 import type { Fault, Schedule, Trouble } from '../world/schedule.ts';
 import type { ElectionRule } from './rules/rule.ts';
-import type { ElectionChecks } from './step-checks.ts';
+import type { ElectionCheck, ElectionChecks } from './step-checks.ts';
 
 const handOver = 'hand-over';
 
@@ -16,19 +16,22 @@ const onlyTimesADeparture = ({ kind, fault }: Trouble): boolean => kind === 'usu
 type Scenarios = readonly ScenarioOf<Schedule>[];
 
 /** `onDepartures` has the ids of the variant's own rules that can wait for the third stage. */
-export const stagesOf = (
+export function stagesOf(
   scenarios: Scenarios,
   onDepartures: readonly string[],
   checks: ElectionChecks,
-): Stage<Schedule>[] =>
-  ladderOf(scenarios, onDepartures).map((stage) => ({
-    ...stage,
-    checks: (checks[stage.id as keyof ElectionChecks] ?? []).map(({ schedules, ...check }) => ({
-      ...check,
-      // All scenarios play and judge alike.
-      plays: () => schedules.map((schedule) => scenarios[0]!.playOf(schedule)),
-    })),
-  }));
+): Stage<Schedule>[] {
+  const bound = ({ schedules, ...check }: ElectionCheck): StepCheck => ({
+    ...check,
+    // All scenarios play and judge alike.
+    plays: () => schedules.map((schedule) => scenarios[0]!.playOf(schedule)),
+  });
+  return ladderOf(scenarios, onDepartures).map((stage) => {
+    const id = stage.id as Exclude<keyof ElectionChecks, 'last'>;
+    const last = checks.last?.[id];
+    return { ...stage, checks: (checks[id] ?? []).map(bound), lastCheck: last && bound(last) };
+  });
+}
 
 const ladderOf = (scenarios: Scenarios, onDepartures: readonly string[]): Stage<Schedule>[] => [
   { id: 'leader', title: 'One leader', scenarios },

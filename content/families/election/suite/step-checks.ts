@@ -8,10 +8,10 @@ export interface ElectionCheck extends Omit<StepCheck, 'plays'> {
   schedules: readonly Schedule[];
 }
 
-/** By stage: one for each of its steps but the last. */
-export type ElectionChecks = Partial<
-  Record<'leader' | 'hand-over' | 'departures' | 'outages', readonly ElectionCheck[]>
->;
+type ByStage<T> = Partial<Record<'leader' | 'hand-over' | 'departures' | 'outages', T>>;
+
+/** By stage: one for each of its steps but the last. See `Stage.lastCheck` for that one. */
+export type ElectionChecks = ByStage<readonly ElectionCheck[]> & { last?: ByStage<ElectionCheck> };
 
 /** What a node owes once it is told to stop. */
 export const stoppingRules = ['handles-errors', 'leads-with-a-claim', 'follows-before-it-lets-go', 'stops'];

@@ -1,8 +1,11 @@
 /** The checks of the lesson's steps, in the order of steps.md. */
 import { booksOf } from '#content/families/election/suite/books/books.ts';
 import {
+  beyondMs,
   blink,
+  crash,
   fault,
+  inLine,
   placedAt,
   schedule,
   stop,
@@ -61,6 +64,25 @@ const joinsTheQueue: ElectionCheck = {
   },
 };
 
+/** The second node starts once the first one's session has expired, so it needs no watch. */
+const leadsWithItsNumber: ElectionCheck = {
+  schedules: [
+    schedule({
+      starts: [0, placedAt + beyondMs],
+      faults: [fault(placedAt, 0, crash)],
+      patient: false,
+      lastsMs: 2 * beyondMs,
+      drains: false,
+    }),
+  ],
+  rules: ['tokens-rise'],
+};
+
+const watchesTheNodeAhead: ElectionCheck = {
+  schedules: [schedule({ starts: inLine(4), faults: [fault(placedAt, 'leader', stop)], drains: false })],
+  rules: ['no-herd'],
+};
+
 const stopsAtAnyAwait: ElectionCheck = {
   schedules: upTo(5).map((nth) => schedule({ starts: [0], troubles: [trouble({ nth, fault: stop })] })),
   rules: stoppingRules,
@@ -71,4 +93,5 @@ export const checks: ElectionChecks = {
   'hand-over': [stepsDownWhenStopped],
   departures: [stopsAtAnyAwait],
   outages: [stepsDownByItself],
+  last: { leader: leadsWithItsNumber, 'hand-over': watchesTheNodeAhead },
 };

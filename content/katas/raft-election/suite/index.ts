@@ -37,7 +37,7 @@ import { shorterSchedules, type Broken } from './schedules/shorter.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
 import { twoLeaders } from './schedules/two-leaders.ts';
 import { stageNeeded, stages, withoutLaterStages } from './stages.ts';
-import { checksOf } from './step-checks.ts';
+import { stageChecks } from './step-checks.ts';
 import { samples } from './step-samples.ts';
 
 /**
@@ -199,7 +199,7 @@ export default defineSuite({
   stages: stages.map((stage) => ({
     ...stage,
     scenarios,
-    checks: checksOf(stage.id, scenarios[0]!),
+    ...stageChecks(stage.id, scenarios[0]!),
     samples: samples[stage.id],
   })),
 

@@ -4,7 +4,7 @@
  */
 import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import type { ScenarioOf } from '#grader/kit/scenario/scenario.ts';
-import type { StepCheck } from '#grader/kit/stages.ts';
+import type { Stage, StepCheck } from '#grader/kit/stages.ts';
 import { everyRequestAnswered, messagesWellFormed, replyCarriesCurrentTerm } from './rules/answers.ts';
 import { candidacyStartsNewTerm, electionNotEarly, electionNotLate, timeoutDrawnAnew } from './rules/elections.ts';
 import { deposedLeaderSilent, heartbeatInterval, heartbeatOnWinning } from './rules/leaders.ts';
@@ -12,8 +12,8 @@ import { leaderHasMajority, wonElectionTaken } from './rules/majorities.ts';
 import { candidateStands, leaderLeadsOn, leaderStoodForElection } from './rules/roles.ts';
 import type { Rule } from './rules/rule.ts';
 import { stateWellFormed } from './rules/state.ts';
-import { higherTermAdopted, olderTermRefused, termNeverFalls } from './rules/terms.ts';
-import { oneVotePerTerm, voteGrantedWhenFree } from './rules/votes.ts';
+import { candidateYields, higherTermAdopted, olderTermRefused, termNeverFalls } from './rules/terms.ts';
+import { oneVotePerTerm, voteGrantedWhenFree, voteKeptWithinTerm } from './rules/votes.ts';
 import { cluster } from './schedules/directed-clusters.ts';
 import { generous, heartbeat, node, request, saved, silent } from './schedules/directed-nodes.ts';
 import { extremeSeeds, spreadSeed } from './schedules/directed-timers.ts';
@@ -80,6 +80,12 @@ const beating: Check = {
   rules: [messagesWellFormed, heartbeatOnWinning, heartbeatInterval, deposedLeaderSilent],
 };
 
+/** A candidate hears from its term's winner, which a calm election seldom brings about. */
+const following: Check = {
+  schedules: [node({ seed: high, endAt: 340, moves: [heartbeat(330, 1)] })],
+  rules: [candidateYields, voteKeptWithinTerm],
+};
+
 const refusing: Check = {
   schedules: [
     // The node follows the leader of term 2, with its vote still free, and hears from term 1.
@@ -115,10 +121,14 @@ const byStage: Readonly<Record<string, Check[]>> = {
   'calm-election': [timing, standing, voting, winning, beating],
   'bad-network': [refusing, steppingDown],
 };
+const lastByStage: Readonly<Record<string, Check>> = { 'calm-election': following };
 
 /** Every scenario of this suite plays any schedule alike, so one serves for all checks. */
-export const checksOf = (stage: string, scenario: ScenarioOf<RaftSchedule>): StepCheck[] =>
-  (byStage[stage] ?? []).map(({ schedules, rules }) => ({
+export function stageChecks(stage: string, scenario: ScenarioOf<RaftSchedule>): Pick<Stage, 'checks' | 'lastCheck'> {
+  const bound = ({ schedules, rules }: Check): StepCheck => ({
     plays: () => schedules.map((schedule) => scenario.playOf(schedule)),
     rules: rules.map(({ id }) => id),
-  }));
+  });
+  const last = lastByStage[stage];
+  return { checks: (byStage[stage] ?? []).map(bound), lastCheck: last && bound(last) };
+}

@@ -22,7 +22,7 @@ import { directed } from './schedules/directed.ts';
 import { seeded } from './schedules/seeded.ts';
 import { smaller } from './schedules/smaller.ts';
 import { stages } from './stages.ts';
-import { checksOf } from './step-checks.ts';
+import { stageChecks } from './step-checks.ts';
 import { samples } from './step-samples.ts';
 
 /** Causes before their consequences. */
@@ -94,7 +94,7 @@ export default defineSuite({
   stages: stages.map((stage) => ({
     ...stage,
     scenarios: [cluster],
-    checks: checksOf(stage.id, cluster),
+    ...stageChecks(stage.id, cluster),
     samples: samples[stage.id],
   })),
   rules,

@@ -4,7 +4,7 @@
  */
 import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import type { ScenarioOf } from '#grader/kit/scenario/scenario.ts';
-import type { StepCheck } from '#grader/kit/stages.ts';
+import type { Stage, StepCheck } from '#grader/kit/stages.ts';
 import { diskOf, type LogSchedule } from '../world/schedule.ts';
 import { led, LogTimeline } from '../world/timeline.ts';
 import { commitNeedsMajority, commitNeverFalls, followerCommitsMatched } from './rules/commits.ts';
@@ -60,6 +60,17 @@ const behind = (): LogTimeline => led(3).split(2).propose(2).tick(2).heal().stan
 /** Node 0 has an entry from its own term, and the next leader has committed another at that index. */
 const replaced = (): LogTimeline => led(3).propose().split(0).elect(1).propose().tick().heal().standIns(1, 2);
 
+const learning: Check = {
+  schedules: [
+    // The leader has committed more than its request brings, or than it shows to match.
+    withoutCalm(behind().tick(1, { most: 1 })),
+    withoutCalm(replaced().tick(1, { most: 0 })),
+    // The first heartbeat arrives again, after a commit.
+    withoutCalm(led(2).tick().propose().tick(2).repeat(0, 1, 1).wait(60).standIns(0)),
+  ],
+  rules: [followerCommitsMatched, commitNeverFalls],
+};
+
 const fitting: Check = {
   schedules: [
     // The request starts after the first missed entry.
@@ -94,9 +105,13 @@ const byStage: Readonly<Record<string, Check[]>> = {
   'bad-network': [fitting],
   'new-leaders': [refusing, backingUp],
 };
+const lastByStage: Readonly<Record<string, Check>> = { committing: learning };
 
-export const checksOf = (stage: string, scenario: ScenarioOf<LogSchedule>): StepCheck[] =>
-  (byStage[stage] ?? []).map(({ schedules, rules }) => ({
+export function stageChecks(stage: string, scenario: ScenarioOf<LogSchedule>): Pick<Stage, 'checks' | 'lastCheck'> {
+  const bound = ({ schedules, rules }: Check): StepCheck => ({
     plays: () => schedules.map((schedule) => scenario.playOf({ ...schedule, needsStandIns: true })),
     rules: rules.map(({ id }) => id),
-  }));
+  });
+  const last = lastByStage[stage];
+  return { checks: (byStage[stage] ?? []).map(bound), lastCheck: last && bound(last) };
+}
