@@ -135,8 +135,7 @@ test('a learner builds the register by its steps, leaves out the write-back, and
   const slug = 'quorum-register';
   const slip = slips.find(({ kata: slipped, name }) => slipped === slug && name === 'has no write-back')!;
   const built = builtBySteps(slug, 'javascript', registerSteps);
-  const { mistakes } = JSON.parse(readFileSync(`content/katas/${slug}/kata.json`, 'utf8'));
-  const headline: string = mistakes['no-write-back'].headline.replaceAll('`', '');
+  const headline = 'A read returned a value before a majority had it';
   const { titles, workbench, verdict, step, submit, announced } = await openLesson(page, slug);
   for (let number = 1; number < slip.step; number++) await submit(built[number]!, `Step ${number} passed`, number + 1);
   await takeScreenshots(page, 'register-gained');
