@@ -46,11 +46,13 @@ export const checkUpload =
       lines.push(...openingLines(whole, pictures, remarks), ...proofread(files, pictures));
       const kata = judgeablePart(whole, working, lines);
       const { outcome, findings } = await judgePrograms(kata, { ...working, cpuMsMax }, lines);
-      const played =
-        outcome === 'fit' && kata.execution ? await playOpening(kata, kata.execution, working.judge) : undefined;
+      if (outcome !== 'fit') return () => ({ outcome: 'unfit', lines });
+
+      if (kata.execution) await working.takeTurn({ stepsDone: findings.length, steps: findings.length, lines });
+      const played = kata.execution && (await playOpening(kata, kata.execution, working.judge));
       if (played) lines.push(played.line);
       const opening = played?.example ? JSON.stringify(played.example) : null;
-      if (outcome === 'fit' && played?.line.mark !== 'bad')
+      if (played?.line.mark !== 'bad')
         return (transaction) => accept(transaction, task.kata, { files, pictures, opening }, lines, findings);
     } catch (error) {
       if (!(error instanceof FolderError)) throw error;
