@@ -99,7 +99,8 @@ export class OneFault implements Adversary {
   *#story(): Generator<void> {
     const controls = this.#controls;
     const { clients, world, kata } = controls;
-    const [fault, node] = [this.#fault, this.#victim];
+    const fault = this.#fault;
+    const node = this.#victim;
     function* waitWhile(isBusy: () => boolean): Generator<void> {
       do yield;
       while (isBusy() && world.now < kata.description.settleMs / 2);
