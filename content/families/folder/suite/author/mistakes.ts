@@ -4,7 +4,7 @@ import type { FaultName } from '#contract/folder/stages.ts';
 import { KataError } from '#contract/judge/suite-link.ts';
 import { described } from '#grader/sim/described.ts';
 import type { FactName } from '../../kit.d.ts';
-import { facts } from '../mistakes/facts.ts';
+import { factNames } from './fact-names.ts';
 
 /** Without a `fact`, the suite has a test of its own. */
 export interface ListedMistake {
@@ -58,7 +58,7 @@ function findProblem(mistake: Record<string, unknown>, test: unknown, descriptio
       ? undefined
       : `has the ${name} ${described(value)}. Give its number, counted from 1`;
   return (
-    notAmong('fact', fact, Object.keys(facts)) ??
+    notAmong('fact', fact, factNames) ??
     notAmong('rule', rule, Object.keys(description.rules)) ??
     notAmong('fault', fault, description.faults) ??
     notNumber('hint', hint) ??

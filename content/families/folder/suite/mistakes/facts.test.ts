@@ -5,6 +5,7 @@ import type { EventNotes } from '#contract/folder/event-notes.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import type { FactName } from '../../kit.d.ts';
+import { factNames } from '../author/fact-names.ts';
 import type { Played } from '../play/findings.ts';
 import { explored } from '../testing/toy.ts';
 import { facts } from './facts.ts';
@@ -327,5 +328,5 @@ test('every sentence of every fact is true of its trace', { timeout: 600_000 }, 
     }
   }
   expect(wrong).toEqual([]);
-  expect([...stated].sort()).toEqual(Object.keys(facts).sort());
+  expect([...stated].sort()).toEqual(factNames.toSorted());
 });
