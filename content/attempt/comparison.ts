@@ -78,10 +78,16 @@ export function compareVerdicts(verdict: Verdict, previous: Previous | null, wri
 
 const storedAdvance = ({ advance, gain }: NonNullable<Comparison['lesson']>): number => advance ?? gain;
 
-/** The number of the step being written, from 1. Undefined outside a lesson, or if the learner may have written more. */
-export function writtenStep(verdict: Verdict, { lesson }: Comparison): number | undefined {
+/**
+ * Whether a lesson may name a mistake that this step teaches, counted from 1. An unwritten step's failure is no mistake,
+ * and its learner should get to discover it. Outside a lesson, any may be named.
+ */
+export function mayNameMistake(verdict: Verdict, { lesson }: Comparison, step = 1): boolean {
   const steps = stepsPassed(verdict);
-  return lesson && steps && !lesson.writesAhead ? currentStep(steps, storedAdvance(lesson)) + 1 : undefined;
+  if (!lesson || !steps || lesson.writesAhead) return true;
+  const advance = storedAdvance(lesson);
+  const isUnwritten = advance > 0 || (advance === 0 && lesson.turn === 'untried');
+  return !isUnwritten && step <= currentStep(steps, advance) + 1;
 }
 
 /** Whether the verdict fails only because the step after a new one is unwritten, which is no mistake. */

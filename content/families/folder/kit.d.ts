@@ -206,7 +206,7 @@ export interface Mistake {
   rule?: RuleId;
   /** Only if this kind of fault took place, as kata.json names it. */
   fault?: string;
-  /** The step that teaches it, from 1. A lesson keeps quiet about it until then. */
+  /** The step that teaches it, from 1. A lesson keeps quiet about it until the learner tries that step. */
   step?: number;
   /** The hint that helps, from 1. Default: that step's, or else the rule's. */
   hint?: number;

@@ -6,7 +6,7 @@
 import {
   compareVerdicts,
   gainedStep,
-  writtenStep,
+  mayNameMistake,
   type Comparison,
   type Previous,
 } from '#content/attempt/comparison.ts';
@@ -96,12 +96,11 @@ const comparisonColumns = (comparison: Comparison | undefined): Prisma.Sql => sq
 
 /**
  * The assignments for a statement that gives the submission this verdict. A named mistake is a hint, so an exam without
- * hints stores none, and a lesson stores none that a later step teaches. No reader can then let one slip.
+ * hints stores none, and a lesson none before its time. No reader can then let one slip.
  */
 export async function verdictColumns(reader: Unrestricted, id: string, verdict: Verdict): Promise<Prisma.Sql> {
   const { comparison, hasHints = false } = (await tryToCompare(reader, id, verdict)) ?? {};
-  const reached = (comparison && writtenStep(verdict, comparison)) ?? Infinity;
-  const stored = withoutMistakes(verdict, ({ step = 0 }) => hasHints && step <= reached);
+  const stored = withoutMistakes(verdict, ({ step }) => hasHints && mayNameMistake(verdict, comparison!, step));
   return sql`verdict = ${JSON.stringify(stored)}::jsonb, ${comparisonColumns(comparison)}`;
 }
 

@@ -394,10 +394,11 @@ async function toldMistake(actor: Actor, id: string): Promise<string | undefined
   return mistake;
 }
 
-test('a lesson names a mistake of the step being written or an earlier one, but none of a later step', async () => {
+test('a lesson names a mistake only once its learner has tried the step that teaches it', async () => {
   const actor = await someActor();
   const attempt = await someAttempt(database(), actor.id);
-  await judged(attempt, written('a'), at(2));
+  const opening = await judged(attempt, written('a'), naming(at(2), 3));
+  expect(await toldMistake(actor, opening)).toBeUndefined();
   const told = [];
   for (const [index, [passed, step]] of [
     [2, 3],
