@@ -3,13 +3,14 @@ import { inMilliseconds } from '#content/words/time.ts';
 import { Citation, type Finding, finding } from '#grader/check/finding.ts';
 import { gapBeside, unmarked } from './authors-words.ts';
 import { shownJson } from './clipped.ts';
-import type { Played } from './findings.ts';
+import type { Turn } from './context.ts';
+import type { Execution } from './execution.ts';
 
 const writesMax = 4;
 
 /** Follows only strings that exactly one request had as an argument. Another sentence has already `cited` some events. */
 export function withWrites(
-  { execution, turns }: Pick<Played, 'execution' | 'turns'>,
+  { execution, turns }: { execution: Execution; turns: readonly Turn[] },
   found: Finding,
   cited: readonly number[] = [],
 ): Finding {

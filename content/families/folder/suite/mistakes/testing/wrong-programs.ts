@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { transformSync } from 'esbuild';
-import type { Suite } from '../../../kit.d.ts';
-import { slippedProgram, slips } from '../../../testing/slips.ts';
+import type { Suite } from '#content/families/folder/kit.d.ts';
+import { slippedProgram, slips } from '#content/families/folder/testing/slips.ts';
 import kit from '../../kit/index.ts';
 import { toy } from '../../testing/toy.ts';
 
