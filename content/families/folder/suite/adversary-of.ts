@@ -1,3 +1,4 @@
+import { OneFault } from './one-fault.ts';
 import type { Adversary } from './play/adversary.ts';
 import type { Kata } from './play/context.ts';
 import type { Script } from './play/script.ts';
@@ -6,7 +7,6 @@ import { Follower } from './schedules/follower.ts';
 import { LeaderChanges } from './schedules/leaders/leader-changes.ts';
 import { LongCut } from './schedules/long-cuts.ts';
 import { mixOf } from './schedules/mix.ts';
-import { OneFault } from './schedules/one-fault.ts';
 import { ListedRequests } from './schedules/random/listed-requests.ts';
 import { RandomFaults } from './schedules/random/random-faults.ts';
 import { NoRequests, SceneRequests } from './schedules/random/timed-requests.ts';

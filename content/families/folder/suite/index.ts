@@ -9,10 +9,10 @@ import { scenario } from '#grader/kit/scenario/scenario.ts';
 import type { Stage, StepCheck } from '#grader/kit/stages.ts';
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
 import { clusterOf, type Schedule } from './cluster.ts';
+import { stepSample } from './one-fault.ts';
 import { quotasFor } from './quotas.ts';
 import { withScenes } from './run.ts';
 import { keepsRoundsApart, schedulesOfCheck } from './schedules/of-check.ts';
-import { stepSample } from './schedules/one-fault.ts';
 import { sceneSchedules } from './schedules/scenes.ts';
 
 /** `checks` is absent if the folder has no steps. */

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { storyLines } from '#content/testing/step-stories.ts';
 import { faultNames } from '#contract/folder/stages.ts';
 import { sampleLimits } from '#grader/kit/step-sample.ts';
-import type { Suite } from '../../kit.d.ts';
-import { described, echoing, lenient, toy } from '../testing/toy.ts';
+import type { Suite } from '../kit.d.ts';
+import { described, echoing, lenient, toy } from './testing/toy.ts';
 
 const description = described({ faults: faultNames, survivors: 'majority' });
 const sampleAt = (stage: string, source = echoing, authors: Suite = lenient, kata = description) =>

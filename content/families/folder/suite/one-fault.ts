@@ -8,14 +8,14 @@ import { type FolderCheck, roundsOf } from '#contract/folder/steps.ts';
 import { isNodeFault } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { StepSample } from '#grader/kit/stages.ts';
-import { groupsIn } from '../author/groups.ts';
-import type { Adversary, Controls } from '../play/adversary.ts';
-import type { Kata, Letter, Turn } from '../play/context.ts';
-import { type Cluster, type Fate, type RequestDecision, usualDelayMs } from '../play/script.ts';
-import { type Mix, wrongClocks } from './mix.ts';
-import { planned } from './random/listed-requests.ts';
-import { type Seeded, usualSizeOf } from './seeded.ts';
-import { Workload } from './workload.ts';
+import { groupsIn } from './author/groups.ts';
+import type { Adversary, Controls } from './play/adversary.ts';
+import type { Kata, Letter, Turn } from './play/context.ts';
+import { type Cluster, type Fate, type RequestDecision, usualDelayMs } from './play/script.ts';
+import { type Mix, wrongClocks } from './schedules/mix.ts';
+import { planned } from './schedules/random/listed-requests.ts';
+import { type Seeded, usualSizeOf } from './schedules/seeded.ts';
+import { Workload } from './schedules/workload.ts';
 
 /** Long enough for a message and its answer. */
 const beatMs = 50;
