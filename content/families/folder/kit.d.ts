@@ -172,6 +172,8 @@ export type FactName =
   | 'same-version'
   /** One value had two versions. */
   | 'changed-version'
+  /** A later request's value had no higher version, and lost. */
+  | 'low-version'
   /** A node got a value, but kept an older one or none. */
   | 'kept-older'
   /** Nodes got the same two values, and kept different ones. */

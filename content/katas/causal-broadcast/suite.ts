@@ -96,7 +96,7 @@ export default defineSuite({
       step: 4,
       headline: 'A value overtook one from another origin',
     },
-    stuck: { fact: 'held-back', step: 3, headline: 'A value arrived, but kept waiting' },
+    stuck: { fact: 'held-back', step: 3, headline: 'A value arrived, but never became ready' },
     'no-relay': { fact: 'never-sent', fault: 'crashes', step: 7, headline: 'A survivor did not pass a value on' },
     'not-sent': { fact: 'never-sent', step: 2, headline: 'A node never sent a value to a peer' },
     'no-retry': { fact: 'not-resent', step: 6, headline: 'A node stopped sending a value too early' },

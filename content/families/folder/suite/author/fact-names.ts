@@ -9,6 +9,7 @@ export const factNames = [
   'unconfirmed',
   'same-version',
   'changed-version',
+  'low-version',
   'kept-older',
   'kept-different',
   'unsaved',

@@ -240,7 +240,7 @@ const claims: Record<string, Claim> = {
       again!.sent.some((one) => one.to === +from! && isCopy(one, asked))
     );
   },
-  '<N> is the only node, and so a majority\\. It got <C> <@>, and kept waiting\\.': ([, call], [event], trace) =>
+  '<N> is the only node\\. It got <C> <@>, and kept waiting\\.': ([, call], [event], trace) =>
     trace.nodes === 1 &&
     callText(event!.request!) === call &&
     trace.events.every((one) => !one.replies?.some(({ id }) => id === event!.request!.id)),
@@ -300,7 +300,7 @@ test('every sentence of every fact is true of its trace', { timeout: 600_000 }, 
     const kata = open();
     const plays = Array.from({ length: byDepth(20, 300) }, (_, index) => kata.scheduleAt(index));
     // Few schedules show these bugs, so their counterexamples come too.
-    if (['never loads', 'no-relay'].includes(name))
+    if (['never loads', 'no-relay', 'counts from its own copy'].includes(name))
       plays.push(kata.fromData(explored(kata, 500).violations[0]!.counterexample.schedule));
     for (const [index, play] of plays.entries()) {
       const outcome = kata.play(play);

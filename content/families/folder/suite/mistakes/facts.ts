@@ -5,7 +5,7 @@
 import type { FactName } from '../../kit.d.ts';
 import { askedNobody, repeatedAnswer, staleAnswer, tooFewAnswers, unconfirmed } from './rounds.ts';
 import type { Fact } from './timeline.ts';
-import { actedWithoutSaving, keptDifferent, keptOlder, notRestored, unsaved } from './values.ts';
+import { actedWithoutSaving, keptDifferent, keptOlder, lowVersion, notRestored, unsaved } from './values.ts';
 import { changedVersion, sameVersion } from './versions.ts';
 import { heldBack, keptWaiting, neverSent, notResent, resentAfterAnswer, unanswered } from './waits.ts';
 
@@ -17,6 +17,7 @@ export const facts: Record<FactName, Fact> = {
   unconfirmed,
   'same-version': sameVersion,
   'changed-version': changedVersion,
+  'low-version': lowVersion,
   'kept-older': keptOlder,
   'kept-different': keptDifferent,
   unsaved,

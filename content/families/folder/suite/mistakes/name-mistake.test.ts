@@ -130,6 +130,8 @@ describe('the shipped folders', () => {
     'ack-before-save': 'not-saved',
     'acknowledges only newer copies': 'no-answer',
     'writes back with a new counter': 'restamped',
+    'counts from its own copy': 'low-counter',
+    'takes the last answer': 'older-wins',
     'never loads': 'not-loaded',
     'delivers-the-post': null,
     'clock-not-copied': 'stuck',

@@ -14,7 +14,7 @@ import {
   type Timeline,
   type Value,
 } from './timeline.ts';
-import { findStores, findVersion, initial, withVersion } from './versions.ts';
+import { findStores, findVersion, findVersions, hasRisen, initial, withVersion } from './versions.ts';
 
 /** An event that shows what a node holds. `values` is empty if it shows a null in their place. */
 interface Showing extends Content {
@@ -133,10 +133,24 @@ const isOlder = (timeline: Timeline, value: Value, other: Value): boolean =>
       (request === value.request || JSON.stringify(request.reply.value) === value.text),
   );
 
+const seenBefore = (older: Value, { request }: Value): string =>
+  `A client had seen ${older.text} take effect before ${request.call} began.`;
+
+/** The node that kept the older value was right by the versions, so the mistake is the later writer's. */
+export const lowVersion: Fact = (timeline) =>
+  firstFound(findChoices(timeline), ({ kept, passedOver }) => {
+    if (!kept || !isOlder(timeline, kept, passedOver)) return undefined;
+    const sent = findVersions(
+      timeline,
+      (first, second) => first.value === kept && second.value === passedOver && !hasRisen(first, second),
+    );
+    return sent && finding`${sent} ${seenBefore(kept, passedOver)}`;
+  });
+
 export const keptOlder: Fact = (timeline) => {
   const found = findChoices(timeline).find(({ kept, passedOver }) => !kept || isOlder(timeline, kept, passedOver));
   if (!found?.kept) return found?.sentence();
-  return finding`${found.sentence()} A client had seen ${found.kept.text} take effect before ${found.passedOver.request.call} began.`;
+  return finding`${found.sentence()} ${seenBefore(found.kept, found.passedOver)}`;
 };
 
 export const keptDifferent: Fact = (timeline) => {

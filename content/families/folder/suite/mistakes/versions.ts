@@ -73,7 +73,7 @@ interface Versioned {
 }
 
 /** A message and a later question, whose versions have the same fields, for which `isFound` holds. */
-function findVersions(
+export function findVersions(
   timeline: Timeline,
   isFound: (first: Versioned, second: Versioned) => boolean,
 ): Finding | undefined {
@@ -124,7 +124,11 @@ export const changedVersion: Fact = (timeline) =>
  * the first value a version of its own, and a question may have a null in the value's place.
  */
 function raisesAnswer(first: Versioned, second: Versioned): boolean {
-  if (!first.message.question || first.message.to !== second.message.from) return false;
+  return first.message.question !== undefined && first.message.to === second.message.from && hasRisen(first, second);
+}
+
+/** Whether the second version's first number, which is usually its counter, is the higher. */
+export function hasRisen(first: Versioned, second: Versioned): boolean {
   const [before, after] = [first, second].map(({ version }) =>
     Number(/-?\d+/.exec(JSON.stringify(Object.values(version)))),
   );

@@ -132,7 +132,7 @@ export const keptWaiting: Fact = (timeline) => {
   const alone = timeline.requests.find(({ takesReply, endedIn }) => takesReply && endedIn === Infinity);
   if (!open && timeline.size === 1 && timeline.isTimedOut && alone)
     return omission(
-      finding`${timeline.capitalised(0)} is the only node, and so a majority. It got ${alone.call} ${timeline.at(alone.askedIn)}, and kept waiting.`,
+      finding`${timeline.capitalised(0)} is the only node. It got ${alone.call} ${timeline.at(alone.askedIn)}, and kept waiting.`,
     );
   if (!open) return undefined;
   const { request, round, heard } = open;
@@ -166,6 +166,6 @@ export const heldBack: Fact = (timeline) => {
       : timeline.receipts(node).find(({ message }) => holds(message, value))?.event;
   if (gotIn === undefined) return undefined;
   return omission(
-    finding`${timeline.capitalised(node)} got ${value.text} ${timeline.at(gotIn, timeline.turns[gotIn])}, but never handed it to its application.`,
+    finding`${timeline.capitalised(node)} got ${value.text} ${timeline.at(gotIn)}, but never handed it to its application.`,
   );
 };

@@ -4,7 +4,7 @@ import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { transformSync } from 'esbuild';
 import type { Suite } from '#content/families/folder/kit.d.ts';
-import { slippedProgram, slips } from '#content/families/folder/testing/slips.ts';
+import { slippedProgram, slips, type Slip } from '#content/families/folder/testing/slips.ts';
 import kit from '../../kit/index.ts';
 import { toy } from '../../testing/toy.ts';
 
@@ -18,6 +18,9 @@ function loadSuite(source: string): Suite {
   return module.exports.default!;
 }
 
+/** A slip in the register's query shows reliably only once rounds end with a majority. */
+const stepsWritten = ({ kata, step }: Slip): number => (kata === 'quorum-register' && step === 4 ? 7 : step);
+
 export const wrongPrograms = (['quorum-register', 'causal-broadcast'] as const).flatMap((slug) => {
   const { description, suite, mutants, checks } = parseFolder(
     readFolder(join(import.meta.dirname, '../../../../../katas', slug)),
@@ -25,7 +28,9 @@ export const wrongPrograms = (['quorum-register', 'causal-broadcast'] as const).
   const authors = loadSuite(suite);
   const programs = [
     ...mutants.map(({ name, source }) => ({ name, source })),
-    ...slips.filter(({ kata }) => kata === slug).map((slip) => ({ name: slip.name, source: slippedProgram(slip) })),
+    ...slips
+      .filter(({ kata }) => kata === slug)
+      .map((slip) => ({ name: slip.name, source: slippedProgram(slip, stepsWritten(slip)) })),
   ];
   return programs.map(({ name, source }) => ({ slug, name, open: () => toy(description, source, authors, checks) }));
 });
