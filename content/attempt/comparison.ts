@@ -70,7 +70,9 @@ export function compareVerdicts(verdict: Verdict, previous: Previous | null, wri
   const isRestart = isEdit && beginsAgain && passed < last;
   const before = isEdit && !isRestart ? last : 0;
   const furthest = last + (told?.lesson?.behind ?? 0);
-  const turn = lessonTurn(verdict, { before, isUntouched: addsNoCode(source, starter, language) });
+  const found = lessonTurn(verdict, { before, isUntouched: addsNoCode(source, starter, language) });
+  // An edit that only mends what had passed before gains nothing, and what still fails is a mistake.
+  const turn = found === 'gained' && advance <= 0 && failsAtStep(verdict) ? 'tried' : found;
   const behind = Math.max(0, furthest - passed);
   const lesson = { turn, gain: passed - before, advance, behind, writesAhead: passed - furthest >= aheadSteps };
   return { lesson, changes: !isEdit || isRestart ? [] : turn === 'gained' ? gains : changes };
@@ -84,10 +86,13 @@ const storedAdvance = ({ advance, gain }: NonNullable<Comparison['lesson']>): nu
  */
 export function mayNameMistake(verdict: Verdict, { lesson }: Comparison, step = 1): boolean {
   const steps = stepsPassed(verdict);
-  if (!lesson || !steps || lesson.writesAhead) return true;
+  if (!lesson || !steps) return true;
   const advance = storedAdvance(lesson);
+  const current = currentStep(steps, advance) + 1;
+  // Such a learner may have written any step, or have stopped just before the current one.
+  if (lesson.writesAhead) return step !== current;
   const isUnwritten = advance > 0 || (advance === 0 && lesson.turn === 'untried');
-  return !isUnwritten && step <= currentStep(steps, advance) + 1;
+  return !isUnwritten && step <= current;
 }
 
 /** Whether the verdict fails only because the step after a new one is unwritten, which is no mistake. */

@@ -34,7 +34,7 @@ export function CurrentStep({ lesson: { turn, current, passed, titles }, showsGa
         </b>
       </p>
       {showsGap && <p className="current-step-note">Without it, your code goes wrong like this.</p>}
-      {passed < current && <p className="current-step-note">Your change breaks a case that worked before.</p>}
+      {passed < current && <p className="current-step-note">Your change may have broken a case that worked before.</p>}
       {/* A small window shows the verdict in place of the step. */}
       {look && <div className="prose prose-close mt-2 basis-full wide:hidden">{look}</div>}
       <StepLink>{look ? 'See what to write' : 'Read the step'}</StepLink>

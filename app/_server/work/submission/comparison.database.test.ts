@@ -405,9 +405,10 @@ test('a lesson names a mistake only once its learner has tried the step that tea
     [2, 4],
     [0, 3],
     [0, 1],
+    [1, 3],
   ].entries())
     told.push(await toldMistake(actor, await judged(attempt, written(`a b${index}`), naming(at(passed!), step!))));
-  expect(told).toEqual(['Mistake of step 3', undefined, 'Mistake of step 3', 'Mistake of step 1']);
+  expect(told).toEqual(['Mistake of step 3', undefined, 'Mistake of step 3', 'Mistake of step 1', 'Mistake of step 3']);
 });
 
 test.for([
