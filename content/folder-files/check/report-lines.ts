@@ -97,10 +97,10 @@ function mutantLine(name: string, file: string, finding: Finding): ReportLine {
     mark: weakSpot ? 'note' : 'good',
     text: `${name} ${deaths(program, killed.length, verdicts.length)}.${verdicts.every(failsInScene) ? ' A scene catches it.' : hits}`,
     details: [
-      ...toldSentences(verdicts),
       ...others.slice(-1).map(otherDeath),
       ...(killed.length === 0 ? [killedByAdvice] : []),
       ...(weakSpot ? [warnings[weakSpot.kind]] : []),
+      ...toldSentences(verdicts),
     ],
     ...repeat,
   };
