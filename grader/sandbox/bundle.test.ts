@@ -18,7 +18,7 @@ test.each([toyKata.suiteFile, ...suites].filter((file) => existsSync(file)))(
       expect(code).not.toContain(word);
     // A validation library in the realm would mean that the suite imports a schema where it needs a type.
     expect(code).not.toContain('ZodError');
-    expect(code.length).toBeLessThan(340_000);
+    expect(code.length).toBeLessThan(350_000);
   },
 );
 

@@ -22,12 +22,12 @@ it.each(folderKatas)('$slug has a page with its rules, and solutions after a pas
   expect(passed.text).not.toMatch(/highlighted|Compare the whole files/);
 });
 
-it('a folder’s opening is a text with links to the glossary, and no example', async () => {
+it('a folder’s opening is a text with links to the glossary, and an execution to step through', async () => {
   const page = await readPage(WorkbenchPage, await someActor(), { params: { slug } });
   expect(page.each('h2').slice(0, 2)).toEqual(['The idea', 'Task']);
   expect(page.targets).toContain('/concepts/quorums');
   expect(page.text).toContain('Kata 5');
-  expect(page.text).not.toContain('Next step');
+  expect(page.text).toContain('Next step');
 });
 
 it('an attempt from memory hides a folder’s prompt and its fine print', async () => {
