@@ -57,6 +57,48 @@ test('a learner fails the quorum register, steps through the stale read, and pas
   await takeScreenshots(page, 'quorum-register-passed');
 });
 
+test('two bugs under one rule get two names, which the learner beats and the instructor counts', async ({
+  signedIn: page,
+  account,
+  other: instructor,
+  anotherBrowser,
+  database,
+  installation,
+}) => {
+  const cohortId = await makeCohort(database, instructor, account);
+  await database.assignment.create({ data: { cohortId, kata, title: 'Register', points: 12 } });
+  await page.goto(`/katas/${kata}`);
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await takeScreenshots(page, 'quorum-register-opening', expectAccessible);
+
+  const headlines = {
+    'ack-before-save': 'A node vouched for a copy that it had not saved',
+    'no-write-back': 'A read returned a value before a majority had it',
+  };
+  const workbench = new Workbench(page);
+  await workbench.open(`/katas/${kata}?language=typescript`, 'timed');
+  for (const [mutant, name] of Object.entries(headlines)) {
+    await workbench.paste(mutants.find((one) => one.name === mutant)!.source);
+    await workbench.submit();
+    await expect(workbench.verdict.getByRole('heading', { name })).toBeVisible({ timeout: 60_000 });
+  }
+
+  const office = await anotherBrowser();
+  await signIn(office, installation, instructor);
+  const desk = await office.newPage();
+  await desk.goto(`/cohorts/${cohortId}`);
+  const commonest = desk.getByRole('list', { name: 'Commonest mistakes' });
+  await expect(commonest.getByRole('listitem')).toContainText([
+    `${headlines['no-write-back']}1 of 1`,
+    `${headlines['ack-before-save']}0 of 1`,
+  ]);
+  await commonest.scrollIntoViewIfNeeded();
+  await takeScreenshots(desk, 'quorum-register-commonest', expectAccessible);
+
+  await workbench.judge(solution.source, 'passed');
+  await expect(workbench.verdict).toContainText('You beat 2 mistakes');
+});
+
 test('a subtle bug earns all but the last share, and the instructor hears of a verdict that was scored strictly', async ({
   signedIn: page,
   account,
