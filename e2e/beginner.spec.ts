@@ -79,7 +79,8 @@ test('a beginner plays Raft, then writes it, among few controls and terms', asyn
     await workbench.judge(requestFor('wrong').source, 'failed');
     await expect(workbench.verdict.getByText('Step through').first()).toBeVisible();
     await expect(page.getByRole('banner').getByRole('button')).toHaveText([/^Run/, /^Submit/]);
-    await expectControls(25);
+    // The passed step's picture has three, and each mark that is out of sight has one.
+    await expectControls(32);
     await look('failed');
   });
 

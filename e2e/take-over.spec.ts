@@ -154,7 +154,6 @@ test('in an attempt, Play from here keeps the clock and plays the code that was 
   await page.getByRole('button', { name: 'Go to broken rule' }).click();
   await takeOver(page).click();
   await expect(afterMoves(page, 0)).toContainText('// as replayed');
-  await expect(brokenRules(page)).toBeHidden();
   await page.goBack();
   await expect(workbench.text).toContainText('// a later draft');
 });

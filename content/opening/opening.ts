@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { traceSchema } from '#contract/verdict/trace.ts';
 import { conceptId } from '../concepts/concept.ts';
 
-export const openingExampleSchema = z.object({
+const openingExampleSchema = z.object({
   /** What the execution shows, in a few words. */
   caption: z.string(),
   /** In the trace's order. `event` is an index into its events, and `sentence` has code in backticks. */

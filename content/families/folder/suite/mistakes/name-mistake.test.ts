@@ -107,11 +107,13 @@ test.for(['throw new Error("Oops");', 'for (;;);', 'return "It cites nothing.";'
         eventually: { fine: answered },
         mistakes: { own: { headline: 'Own', test() { ${body} } } },
       });`;
-    const judge = judgeWith({ katas: [judgedFolder(lossy, suite)] });
+    const logged: string[] = [];
+    const judge = judgeWith({ katas: [judgedFolder(lossy, suite)], log: (line) => void logged.push(line) });
     const verdict = await judge.grade({ kata: 'toy', language: 'javascript', source: asksOnce, seed: 1 });
     await judge.close();
     expect(verdict).toMatchObject({ kind: 'failed', stages: [{ outcome: 'held' }, { outcome: 'broken' }] });
     expect(leadOf(verdict)!.cause).toBeUndefined();
+    expect(logged).toEqual([expect.stringContaining('The mistake `own`')]);
   },
 );
 
