@@ -8,6 +8,7 @@ import { ownKata, type OwnKataRow } from '../kata-definition/own-kata.ts';
 import {
   earlierRules,
   isBeforeMarks,
+  isBeforeReleases,
   storedTerms,
   withImplied,
   type EarlierCohort,
@@ -33,6 +34,11 @@ export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
   earlier: EarlierRules | null;
   /** The kind of text whose marks earn points, if any. An exam's points need no text. */
   markedText?: Kata['prose'];
+  /** As `isBeforeReleases`. */
+  beforeReleases: boolean;
+  /** What an instructor has released of an exam on an own kata. */
+  verdictsReleased: boolean;
+  practiceReleased: boolean;
 }
 
 export interface Course {
@@ -85,6 +91,9 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
         ...datesOf(terms),
         earlier: earlierRules(row, stored),
         markedText: terms.partial && !terms.supervised && !isBeforeMarks(row) ? definition.prose : undefined,
+        beforeReleases: isBeforeReleases(row),
+        verdictsReleased: row.verdictsReleased ?? false,
+        practiceReleased: row.practiceReleased ?? false,
       };
     });
   return {

@@ -5,13 +5,17 @@ import type { Dates } from './course.ts';
 import type { Extensions, Precedence } from './other-dates.ts';
 import { roundPoints } from './points.ts';
 
-/** An instructor has set a learner's points. In earlier versions, it could set their due time too, or instead. */
+/**
+ * An instructor has set a learner's points, or exempted them. In earlier versions, it could set their due time too, or
+ * instead.
+ */
 export interface Adjustment {
   id: string;
   assignment: string;
   points: number | null;
   /** What the assignment was worth then. */
   outOf: number | null;
+  exempt?: boolean;
   dueMs: number | null;
   reason: string;
   atMs: number;
@@ -35,6 +39,8 @@ export interface OtherWindow extends Dates, Extensions, Precedence {
   assignment: string;
   /** The number of the exam's sitting that it is for. */
   sitting: number;
+  /** Set if that sitting asks another kata than the assignment's. */
+  otherKata?: string | null;
 }
 
 /** A learner's attempt at one of the cohort's exams. */
@@ -43,6 +49,7 @@ export interface Sitting {
   /** 1, and then one more for each resit. */
   number: number;
   attempt: string;
+  kata: string;
   startedMs: number;
   deadlineMs: number;
   endedMs: number | null;
@@ -65,6 +72,11 @@ export interface Enrolment extends Stay {
   examsOnly?: true;
 }
 
+/** An exemption holds until it is undone, or later points replace it. */
+export const isExempt = (id: string, { adjustments }: Pick<Enrolment, 'adjustments'>): boolean =>
+  adjustments.findLast(({ assignment, points, exempt }) => assignment === id && (exempt || points !== null))?.exempt ??
+  false;
+
 interface Adjustable {
   assignment: string;
   outOf: number;
@@ -77,7 +89,7 @@ export function gradeAdjustments({ assignment, outOf, exam }: Adjustable, learne
   const all = learner.adjustments.filter((one) => one.assignment === assignment).map((one) => scaled(one, outOf));
   if (!exam) return all;
   const counted = learner.sittings.find(({ attempt }) => attempt === exam.attempt);
-  return all.filter((one) => one.points !== null && !isResitSince(one, counted));
+  return all.filter((one) => one.exempt || (one.points !== null && !isResitSince(one, counted)));
 }
 
 /** Adjusted points keep their share of the worth. Earlier versions could leave them above it, and those are no share. */

@@ -2,7 +2,7 @@
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Assignment, Course } from './course.ts';
-import type { Enrolment, OtherWindow, Sitting } from './enrolment.ts';
+import { isExempt, type Enrolment, type OtherWindow, type Sitting } from './enrolment.ts';
 import { windowOf } from './window.ts';
 
 export type ExamState =
@@ -10,7 +10,7 @@ export type ExamState =
   | { kind: 'upcoming' | 'due'; number: number }
   /** The latest sitting. It runs until its row says otherwise, so minutes can be granted at the last moment. */
   | { kind: 'running' | 'sat'; sitting: Sitting }
-  /** The window has closed, and they never sat it. */
+  /** They never sat it, and the window has closed or they are exempt. */
   | { kind: 'missed' };
 
 export interface OwnExam {
@@ -40,7 +40,7 @@ export function examOf(assignment: Assignment, learner: Enrolment, nowMs: number
 
   const stateNow = (): ExamState => {
     if (sitting?.endedMs === null) return { kind: 'running', sitting };
-    if (number <= (other?.sitting ?? 1) && nowMs < closesMs)
+    if (number <= (other?.sitting ?? 1) && nowMs < closesMs && !isExempt(assignment.id, learner))
       return { kind: nowMs < opensMs ? 'upcoming' : 'due', number };
     return sitting ? { kind: 'sat', sitting } : { kind: 'missed' };
   };

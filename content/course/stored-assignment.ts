@@ -13,6 +13,9 @@ export interface StoredAssignment extends Partial<Omit<Terms, 'title' | 'languag
   languages?: readonly string[];
   locked?: boolean;
   beforeMarks?: boolean;
+  beforeReleases?: boolean;
+  verdictsReleased?: boolean;
+  practiceReleased?: boolean;
 }
 
 /** It checks no limits, because a row must open even if an earlier version's were wider. */
@@ -62,10 +65,15 @@ export const earlierRules = (row: StoredAssignment, { datesOnly }: EarlierCohort
 export const isBeforeMarks = ({ title, beforeMarks = false }: StoredAssignment): boolean =>
   beforeMarks || title === null;
 
+/** Whether dates still release its exam, and acceptance its keys. Any edit ends that. */
+export const isBeforeReleases = ({ title, beforeReleases = false }: StoredAssignment): boolean =>
+  beforeReleases || title === null;
+
 /** The terms for which a row without a title had no columns. */
 const earlierTerms = ({ kata, examMinutes }: StoredAssignment, { languages }: EarlierCohort) => ({
   title: findKata(kata)?.title ?? kata,
   languages: findKata(kata)?.languages.length ? languages : [],
+  timed: true,
   examNamed: Boolean(examMinutes),
 });
 

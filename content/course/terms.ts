@@ -10,9 +10,10 @@ import type { Kata } from '../kata-definition/kata.ts';
 
 export type TermsKata = Pick<Kata, 'languages' | 'stages' | 'prose' | 'own'>;
 
-/** The ticks that other terms depend on. */
+/** The terms that others depend on. */
 interface Ticks {
   supervised: boolean;
+  due: string | null;
   examFromMemory: boolean;
 }
 
@@ -20,6 +21,8 @@ interface Ticks {
 export interface Field {
   label: string;
   input: 'text' | 'number' | 'tick' | 'date' | 'languages';
+  /** Follows a number. */
+  unit?: string;
   hint?: string;
   /** A date's time of day, unless the instructor enters another. */
   time?: string;
@@ -38,6 +41,7 @@ function term<Schema extends z.ZodType>(schema: Schema, field: Field): Schema {
 
 const hasCode = (_: Ticks, kata: TermsKata): boolean => kata.languages.length > 0;
 const inExam = ({ supervised }: Ticks): boolean => supervised;
+const inHomework = ({ supervised }: Ticks): boolean => !supervised;
 
 const whole = (least: number, most: number, message: string) => z.int(message).min(least, message).max(most, message);
 const date = () => wallSchema.nullable().default(null);
@@ -79,9 +83,25 @@ export const termsSchema = z.object({
     input: 'date',
     time: '23:59',
     hint: 'Later work is marked late.',
-    applies: ({ supervised }) => !supervised,
+    applies: inHomework,
   }),
   closes: term(date(), { label: 'Closes', input: 'date', time: '23:59', hint: 'Later work earns nothing.' }),
+  latePercent: term(
+    whole(0, 100, 'Enter the percentage as a whole number from 0 to 100, or none.').nullable().default(null),
+    {
+      label: 'Late work earns',
+      input: 'number',
+      unit: '%',
+      hint: 'Of the points gained after the due time.',
+      applies: ({ supervised, due }) => !supervised && due !== null,
+    },
+  ),
+  timed: term(z.boolean().default(false), {
+    label: 'Against the clock',
+    input: 'tick',
+    hint: 'Only timed attempts count, as in the completion standard.',
+    applies: inHomework,
+  }),
   examMinutes: term(whole(1, 480, 'Enter the minutes as a whole number from 1 to 480.').nullable().default(null), {
     label: 'Minutes',
     input: 'number',

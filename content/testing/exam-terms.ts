@@ -36,6 +36,7 @@ export function sat(number = 1, over: Partial<Sitting> = {}): Sitting {
     assignment: kata,
     number,
     attempt: `sitting-${number}`,
+    kata,
     startedMs: minute(start),
     deadlineMs: endMs,
     endedMs: endMs,

@@ -18,7 +18,7 @@ export const member: Enrolment = {
   sittings: [],
 };
 
-/** Homework for 20 points, without dates. */
+/** Homework against the clock for 20 points, without dates. */
 export const someAssignment = (kata: string, over: Partial<Assignment> = {}): Assignment => ({
   ...defaultTerms,
   id: kata,
@@ -29,7 +29,11 @@ export const someAssignment = (kata: string, over: Partial<Assignment> = {}): As
   opensMs: null,
   dueMs: null,
   closesMs: null,
+  timed: true,
   earlier: null,
+  beforeReleases: false,
+  verdictsReleased: false,
+  practiceReleased: false,
   ...over,
 });
 

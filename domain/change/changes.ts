@@ -18,8 +18,12 @@ const ownKata = z.object({ kata: z.string(), title: z.string() });
 const adjustment = about.extend({
   points: z.object({ from: z.number(), to: z.number() }).nullable(),
   due: z.object({ from: date, to: date }).nullable(),
+  exempt: z.boolean().optional(),
   reason: z.string().optional(),
 });
+
+/** The title of the kata that an exam's window asks in place of the assignment's. */
+const otherKata = z.string().optional();
 
 /** The stored details of each kind. These schemas also read old rows, so only ever add optional fields. */
 export const changeDetails = {
@@ -144,11 +148,18 @@ export const changeDetails = {
   'room-code-set': z.object({ kata: z.string() }),
   'room-code-removed': z.object({ kata: z.string() }),
   /** Without a section, the window is that of the learner whom the change is about. */
-  'window-set': about.extend({ section: z.string().nullable(), opens: date, due: date.optional(), closes: date }),
+  'window-set': about.extend({
+    section: z.string().nullable(),
+    opens: date,
+    due: date.optional(),
+    closes: date,
+    otherKata,
+  }),
   'window-removed': about.extend({ section: z.string().nullable() }),
   'browser-admitted': about.extend({ attempt: z.string() }),
   'exam-reopened': about.extend({ attempt: z.string(), minutes: z.int() }),
-  'resit-allowed': about.extend({ opens: z.string(), closes: z.string() }),
+  'resit-allowed': about.extend({ opens: z.string(), closes: z.string(), otherKata }),
+  'exam-released': about.extend({ what: z.enum(['verdicts', 'practice']), released: z.boolean() }),
 } as const satisfies Record<string, z.ZodType>;
 
 export type ChangeKind = keyof typeof changeDetails;

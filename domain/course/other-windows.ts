@@ -17,10 +17,10 @@ const extensions = Prisma.sql`"extendsUsual", "extendsSection"`;
 
 /** The learners' own windows, and the latest due time that an earlier version stored with their adjustments. */
 const personalWindows = Prisma.sql`
-  select "cohortId", "accountId", kata as assignment, opens, due, closes, sitting, ${extensions}, 0 as rank
+  select "cohortId", "accountId", kata as assignment, opens, due, closes, sitting, "otherKata", ${extensions}, 0 as rank
   from "ExamWindow" where "accountId" is not null
   union all (
-    select distinct on ("cohortId", "accountId", kata) "cohortId", "accountId", kata, null, due, null, 1, ${extensions}, 1
+    select distinct on ("cohortId", "accountId", kata) "cohortId", "accountId", kata, null, due, null, 1, null, ${extensions}, 1
     from "Adjustment" where due is not null order by "cohortId", "accountId", kata, "createdAt" desc, id desc)`;
 
 /**
@@ -30,7 +30,7 @@ const personalWindows = Prisma.sql`
 export const learnersWindows = Prisma.sql`(
   ${personalWindows}
   union all
-  select "cohortId", entry."accountId", kata, opens, due, closes, sitting, ${extensions},
+  select "cohortId", entry."accountId", kata, opens, due, closes, sitting, "otherKata", ${extensions},
     case when cell = section then 2 else 3 end
   from "ExamWindow" join (
     select distinct on ("cohortId", "accountId") "cohortId", "accountId", section as cell from "Invitation"

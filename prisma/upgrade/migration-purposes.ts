@@ -66,4 +66,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270105180000_step_samples': 'Keeps the execution that shows a passed step, in practice only.',
   '20270105190000_named_mistakes': 'Keeps the mistake that each verdict names, for the commonest ones in a class.',
   '20270105191000_openings': 'Keeps the execution that an uploaded kata’s opening shows.',
+  '20270108160000_fair_terms': 'Adds homework without a clock, late credit, exemptions and the release of exams.',
 };

@@ -113,20 +113,26 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'exam-unset': ({ kataTitle }) => `Made ${kataTitle} an ordinary kata again`,
   'room-code-set': ({ kataTitle }) => `Set the room code for ${kataTitle}`,
   'room-code-removed': ({ kataTitle }) => `Removed the room code for ${kataTitle}`,
-  'window-set': (detail) => `Set ${windowName(detail)}: ${datesText(detail)}`,
+  'window-set': (detail) => `Set ${windowName(detail)}${onOtherKata(detail)}: ${datesText(detail)}`,
   'window-removed': (detail) => `Removed ${windowName(detail)}`,
   'browser-admitted': (detail) => `Admitted another browser to ${assignmentName(detail)}`,
   'exam-reopened': (detail) =>
     `Reopened ${detail.title === undefined ? 'the exam in ' : ''}${assignmentName(detail)} for ${counted(detail.minutes, 'minute')}`,
-  'resit-allowed': (detail) => `Allowed a resit of ${assignmentName(detail)}: ${datesText(detail)}`,
+  'resit-allowed': (detail) =>
+    `Allowed a resit of ${assignmentName(detail)}${onOtherKata(detail)}: ${datesText(detail)}`,
+  'exam-released': ({ what, released, ...about }) =>
+    `${released ? 'Released' : 'Closed'} ${what === 'verdicts' ? 'the verdicts of' : 'practice for'} ${assignmentName(about)}`,
 };
+
+const onOtherKata = ({ otherKata }: { otherKata?: string }): string => (otherKata ? `, on “${otherKata}”` : '');
 
 const windowName = ({ section, ...about }: Details['window-removed']): string =>
   `${section === null ? 'a learner’s other dates' : `the other dates of section “${section}”`} for ${assignmentName(about)}`;
 
-function adjustmentText({ points, due, reason, ...about }: Details['grade-adjusted']): string {
+function adjustmentText({ points, due, exempt, reason, ...about }: Details['grade-adjusted']): string {
   const subject = reason === undefined ? assignmentName(about) : `${assignmentName(about)} (“${reason}”)`;
   const moves = [
+    exempt && 'exempt',
     points && `points from ${points.from} to ${points.to}`,
     due && `due time from ${wallText(due.from)} to ${wallText(due.to)}`,
   ].filter(Boolean);

@@ -41,15 +41,15 @@ export function enrolmentColumns({ kind, id }: Viewer | CohortReader, among?: re
 }
 
 const adjustmentItems = sql`jsonb_build_object('id', id, 'assignment', kata, 'points', points, 'outOf', "outOf",
-  'due', due, 'reason', reason, 'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
+  'exempt', exempt, 'due', due, 'reason', reason, 'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
 
 const windowItems = sql`jsonb_build_object('assignment', assignment, 'opens', opens, 'due', due, 'closes', closes,
-  'sitting', sitting, 'isPersonal', rank < 2, 'isOneOfSeveral', rank = 3,
+  'sitting', sitting, 'otherKata', "otherKata", 'isPersonal', rank < 2, 'isOneOfSeveral', rank = 3,
   'extendsUsual', "extendsUsual", 'extendsSection', "extendsSection") order by ${windowPrecedence}`;
 
 const sittings = sql`(select "examCohortId" as "cohortId", * from "Attempt" where sitting is not null) as sittings`;
 
-const sittingItems = sql`jsonb_build_object('assignment', assignment, 'number', sitting, 'attempt', id,
+const sittingItems = sql`jsonb_build_object('assignment', assignment, 'number', sitting, 'attempt', id, 'kata', kata,
   'startedMs', ${ms('"startedAt"')}, 'deadlineMs', ${ms('"deadlineAt"')}, 'endedMs', ${ms('"endedAt"')},
   'onlyStarter', case when sitting > 1 then (select bool_and("isStarter") from "Submission" where "attemptId" = sittings.id) end
   ) order by sitting`;

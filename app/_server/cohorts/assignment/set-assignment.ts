@@ -149,6 +149,7 @@ async function store(
   const columns = {
     ...termColumns(after),
     isSet: true,
+    beforeReleases: false,
     ...(!(before?.partial && after.partial) && { beforeMarks: false }),
   };
   await transaction.assignment.upsert({

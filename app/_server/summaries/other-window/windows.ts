@@ -168,7 +168,7 @@ async function findHolder(
   return section && { ...section, section: section.name, accountId: null, sittings: 0, isWriting: false };
 }
 
-type NewDates = Omit<OtherWindow, 'id' | 'cohortId' | 'assignment' | 'section' | 'accountId'>;
+type NewDates = Omit<OtherWindow, 'id' | 'cohortId' | 'assignment' | 'section' | 'accountId' | 'otherKata'>;
 
 async function replace(actor: Actor, held: Held, dates: NewDates | null, change: ChangeOf): Promise<WindowChanged> {
   const { transaction, cohortId, course, assignment, holder, confirmation } = held;

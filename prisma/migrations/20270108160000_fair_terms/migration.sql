@@ -1,0 +1,15 @@
+-- AlterTable
+ALTER TABLE "Adjustment" ADD COLUMN     "exempt" BOOLEAN NOT NULL DEFAULT false;
+
+-- AlterTable
+ALTER TABLE "Assignment" ADD COLUMN     "beforeReleases" BOOLEAN NOT NULL DEFAULT false,
+ADD COLUMN     "latePercent" INTEGER,
+ADD COLUMN     "practiceReleased" BOOLEAN NOT NULL DEFAULT false,
+ADD COLUMN     "timed" BOOLEAN NOT NULL DEFAULT true,
+ADD COLUMN     "verdictsReleased" BOOLEAN NOT NULL DEFAULT false;
+
+-- AlterTable
+ALTER TABLE "ExamWindow" ADD COLUMN     "otherKata" TEXT;
+
+-- Existing assignments keep their rules until an instructor edits them, so that nobody's points or access change.
+UPDATE "Assignment" SET "beforeReleases" = true;
