@@ -3,12 +3,14 @@
  * the confined parser reprints it, so it can neither import a file nor break out of its wrapper.
  */
 import { createHash } from 'node:crypto';
+import type { Description } from '#contract/folder/description.ts';
 import type { CrashSite } from '#contract/judge/judge-session.ts';
 import type { FolderKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { KataFailure } from '#contract/verdict/verdict.ts';
+import { withoutBudgets, withoutChecks } from './excluded-rules.ts';
 import { bundleFolderJudge, bundleJudge, bundleKit, bundleOwnRealm, type JudgeScript } from './sandbox/bundle.ts';
 import type { SourcePositions } from './sandbox/engine.ts';
 import { misparsed, neutralise } from './sandbox/javascript/engine.ts';
@@ -52,12 +54,20 @@ export async function kataScriptOf(kata: JudgedKata, parser: Parser): Promise<Ka
     bundleKit(folder.kitFile),
     admitSuite(folder.suite, parser),
   ]);
-  const code = `(${judge})(${JSON.stringify(folder.description)},${JSON.stringify(folder.checks)})`;
-  const digest = createHash('sha256')
-    .update(code + ownRealm + kit + authors)
-    .digest('hex');
+  const { description, checks, excluded = [] } = folder;
+  const scriptWith = (described: Description, suite: string) => {
+    const code = `(${judge})(${JSON.stringify(described)},${JSON.stringify(checks)})`;
+    const digest = createHash('sha256')
+      .update(code + ownRealm + kit + suite)
+      .digest('hex');
+    return { code, ownRealm, suite: { kit, code: suite }, digest };
+  };
+  const whole = scriptWith(description, authors);
+  const script =
+    excluded.length === 0 ? whole : scriptWith(withoutBudgets(description, excluded), withoutChecks(authors, excluded));
   const made: KataScript = {
-    script: { code, ownRealm, suite: { kit, code: authors }, hash: digest.slice(0, 12), digest },
+    // The seed follows from the hash, so a program meets the same schedules with and without the excluded rules.
+    script: { ...script, hash: whole.digest.slice(0, 12) },
     blame: ({ error, line, column = 1 }) =>
       new BrokenKata(error, line === undefined ? undefined : positions.original(line, column)?.line),
   };

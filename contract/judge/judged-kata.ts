@@ -31,6 +31,8 @@ export interface FolderKata {
   suite: string;
   /** From its steps.md, if it has one. */
   checks?: readonly FolderCheck[] | undefined;
+  /** The ids of rules that a regrade leaves out. */
+  excluded?: readonly string[] | undefined;
   /** The absolute path of the module that runs such a suite, inside the suite's own isolate. */
   kitFile: string;
 }
