@@ -38,7 +38,10 @@ describe('in a folder kata', () => {
     ['keeps an older verdict that earns as many', 'timed', strict(3), earning(1, 3), null],
     ['keeps an older verdict that earns more', 'timed', strict(4), earning(3, 3), null],
     ['keeps a newer verdict that earns more, although it holds fewer', 'timed', earning(1, 5), earning(4, 4), null],
-    ['takes no steps from practice, where shares are worth nothing', 'practice', strict(3), earning(1, 5), null],
+    ['takes no steps from practice', 'practice', strict(3), earning(1, 5), null],
+    ['takes no shares from practice', 'practice', earning(1, 5), earning(4, 4), null],
+    ['gives practice more shares', 'practice', strict(3), earning(3, 5), 'stages'],
+    ['gives practice more steps', 'practice', earning(1, 5), earning(3, 5), 'stages'],
   ])('a regrade %s', (_, mode, stored, today, gain) =>
     expect(regradeGain({ kata: folder, mode }, stored, today)).toBe(gain),
   );

@@ -17,15 +17,19 @@ export type Gain = 'pass' | 'settled' | 'stages';
 /** Null if the stored verdict stays. It always does if today's could earn fewer points. */
 export function regradeGain({ kata, mode }: { kata: string; mode: Mode }, stored: Result, today: Result): Gain | null {
   if (stored.kind === 'passed' || today.kind === 'internal-error') return null;
-  // Practice earns no points, and its steps rest on the stages that hold, which today's verdict may have fewer of.
-  const compared = (stage: StageResult): StageResult => (mode === 'practice' ? { ...stage, earns: undefined } : stage);
-  const sharesIn = (result: Result): number => (result.part ? 0 : earnedStages(kata, stagesOf(result).map(compared)));
+  const sharesIn = (result: Result): number => (result.part ? 0 : earnedStages(kata, stagesOf(result)));
   if (today.kind === 'passed') return today.part && sharesIn(stored) > 0 ? null : 'pass';
   if (stored.kind === 'internal-error') return 'settled';
-  if (today.part || sharesIn(today) < sharesIn(stored)) return null;
+  if (today.part) return null;
+  // Practice also has steps, which rest on the stages that hold. Today's verdict may hold fewer, although it earns more.
+  const heldIn = (result: Result): number => sharesIn({ ...result, stages: stagesOf(result).map(strictly) });
+  const rises = (mode === 'practice' ? [sharesIn, heldIn] : [sharesIn]).map((count) => count(today) - count(stored));
+  if (rises.some((rise) => rise < 0)) return null;
   const lacksOne = stagesOf(today).some(({ id }) => !stagesOf(stored).some((stage) => stage.id === id));
-  return lacksOne || sharesIn(today) > sharesIn(stored) ? 'stages' : null;
+  return lacksOne || rises.some((rise) => rise > 0) ? 'stages' : null;
 }
+
+const strictly = (stage: StageResult): StageResult => ({ ...stage, earns: undefined });
 
 export function countGains(verdicts: readonly { gain: Gain }[]): Record<Gain, number> {
   const counts = { pass: 0, settled: 0, stages: 0 };

@@ -138,7 +138,7 @@ export const changedBy = ({ gains, settled, staged }: Report): string[] => [
 
 const worthWords: Record<Worth, string> = {
   counts: 'timed, within the time limit',
-  'is-kept': 'practice or overtime: recorded, but does not count',
+  'is-kept': 'practice or overtime: counts only in homework without a clock',
   'is-earlier': 'earlier than this attempt’s existing pass',
 };
 
