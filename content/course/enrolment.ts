@@ -4,6 +4,7 @@ import type { Stay } from '../standing/cohort-count.ts';
 import type { Dates } from './course.ts';
 import type { Extensions, Precedence } from './other-dates.ts';
 import { roundPoints } from './points.ts';
+import type { RegradedResult } from './regraded.ts';
 
 /**
  * An instructor has set a learner's points, or exempted them. In earlier versions, it could set their due time too, or
@@ -68,6 +69,8 @@ export interface Enrolment extends Stay {
   windows: readonly OtherWindow[];
   /** Oldest first. */
   sittings: readonly Sitting[];
+  /** Absent if no regrade has changed a result of theirs. */
+  regraded?: readonly RegradedResult[] | undefined;
   /** Set for instructors if the cohort holds nothing of this learner but their exams. */
   examsOnly?: true;
 }

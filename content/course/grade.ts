@@ -7,6 +7,7 @@ import { gradeAdjustments, type Adjustment, type Enrolment } from './enrolment.t
 import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { examOf, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
+import { withRegrades, type Regraded } from './regraded.ts';
 import { remembered } from './remembered.ts';
 import { homeworkOf, type Scopes } from './scope.ts';
 import { isPast, latenessOf, type Lateness, type OwnWindow } from './window.ts';
@@ -34,10 +35,15 @@ export interface Grade extends Graded, Omit<Credit, 'sharedMs'>, OwnWindow {
   exam?: ExamBasis | undefined;
   /** Set if the cohort holds only this learner's exams, and this is none. The other fields then tell nothing. */
   hidden?: true | undefined;
+  /** Set if the assignment's regrade has changed what the work earns. */
+  regraded?: Regraded | undefined;
 }
 
 /** One grade per assignment, in the course's order. `work` is the learner's own: this picks what the cohort counts. */
-export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enrolment, nowMs: number): Grade[] {
+export const gradesOf = (work: readonly WorkItem[], course: Course, learner: Enrolment, nowMs: number): Grade[] =>
+  withRegrades(work, learner.regraded, (seen) => gradesFor(seen, course, learner, nowMs));
+
+function gradesFor(work: readonly WorkItem[], course: Course, learner: Enrolment, nowMs: number): Grade[] {
   const { windows, scopes } = homeworkOf(course, learner);
   const credits = homeworkCredits(countedIn(work, learner), course, scopes);
 

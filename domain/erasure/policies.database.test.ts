@@ -17,6 +17,7 @@ const harmless = [
   'Submission.workerId',
   'Submission.requestKey',
   'Review.cohortIds',
+  'RegradeResult.cohortId',
   // Kept on purpose, for restores.
   'Erasure.invitations',
   // These go with their rows.

@@ -107,6 +107,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     // Their work, and what hangs on it.
     under('Comment.conversationId', conversations, 'Comments on their submissions'),
     under('Conversation.submissionId', their('Submission')),
+    own('RegradeResult'),
     own('Submission', 'Submissions and their verdicts'),
     under('Review.writingId', their('Writing'), 'Reviews of their written work'),
     own('Writing', 'Written work'),

@@ -42,11 +42,11 @@ const queueTables = refusing({
 });
 
 /** Drafts, runs and regrades hold sources and verdicts too. */
-const workModels = '/^(attempt|submission|writing|draft|spareDraft|run|regrade)s?$/';
+const workModels = '/^(attempt|submission|writing|draft|spareDraft|run|regrade|regradeResult)s?$/';
 const prismaMethod = '/^(find(Unique|First|Many)|(create|update|delete)(Many|$)|(count|aggregate|groupBy|upsert)$)/';
 const argumentName = '/^(where|select|include|orderBy|data)$/';
 const prismaArgument = `:matches(Property[key.name=${argumentName}], VariableDeclarator[id.name=${argumentName}])`;
-const workTable = '/"(Attempt|Submission|Writing|Draft|SpareDraft|Run|Regrade)"/';
+const workTable = '/"(Attempt|Submission|Writing|Draft|SpareDraft|Run|Regrade|RegradeResult)"/';
 const askTheModule = 'Only domain/work reads and writes attempts, submissions and writings. Add the query there.';
 
 const workTables = refusing({

@@ -67,4 +67,6 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270105190000_named_mistakes': 'Keeps the mistake that each verdict names, for the commonest ones in a class.',
   '20270105191000_openings': 'Keeps the execution that an uploaded kata’s opening shows.',
   '20270108160000_fair_terms': 'Adds homework without a clock, late credit, exemptions and the release of exams.',
+  '20270108170000_assignment_regrades':
+    'Lets instructors regrade an assignment, and keeps the results beside the verdicts.',
 };

@@ -1,4 +1,4 @@
-/** What a cohort holds about a learner beside their work: dates, extra time, adjustments and sittings. */
+/** What a cohort holds about a learner beside their work: dates, extra time, adjustments, sittings and regraded results. */
 import type { Adjustment, Enrolment, OtherWindow } from '#content/course/enrolment.ts';
 import { momentOf } from '#contract/teaching/moment-of.ts';
 import { isAmong, ms, readBulk } from '#domain/bulk-sql.ts';
@@ -18,6 +18,7 @@ export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
   excused: readonly string[] | null;
   windows: readonly StoredWindow[] | null;
   sittings: Enrolment['sittings'] | null;
+  regraded: Enrolment['regraded'] | null;
 }
 
 /**
@@ -37,6 +38,7 @@ export function enrolmentColumns({ kind, id }: Viewer | CohortReader, among?: re
   return sql`${ms('m."joinedAt"')} as "joinedMs", ${ms('m."leftAt"')} as "leftMs", m."extraPercent", m."extraMinutes",
     ${listIn(sql`"Excuse"`, sql`kata`)} as excused, ${listIn(sql`"Adjustment"`, adjustmentItems)} as adjustments,
     ${listIn(learnersWindows, windowItems)} as windows, ${listIn(sittings, sittingItems)} as sittings,
+    ${listIn(regraded, regradedItems)} as regraded,
     (${grantsByAccount(sql`select "accountId" from "Membership" where ${scope}`)}) -> m."accountId"::text as granted`;
 }
 
@@ -53,6 +55,12 @@ const sittingItems = sql`jsonb_build_object('assignment', assignment, 'number', 
   'startedMs', ${ms('"startedAt"')}, 'deadlineMs', ${ms('"deadlineAt"')}, 'endedMs', ${ms('"endedAt"')},
   'onlyStarter', case when sitting > 1 then (select bool_and("isStarter") from "Submission" where "attemptId" = sittings.id) end
   ) order by sitting`;
+
+const regraded = sql`(select * from "RegradeResult" where effect <> 'same') as regraded`;
+
+const regradedItems = sql`jsonb_build_object('assignment', assignment, 'submission', "submissionId", 'outcome', outcome,
+  'kata', (select kata from "Submission" where id = "submissionId"), 'held', held, 'effect', effect, 'version', version,
+  'ruleTitle', case when effect = 'lowers' then "ruleTitle" end) order by assignment, "submissionId"`;
 
 const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
   select jsonb_object_agg("accountId", granted) from (
@@ -83,6 +91,7 @@ export function parseEnrolments(cohortId: string, zone: string, rows: readonly E
     excused: row.excused ?? [],
     windows: row.windows?.map(dated) ?? [],
     sittings: row.sittings ?? [],
+    regraded: row.regraded ?? undefined,
   }));
 }
 

@@ -20,6 +20,7 @@ import {
   type SubmissionItemRow,
   type WritingItemRow,
 } from './items.ts';
+import { withRegradedWork } from './regraded-work.ts';
 import { rowsByLearner, type Versions } from './versions.ts';
 
 interface Enrolled {
@@ -52,12 +53,13 @@ export async function readWork(
     outsiders.size > 0 ? readEveryFailure({ ...versions, byLearner: outsiders }) : null,
     assignments.some(({ supervised }) => supervised) ? readExamined(versions) : null,
   ]);
-  return new Map(
+  const work = new Map<string, readonly WorkItem[]>(
     [...passes].map(([id, own]) => [
       id,
       workItems(own, writings.get(id)!, everyFailure?.get(id) ?? failures?.get(id), examined?.get(id)),
     ]),
   );
+  return withRegradedWork(work, versions, enrolled);
 }
 
 const givesShares = ({ partial, supervised, definition }: Assignment): boolean =>

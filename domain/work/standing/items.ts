@@ -79,7 +79,16 @@ export function submissionItem(row: SubmissionItemRow, attempt: AttemptItem): Su
     part,
     pastedPercent,
   } as const;
-  if (outcome === 'passed' || !row.outcomes) return item;
+  const held = outcome === 'passed' ? 0 : heldStages(kata, row);
+  return held > 0 ? { ...item, held } : item;
+}
+
+/** How many of a failure's stages earn their share, from its `stageColumns`. */
+export function heldStages(
+  kata: string,
+  row: Pick<SubmissionItemRow, 'stageIds' | 'outcomes' | 'earnedStages'>,
+): number {
+  if (!row.outcomes) return 0;
   // Only the count is stored. Points do not depend on which goals make it up, so the first stages stand in for them.
   const earned = row.earnedStages ?? null;
   const results = row.outcomes.map((one, index) => ({
@@ -87,8 +96,7 @@ export function submissionItem(row: SubmissionItemRow, attempt: AttemptItem): Su
     outcome: one,
     earns: earned === null ? undefined : index < earned,
   }));
-  const held = earnedStages(kata, results);
-  return held > 0 ? { ...item, held } : item;
+  return earnedStages(kata, results);
 }
 
 /** The few fields of an unpacked verdict that pages need. */

@@ -113,6 +113,24 @@ export async function* submissions(viewer: Viewer): AsyncIterable<object> {
   }
 }
 
+/** The results that count for an assignment in place of a verdict. Its id stays out, because that names its kata. */
+export async function regradedResults(viewer: Viewer): Promise<object[]> {
+  const rows = await viewer.database.regradeResult.findMany({
+    where: { accountId: viewer.id, effect: { not: null }, submission: await openWork(viewer) },
+    orderBy: [{ regradeId: 'asc' }, { submissionId: 'asc' }],
+    select: {
+      submissionId: true,
+      outcome: true,
+      held: true,
+      version: true,
+      rule: true,
+      message: true,
+      regrade: { select: { cohort: { select: { name: true } }, appliedAt: true } },
+    },
+  });
+  return rows.map(({ regrade, ...row }) => ({ ...regrade, ...row }));
+}
+
 /** Those on the account's own submissions. What it wrote as an instructor is about other people's work. */
 export async function conversations(viewer: Viewer): Promise<object[]> {
   const rows = await viewer.database.conversation.findMany({

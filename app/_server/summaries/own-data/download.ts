@@ -15,6 +15,7 @@ import {
   exams,
   listOwnSittings,
   parseJson,
+  regradedResults,
   submissions,
   writings,
 } from '#domain/work/summary/own-data.ts';
@@ -141,6 +142,7 @@ export const ownLists: Readonly<Record<string, (viewer: Viewer) => Rows>> = {
   attempts,
   drafts,
   submissions,
+  regradedResults,
   writings,
   personalIncidents,
   conversations,

@@ -105,6 +105,9 @@ async function work(learner: Actor, teacher: Actor, cohortId: string, marker: st
     create: [learner, teacher].map(({ id }, ms) => ({ authorId: id, text: marker, createdAt: after(at, ms) })),
   };
   await database().conversation.create({ data: { cohortId, submissionId, line: 1, unreadSince: at, comments } });
+  const regraded = { cohortId, assignment: kata };
+  const results = { create: { ...regraded, submissionId, accountId: learner.id, outcome: 'failed', message: marker } };
+  await database().assignmentRegrade.create({ data: { ...regraded, kata, state: 'replaced', results } });
   const review = await database().review.findFirstOrThrow({ where: { writing: { accountId: learner.id } } });
   await database().reviewHold.create({ data: { writingId: review.writingId, accountId: teacher.id, endsAt: at } });
   return { attemptId, submissionId, review };
