@@ -52,12 +52,23 @@ const keepsEach = <Entry>(
   keeps: (earlier: Entry, next: Entry) => boolean,
 ): boolean => Object.entries(next).every(([id, entry]) => Object.hasOwn(earlier, id) && keeps(earlier[id]!, entry));
 
-/** Whether `next` may judge the programs that were written for `earlier`: its kata.json asks nothing more of them. */
+/** Whether `next` may take over from `earlier` while a clock runs: its kata.json asks nothing more of them. */
 export const keepsContract = (earlier: Description, next: Description): boolean =>
   isDeepStrictEqual(fixedFields(earlier), fixedFields(next)) &&
   next.settleMs >= earlier.settleMs &&
   keepsEach(earlier.rules, next.rules, keepsRule) &&
   keepsEach(earlier.scenes ?? {}, next.scenes ?? {}, keepsScene);
+
+const callsOf = ({ operations, outputs, groups = {}, faults }: Description) => [
+  callsIn(operations),
+  callsIn(outputs),
+  new Set(Object.keys(groups)),
+  faults.includes('restarts'),
+];
+
+/** Whether programs for one version run under the other: they have the same operations, outputs, groups and disk. */
+export const hasSameCalls = (one: Description, other: Description): boolean =>
+  isDeepStrictEqual(callsOf(one), callsOf(other));
 
 /**
  * An attempt keeps the starter that it began from, which Reset restores and its work is compared with. Further languages

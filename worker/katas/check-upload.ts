@@ -126,7 +126,7 @@ async function judgePrograms(
 }
 
 const newContract = noteLine(
-  'This version changes what programs must do. Attempts that have already begun keep the earlier version.',
+  'This version changes what programs must do. Running clocks keep the earlier version, and earlier work keeps its points until you regrade its assignment.',
 );
 
 async function accept(

@@ -1,5 +1,5 @@
 /** Adds a version to an own kata, and carries over what learners have opened and reached. */
-import { keepsContract, keepsStarters } from '#content/folder-files/contract.ts';
+import { hasSameCalls, keepsContract, keepsStarters } from '#content/folder-files/contract.ts';
 import { FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
 import { outline, releasedHintMoves, releasedSteps } from '#content/folder-files/outline.ts';
 import { parseDescription, parseStarters } from '#content/folder-files/parse-folder.ts';
@@ -15,6 +15,7 @@ import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
 import type { WeakSpot } from '#contract/folder/task.ts';
 import { languages, languageTraits, type Language } from '#contract/language/languages.ts';
 import { withAnd, withOr } from '#contract/text/lists.ts';
+import { isAmong, uuids } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { readNumberedHints, readOutline } from '#domain/kata/numbered-hints.ts';
 import { parseStored, readVersion, type Version } from '#domain/kata/read-version.ts';
@@ -22,7 +23,7 @@ import { decodeFiles, encodeFiles } from '#domain/kata/stored-files.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 
 export type AddedVersion =
-  /** `changesContract`: running attempts stay with an earlier version. */
+  /** `changesContract`: running clocks stay with an earlier version. */
   { kind: 'added'; number: number; changesContract: boolean } | { kind: 'refused'; message: string };
 
 /** Takes a checked folder. Work on which an earlier suite failed goes back to the judge. Throws if the kata is gone. */
@@ -55,6 +56,8 @@ export async function addVersion(
   });
   const replaced = newestOfEach.find((one) => one.contract === contract);
   if (replaced) await moveProgress(transaction, { kata, contract }, replaced.number, files);
+  for (const other of newestOfEach.filter((one) => one !== replaced && canTakeOver(next, one)))
+    await moveClockless(transaction, kata, other, { contract, files });
   await transaction.submission.updateMany({
     where: { kata, state: 'done', outcome: 'internal-error', attempt: { contract } },
     data: { rejudgeAt: at, rejudgings: 0 },
@@ -88,6 +91,36 @@ function contractToJoin(serving: readonly Serving[], next: Contract): number | u
   const alike = kept.filter(({ parsed }) => keeps(next, parsed!));
   const closest = alike.length > 0 ? alike : kept;
   return (closest.find(({ hasFailed }) => hasFailed) ?? closest[0])?.contract;
+}
+
+function canTakeOver(next: Contract, { files }: Serving): boolean {
+  const earlier = parseStored(contractIn, decodeFiles(files));
+  return (
+    earlier !== null &&
+    hasSameCalls(earlier.description, next.description) &&
+    keepsStarters(earlier.starters, next.starters)
+  );
+}
+
+/**
+ * An earlier contract protects only a running clock, and the work that was sent against it and awaits its first verdict.
+ * Practice and ended attempts move on, so that one version judges all new work.
+ */
+async function moveClockless(
+  transaction: Prisma.TransactionClient,
+  kata: string,
+  from: Serving,
+  to: { contract: number; files: FolderFiles },
+): Promise<void> {
+  const rows = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" a where kata = ${kata} and contract = ${from.contract}::int
+      and ("deadlineAt" is null or "endedAt" is not null
+        and not exists (select from "Submission" where "attemptId" = a.id and outcome is null))
+    order by id for no key update`;
+  const attempts = rows.map(({ id }) => id);
+  if (attempts.length === 0) return;
+  await moveProgress(transaction, { kata, contract: from.contract, attempts }, from.number, to.files);
+  await transaction.$executeRaw`update "Attempt" set contract = ${to.contract}::int where id = any(${uuids(attempts)})`;
 }
 
 /**
@@ -135,6 +168,8 @@ async function whyNoLanguageWouldEarn(
 interface Served {
   kata: string;
   contract: number;
+  /** Narrows them to these ids. */
+  attempts?: readonly string[];
 }
 
 /**
@@ -163,6 +198,7 @@ async function moveHints(transaction: Prisma.TransactionClient, served: Served, 
     with earlier as (
       delete from "HintUse" u using "Attempt" a
       where a.id = u."attemptId" and a.kata = ${served.kata} and a.contract = ${served.contract}::int
+        and ${isAmong('a.id', served.attempts)}
       returning u.*)
     insert into "HintUse" ("attemptId", hint, "openedAt")
     select "attemptId", coalesce((${moves.numbers}::int[])[hint], hint + ${moves.shift}::int), min("openedAt")
@@ -176,7 +212,7 @@ async function moveHints(transaction: Prisma.TransactionClient, served: Served, 
  */
 async function moveSteps(
   transaction: Prisma.TransactionClient,
-  { kata, contract, version }: Served & { version?: number },
+  { kata, contract, attempts, version }: Served & { version?: number },
   moves: StepMoves | null,
 ): Promise<void> {
   if (moves === null) return;
@@ -187,7 +223,7 @@ async function moveSteps(
       jsonb_set(verdict, '{steps,perStage}', ${json(moves.perStage)}),
       '{steps,within,held}', ${held}, false, 'return_target')
     from "Attempt" a
-    where a.id = s."attemptId" and a.kata = ${kata} and a.contract = ${contract}::int
+    where a.id = s."attemptId" and a.kata = ${kata} and a.contract = ${contract}::int and ${isAmong('a.id', attempts)}
       and s.steps -> 'perStage' = ${json(moves.earlierPerStage)}
       ${version === undefined ? Prisma.empty : Prisma.sql`and verdict -> 'version' = ${json(version)}`}`;
 }
