@@ -1,4 +1,4 @@
-/** What the site and the workers share about an own kata's check or regrade, which is a row of `KataTask`. */
+/** What the site and the workers share about an own kata's check or an assignment's regrade, which is a row of `KataTask`. */
 import { z } from 'zod';
 
 /** The payload on `jobChannel` that tells workers of a waiting task. */

@@ -92,6 +92,7 @@ export const changeDetails = {
   // A cohort's own katas.
   'kata-uploaded': ownKata,
   'kata-solutions-set': ownKata.extend({ shown: z.boolean() }),
+  /** Only earlier versions wrote it. */
   'kata-regraded': ownKata,
   'kata-withdrawn': ownKata,
   'kata-restored': ownKata,
@@ -106,6 +107,12 @@ export const changeDetails = {
   }),
   'assignment-removed': about,
   'assignment-restored': about,
+  /** Only an own kata has a `version`. `excluded` has the ids of the rules that were left out. */
+  'assignment-regraded': about.extend({
+    version: z.int().optional(),
+    excluded: z.array(z.string()),
+    withLosses: z.boolean(),
+  }),
   // Only earlier versions wrote the next nine, and the first four about exams.
   'dates-set': z.object({ kata: z.string(), opens: date, due: date }),
   'dates-removed': z.object({ kata: z.string() }),
@@ -134,7 +141,7 @@ export const changeDetails = {
   'minutes-granted': about.extend({ attempt: z.string(), minutes: z.int() }),
   /** Written by `npm run regrade`. `outcome` is that of the wrong verdict. */
   'pass-added': z.object({ kata: z.string(), submission: z.string(), outcome: z.string() }),
-  /** Likewise, for each cohort: what the work earns, and the `adjusted` points if they stand instead. */
+  /** Written by either kind of regrade, for each cohort: what the work earns, and the `adjusted` points if they stand instead. */
   'points-regraded': about.extend({ from: z.number(), to: z.number(), adjusted: z.number().nullable() }),
   /** Without its text, which instructors see only while the learner shares their work. */
   'comment-written': z.object({ kata: z.string(), submission: z.string() }),

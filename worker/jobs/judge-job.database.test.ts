@@ -151,7 +151,9 @@ describe('an outcome', () => {
     await database.submission.update({ where: { id: job.id }, data: { kata: 'own-0123456789ab' } });
     const alert = vi.fn();
     await bury(job, someWorker().store, alert);
-    expect(alert.mock.calls).toEqual([[expect.stringMatching(/instructors can choose Regrade on the kata’s page\.$/)]]);
+    expect(alert.mock.calls).toEqual([
+      [expect.stringMatching(/instructors can choose Regrade in the assignment’s Results\.$/)],
+    ]);
   });
 });
 

@@ -19,6 +19,7 @@ import type { Finished, JobInput, JobStore } from '#domain/work/judging/job-stor
 import { billed, type Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ownJudgeFor } from '../katas/own-judge.ts';
+import { judgeAlike } from '../katas/regrade.ts';
 import { backoff } from '../outage/backoff.ts';
 import { playAgain } from './play-again.ts';
 
@@ -60,9 +61,13 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
       billed<Verdict | RunReport>(() => judge[kind]({ ...request, source: earlier }));
     // Before the verdict, so that the grade never looks final in between, and a worker's death loses nothing.
     const searchMs = judged ? await patiently(() => fallBack(worker, judged, trial)) : 0;
-    const written = await patiently(() => store.finish(finished, cpuMs + searchMs));
-    // The attempt may have ended while the verdict was being written.
+    const regraded = async (): Promise<number> =>
+      judged && isOwnKata(kata) ? (await billed(() => judgeAlike(job.id, kata, judged.verdict, runner))).cpuMs : 0;
+    const regradeMs = await patiently(regraded);
+    const written = await patiently(() => store.finish(finished, cpuMs + searchMs + regradeMs));
+    // The attempt may have ended while the verdict was being written, or an instructor may have applied a regrade.
     if (judged) await patiently(() => fallBack(worker, judged, trial));
+    await patiently(regraded);
     const outcome = finished.kind === 'submission' ? finished.verdict : finished.report;
     // An own kata's instructors are told instead, because the operator cannot mend it.
     if (written && outcome.kind === 'internal-error' && !isOwnKata(kata))
@@ -118,7 +123,7 @@ export async function bury(job: Job, store: JobStore, alert: (line: string) => v
   if (!written) return;
   const failure = `ALERT internal-error ${job.id}: gave up judging ${jobName(job)} (${task.kata}): every try failed to finish`;
   const byHand = isOwnKata(task.kata)
-    ? 'After that, its instructors can choose Regrade on the kata’s page.'
+    ? 'After that, its instructors can choose Regrade in the assignment’s Results.'
     : `To judge it yourself: ${commandLine('regrade', '--apply')}`;
   const remedy = `Workers try again for about a day after the first failure. ${byHand}`;
   alert(job.kind === 'submission' ? `${failure}. ${remedy}` : failure);

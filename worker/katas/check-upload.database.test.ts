@@ -8,7 +8,7 @@ import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { checkUpload } from './check-upload.ts';
-import { regradeKata } from './regrade-kata.ts';
+import { regradeAssignment } from './regrade.ts';
 import { briefly, judged, ownCourse, queued, sent, taskWorker, withRule } from './testing/own-course.ts';
 
 withServerDatabase();
@@ -110,7 +110,7 @@ test('a check ends when it has used its CPU time', async () => {
     kata,
     zebraFolder(),
     {},
-    { check: checkUpload(-1), regrade: regradeKata() },
+    { check: checkUpload(-1), regrade: regradeAssignment() },
   );
   expect(files, 'An unfit upload stays, for its preview').not.toBeNull();
   expect([outcome, lines.at(-1)!.text]).toEqual(['unfit', expect.stringContaining('minutes of CPU time')]);

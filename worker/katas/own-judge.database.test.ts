@@ -8,7 +8,6 @@ import { minuteMs } from '#contract/time-units.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { rejudgeDue } from '#domain/work/judging/lost-jobs.ts';
-import { listFailuresLeft } from '#domain/work/regrade/own-kata.ts';
 import { judge, judgeWith } from '#grader/sandbox/testing/shared-judge.ts';
 import { prepareLanguage } from '#ops/commands/grade/prepare-language.ts';
 import { restoreBackup } from '#prisma/backup/restore.ts';
@@ -55,7 +54,6 @@ test('a starter with five bugs earns no points untouched, and some after a repai
   expect(await points()).toBe(0);
   await judged(await sent(attempt, afterRepairs(3)), judge);
   expect(await points()).toBe(5);
-  expect(await listFailuresLeft(unrestricted(database(), 'regrade'), attempt.kata, 'next')).toEqual([]);
 });
 
 test('a version that adds steps reaches a running attempt, and moves no points', async () => {

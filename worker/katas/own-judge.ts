@@ -1,7 +1,9 @@
 /** Judges work on a cohort's own kata. A worker loads a version when a job first needs it. */
+import { remembered } from '#content/course/remembered.ts';
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { judgedFolder } from '#content/kata-files/judged-folder.ts';
 import { jobChannel } from '#contract/job/queue.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { KataFailure, Verdict } from '#contract/verdict/verdict.ts';
 import { oncePerVersion } from '#domain/kata/read-version.ts';
@@ -26,9 +28,21 @@ const readJudged = oncePerVersion((files, { kata: slug }) => {
   return { ...judgedFolder(description, suite, checks), slug };
 });
 
-/** Its verdicts name the version. If the suite fails, only the kata's staff learn how. */
-export async function judgeOfVersion(kata: string, version: number, { database, judge }: Judging): Promise<KataJudge> {
-  const { grade, run, inspect } = judge.on(await readJudged(database, kata, version));
+/** The judge admits a suite once per object. The rules come as JSON, because `remembered` compares by identity. */
+const without = remembered((kata: JudgedKata, rules: string): JudgedKata => ({
+  ...kata,
+  folder: { ...kata.folder!, excluded: JSON.parse(rules) as string[] },
+}));
+
+/** Its verdicts name the version, and leave out the `excluded` rules. If the suite fails, only the kata's staff learn how. */
+export async function judgeOfVersion(
+  kata: string,
+  version: number,
+  { database, judge }: Judging,
+  excluded: readonly string[] = [],
+): Promise<KataJudge> {
+  const whole = await readJudged(database, kata, version);
+  const { grade, run, inspect } = judge.on(excluded.length === 0 ? whole : without(whole, JSON.stringify(excluded)));
 
   async function warnStaff(failure: KataFailure): Promise<void> {
     await database.$executeRaw`

@@ -11,6 +11,7 @@ export interface Task {
   id: string;
   kata: string;
   kind: 'check' | 'regrade';
+  regradeId: string | null;
   files: Uint8Array | null;
   pictures: PictureList;
   /** `FileRemarks`, or empty. */
@@ -41,6 +42,10 @@ const isHeld = ({ id, tries }: Task): Prisma.Sql =>
 /** Whether the task `t` checks a kata on which someone is sitting an exam. The upload may mend that exam's suite. */
 const isForExam = Prisma.sql`(t.kind = 'check' and ${isBeingSat(Prisma.sql`t.kata`)})`;
 
+const cohortOf = (task: 't' | 'other'): Prisma.Sql =>
+  Prisma.raw(`coalesce((select "cohortId" from "OwnKata" where slug = ${task}.kata),
+    (select "cohortId" from "AssignmentRegrade" where id = ${task}."regradeId"))`);
+
 export async function isUrgent(database: PrismaClient, { id }: Task): Promise<boolean> {
   const rows = await database.$queryRaw<unknown[]>`select 1 from "KataTask" t where id = ${id}::uuid and ${isForExam}`;
   return rows.length > 0;
@@ -53,16 +58,17 @@ export async function isUrgent(database: PrismaClient, { id }: Task): Promise<bo
 export async function takeTask(database: PrismaClient, which: 'any' | 'urgent' = 'any'): Promise<Task | undefined> {
   const [task] = await database.$queryRaw<Task[]>`
     with chosen as materialized (
-      select t.id from "KataTask" t join "OwnKata" k on k.slug = t.kata
+      select t.id from "KataTask" t
       where t.state <> 'done' and (t."heldUntil" is null or t."heldUntil" <= ${fromNow(1)})
         ${which === 'urgent' ? Prisma.sql`and ${isForExam}` : Prisma.empty}
       order by ${isForExam} desc, greatest(t."createdAt", (
-        select max(other."heldUntil") from "KataTask" other join "OwnKata" own on own.slug = other.kata
-        where own."cohortId" = k."cohortId")), t."heldUntil" nulls first, t."createdAt"
+        select max(other."heldUntil") from "KataTask" other where ${cohortOf('other')} = ${cohortOf('t')})),
+        t."heldUntil" nulls first, t."createdAt"
       limit 1 for update of t skip locked)
     update "KataTask" set state = 'running', tries = tries + 1, "heldUntil" = ${fromNow(leaseMs)}
     where id = (select id from chosen)
-    returning id, kata, kind::text, files, pictures, remarks, "stepsDone", tries`;
+    returning id, coalesce(kata, (select kata from "AssignmentRegrade" where id = "regradeId")) as kata, kind::text,
+      "regradeId", files, pictures, remarks, "stepsDone", tries`;
   return task;
 }
 
@@ -90,18 +96,21 @@ export type Concluding = (transaction: Prisma.TransactionClient) => Ending | Pro
 /** Ends the task, unless it is no longer ours. `conclude` runs in the same transaction, and perhaps more than once. */
 export async function finishTask(database: PrismaClient, task: Task, conclude: Concluding): Promise<void> {
   const finish = async (transaction: Prisma.TransactionClient): Promise<void> => {
-    // The kata before its task, as in an upload or a deletion.
-    const [kata] = await transaction.$queryRaw<{ cohortId: string }[]>`
-      select "cohortId" from "OwnKata" where slug = ${task.kata} for update`;
+    // The kata or the regrade before its task, as in an upload or a deletion.
+    const [owner] = await transaction.$queryRaw<{ cohortId: string }[]>(
+      task.regradeId === null
+        ? Prisma.sql`select "cohortId" from "OwnKata" where slug = ${task.kata} for update`
+        : Prisma.sql`select "cohortId" from "AssignmentRegrade" where id = ${task.regradeId}::uuid for update`,
+    );
     const held = await transaction.$executeRaw`select from "KataTask" where ${isHeld(task)} for update`;
-    if (kata === undefined || held === 0) return;
+    if (owner === undefined || held === 0) return;
     const { outcome, lines } = await conclude(transaction);
     // A fit upload has become a version. Any other stays, so that its author can look at its texts.
     const emptied = outcome === 'fit' ? Prisma.sql`files = null, pictures = '{}',` : Prisma.empty;
     await transaction.$executeRaw`
       update "KataTask" set state = 'done', outcome = ${outcome}, lines = ${stored(lines)}, ${emptied}
         "stepsDone" = steps, "heldUntil" = now() where id = ${task.id}::uuid`;
-    await tell(transaction, { kind: 'cohort', id: kata.cohortId });
+    await tell(transaction, { kind: 'cohort', id: owner.cohortId });
   };
   await whenFree(() => database.$transaction((transaction) => givingWay(transaction, () => finish(transaction))));
 }

@@ -6,7 +6,7 @@ import type { Concluding, Progress, Task } from './task-store.ts';
 
 export interface TaskContext {
   database: PrismaClient;
-  judge: Pick<Judge, 'on'>;
+  judge: Pick<Judge, 'grade' | 'on'>;
   /** The optional languages that this worker has now. */
   languages(): readonly Language[];
   log(line: string): void;

@@ -1,5 +1,5 @@
 /**
- * Checks and regrades cohorts' own katas, one judgement at a time, in a sandbox process that no job needs. Tasks give
+ * Checks cohorts' own katas and regrades assignments, one judgement at a time, in a sandbox process that no job needs. Tasks give
  * way to learners' jobs, except a check for a running exam, which also interrupts another task.
  */
 import { setTimeout as pause } from 'node:timers/promises';
@@ -7,7 +7,7 @@ import { unrestricted } from '#domain/work/access/reader.ts';
 import { jobWaits } from '#domain/work/queue/line.ts';
 import { examJobsInARow } from '#domain/work/queue/shares.ts';
 import { checkUpload } from './check-upload.ts';
-import { regradeKata } from './regrade-kata.ts';
+import { regradeAssignment } from './regrade.ts';
 import {
   failTask,
   finishTask,
@@ -34,7 +34,7 @@ const lookMs = 500;
 /** How long a judgement gives way to learners' jobs. Without a limit, one backlog would stop all checks. */
 export const patienceMs = 10_000;
 
-const usualWork: Record<Task['kind'], TaskWork> = { check: checkUpload(), regrade: regradeKata() };
+const usualWork: Record<Task['kind'], TaskWork> = { check: checkUpload(), regrade: regradeAssignment() };
 
 /** It takes nothing until the first `lookNow`. */
 export function startTasks(context: TaskContext, work = usualWork): Tasks {

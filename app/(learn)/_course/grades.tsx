@@ -15,6 +15,7 @@ import {
   scoreWords,
   whyNotCounted,
 } from './grade-words.ts';
+import { RegradeNote } from './regrade-note.tsx';
 import { TurnPage } from './turn-page.tsx';
 import { useDateWords } from './use-date-words.ts';
 
@@ -34,6 +35,7 @@ export function Grades({ grades, afterPass = false }: GradesProps) {
         <div key={keyOf(grade)}>
           <GradeLine grade={grade} afterPass={afterPass} />
           <GradeChanges grade={grade} />
+          <RegradeNote grade={grade} />
         </div>
       ))}
     </section>

@@ -102,6 +102,8 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'minutes-granted': (detail) => `Granted ${counted(detail.minutes, 'minute')} for ${assignmentName(detail)}`,
   'pass-added': ({ kataTitle, outcome }) =>
     `Added a pass for ${kataTitle} on a submission that ${outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`,
+  'assignment-regraded': ({ version, excluded, withLosses, ...detail }) =>
+    `Regraded ${assignmentName(detail)}${version === undefined ? '' : ` by version ${version}`}${excluded.length === 0 ? '' : ` without ${excluded.join(', ')}`}, and applied ${withLosses ? 'the gains and the losses' : 'the gains'}`,
   'points-regraded': (detail) =>
     `Regraded ${assignmentName(detail)} from ${detail.from} to ${counted(detail.to, 'point')}${detail.adjusted === null ? '' : `, but the adjustment to ${detail.adjusted} stands`}`,
   'comment-written': ({ kataTitle }) => `Commented on a submission for ${kataTitle}`,

@@ -34,7 +34,7 @@ type Purpose =
   | 'record'
   /** Judges and ends everybody's work, and shows it to nobody. A notice by mail names only its recipient's own. */
   | 'worker'
-  /** Judges stored failures again, for an operator or for the instructors whose kata it is. */
+  /** Judges stored submissions again, for an operator or for an assignment's instructors. */
   | 'regrade'
   /** Derives stored values for rows that no worker wrote, such as an earlier release's or the demo's. */
   | 'backfill'

@@ -152,20 +152,16 @@ type Transaction = Prisma.TransactionClient;
 /**
  * Standing, grades, repetition and dashboards are all computed from verdicts and submission times, so replacing the
  * verdict is enough. Counts what it replaced. Each learner and kata has its own transaction, so locks are brief, and a
- * grade changes at once with its entry in the log. That names the account `by` as its author, or else the command.
+ * grade changes at once with its entry in the log.
  */
-export async function applyVerdicts(
-  regrade: Unrestricted,
-  ids: readonly string[],
-  by: string | null = null,
-): Promise<Record<Gain, number>> {
+export async function applyVerdicts(regrade: Unrestricted, ids: readonly string[]): Promise<Record<Gain, number>> {
   const applied: Waiting[] = [];
   const all = await readWaiting(regrade, ids);
   const groups = Map.groupBy(all, ({ accountId, submission }) => `${accountId} ${submission.kata}`);
   const apply = async (own: readonly Waiting[]): Promise<void> => {
     const graded = await readGraded(regrade, own);
     const replaced = await regrade.database.$transaction((transaction) =>
-      givingWay(transaction, () => applyOwn(transaction, own, graded, by)),
+      givingWay(transaction, () => applyOwn(transaction, own, graded)),
     );
     applied.push(...replaced);
   };
@@ -177,12 +173,7 @@ export async function applyVerdicts(
   return countGains(applied);
 }
 
-async function applyOwn(
-  transaction: Transaction,
-  own: readonly Waiting[],
-  graded: readonly Graded[],
-  by: string | null,
-) {
+async function applyOwn(transaction: Transaction, own: readonly Waiting[], graded: readonly Graded[]) {
   const ids = own.map(({ submission }) => submission.id);
   const passing = own.filter(({ gain }) => gain === 'pass').map(({ submission }) => submission.attempt.id);
   // The log needs these two locks anyway. Archiving and erasure start with them, so we do too.
@@ -199,10 +190,10 @@ async function applyOwn(
   for (const one of waiting) {
     if (one.gain === 'stages') await keepDiscussedExecutions(transaction, one.submission.id);
     await replaceVerdict(transaction, one.submission.id);
-    if (one.gain === 'pass') await notePass(transaction, one, by);
+    if (one.gain === 'pass') await notePass(transaction, one);
   }
   const stillOpen = graded.filter(({ cohort }) => open.some(({ id }) => id === cohort.id));
-  await logPoints(transaction, pointEffects(stillOpen, waiting), by);
+  await logPoints(transaction, pointEffects(stillOpen, waiting));
   return waiting;
 }
 
@@ -234,27 +225,23 @@ async function replaceVerdict(transaction: Transaction, id: string): Promise<voi
   await tell(transaction, { kind: 'submission', id });
 }
 
-async function notePass(
-  transaction: Transaction,
-  { accountId, was, keepsAttempt, submission }: Waiting,
-  by: string | null,
-) {
+async function notePass(transaction: Transaction, { accountId, was, keepsAttempt, submission }: Waiting) {
   const { id, kata, attempt } = submission;
   if (keepsAttempt) {
     await transaction.attempt.update({ where: { id: attempt.id }, data: { end: 'handed_in' } });
     await transaction.regrade.update({ where: { submissionId: id }, data: { earlierEnd: 'abandoned' } });
   }
   const detail = { kata, submission: id, outcome: was };
-  await keepChange(transaction, { kind: 'pass-added', detail, by, about: accountId });
+  await keepChange(transaction, { kind: 'pass-added', detail, by: null, about: accountId });
 }
 
-const logPoints = (transaction: Transaction, effects: readonly PointEffect[], by: string | null): Promise<void> =>
+const logPoints = (transaction: Transaction, effects: readonly PointEffect[]): Promise<void> =>
   keepChanges(
     transaction,
     effects.map(({ cohort, learner, kata, title, earned, adjusted, to }) => ({
       kind: 'points-regraded',
       detail: { kata, title, ...earned, adjusted: adjusted ? to : null },
-      by,
+      by: null,
       cohort: cohort.id,
       about: learner.id,
     })),

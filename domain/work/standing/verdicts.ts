@@ -1,4 +1,4 @@
-/** The verdicts behind a cohort's grades: which one decides a grade, and which may yet change one. It unpacks none. */
+/** The verdicts behind a cohort's grades: which one decides a grade, and which may yet change one. */
 import type { Assignment } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { lacksPoints } from '#content/course/measure.ts';
@@ -6,7 +6,7 @@ import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import { ms, readBulk } from '#domain/bulk-sql.ts';
+import { ms, readBulk, uuids } from '#domain/bulk-sql.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { seesWork } from '../access/content.ts';
@@ -18,7 +18,7 @@ export interface Deciding {
   id: string;
   language: Language;
   passed: boolean;
-  /** The rule that its verdict opens with. Null if it broke none. */
+  /** The rule that its verdict, or its regraded result, opens with. Null if it broke none. */
   rule: string | null;
 }
 
@@ -30,6 +30,7 @@ interface Row extends TryColumns {
   id: string;
   language: string;
   outcome: string;
+  regraded: { outcome: string; rule: string | null } | null;
 }
 
 /**
@@ -46,27 +47,32 @@ const couldEarnHomework = (cohort: CohortReader, { languages }: Assignment): Pri
 
 /**
  * By account id. A grade names the submission behind an exam's points or a homework's shares. Other homework takes the
- * last one that could have earned points.
+ * first pass once it is met, and until then the last submission that could have earned points.
  */
 export async function readDeciding(
   cohort: CohortReader,
   assignment: Assignment,
   results: Results,
 ): Promise<Map<string, Deciding>> {
-  const asked = results.flatMap(({ id, grade: { exam, shares, opensMs, closesMs } }) =>
-    exam?.submission === null ? [] : { id, named: exam?.submission ?? shares?.submission, opensMs, closesMs },
+  const asked = results.flatMap(({ id, grade: { exam, shares, state, opensMs, closesMs } }) =>
+    exam?.submission === null
+      ? []
+      : { id, named: exam?.submission ?? shares?.submission, isMet: state === 'met', opensMs, closesMs },
   );
   const couldEarn = couldEarnHomework(cohort, assignment);
   const rows = await readBulk<Row>(
     cohort.database,
     Prisma.sql`
       select asked.id as "accountId", last.*
-      from json_to_recordset(${JSON.stringify(asked)}::text::json) as asked (id uuid, named uuid, "opensMs" float8, "closesMs" float8),
+      from json_to_recordset(${JSON.stringify(asked)}::text::json) 
+        as asked (id uuid, named uuid, "isMet" boolean, "opensMs" float8, "closesMs" float8),
       lateral (
-        select s.id, s."attemptId", s.language, s.outcome, "brokenRules", progress, outline, "judgedPart"
-        from "Submission" s join "Attempt" a on a.id = s."attemptId"
-        where s."accountId" = asked.id and s.kata = ${assignment.kata} and (s.id = named or named is null and ${couldEarn})
-        order by s."createdAt" desc, s.id desc limit 1) as last
+        select s.id, s."attemptId", s.language, s.outcome, "brokenRules", progress, outline, "judgedPart",
+          case when r.effect <> 'same' then json_build_object('outcome', r.outcome, 'rule', r.rule) end as regraded
+        from "Submission" s join "Attempt" a on a.id = s."attemptId" left join ${regradedResult(cohort, assignment)}
+        where s."accountId" = asked.id and (s.id = named or named is null and s.kata = ${assignment.kata} and ${couldEarn})
+        order by case when "isMet" and coalesce(r.outcome, s.outcome) = 'passed' then s."createdAt" end,
+          s."createdAt" desc, s.id desc limit 1) as last
       where ${seesWork(cohort, { attempt: Prisma.sql`last."attemptId"` })}`,
   );
   return new Map(rows.map((row) => [row.accountId, decidingSubmission(row)]));
@@ -75,13 +81,37 @@ export async function readDeciding(
 const decidingSubmission = (row: Row): Deciding => ({
   id: row.id,
   language: languageSchema.parse(row.language),
-  passed: row.outcome === 'passed',
-  rule: tryIn(row).rules[0] ?? null,
+  passed: (row.regraded ?? row).outcome === 'passed',
+  rule: row.regraded ? row.regraded.rule : (tryIn(row).rules[0] ?? null),
 });
+
+/** Joins the result `r` of the submission `s` that counts in this assignment. */
+const regradedResult = (cohort: CohortReader, { id }: Assignment): Prisma.Sql => Prisma.sql`"RegradeResult" r
+  on r."cohortId" = ${cohort.id}::uuid and r.assignment = ${id} and r."submissionId" = s.id and r.effect is not null`;
+
+export interface VersionCount {
+  /** The title of the kata that some sittings asked. Null for the assignment's own. */
+  otherKata: string | null;
+  version: number;
+  learners: number;
+}
+
+/** The versions of own katas that judged these submissions, oldest first. Only a kata with several has verdicts unpacked. */
+export const countByVersion = (
+  cohort: CohortReader,
+  assignment: Assignment,
+  deciding: readonly Deciding[],
+): Promise<VersionCount[]> => cohort.database.$queryRaw`
+  select case when k.slug <> ${assignment.kata} then k.listing->>'title' end as "otherKata",
+    case when k.version = 1 then 1 else coalesce(r.version, (s.verdict->>'version')::int, 1) end as version,
+    count(*)::int as learners
+  from "Submission" s join "OwnKata" k on k.slug = s.kata left join ${regradedResult(cohort, assignment)}
+  where s.id = any(${uuids(deciding.map(({ id }) => id))}) group by 1, 2 order by 1 nulls first, 2`;
 
 /**
  * How many learners lack points and have a failure that was scored strictly. It is 0 unless the assignment also has a
- * verdict of today's kind. A failure in which a regrade found nothing to gain does not count.
+ * verdict of today's kind. A failure in which a regrade found nothing to gain, or which the
+ * assignment's own has judged, does not count.
  */
 export async function countScoredStrictly(
   cohort: CohortReader,
@@ -98,12 +128,12 @@ export async function countScoredStrictly(
     cohort.database,
     Prisma.sql`
       select bool_or(s."earnedStages" is not null) as "hasNewer",
-        count(distinct asked.id) filter (where "lacksPoints" and ${isStrictFailure} and not exists (
-          select from "Regrade" r where r."submissionId" = s.id and r."sharesCompared" and r.pass is null))::int as learners
+        count(distinct asked.id) filter (where "lacksPoints" and ${isStrictFailure} and r.effect is null and not exists (
+          select from "Regrade" where "submissionId" = s.id and "sharesCompared" and pass is null))::int as learners
       from json_to_recordset(${JSON.stringify(asked)}::text::json)
         as asked (id uuid, "lacksPoints" boolean, sitting uuid, "opensMs" float8, "closesMs" float8)
       join "Submission" s on s."accountId" = asked.id and s.kata = ${assignment.kata}
-      join "Attempt" a on a.id = s."attemptId"
+      join "Attempt" a on a.id = s."attemptId" left join ${regradedResult(cohort, assignment)}
       where ${counts} and ${seesWork(cohort, { attempt: Prisma.sql`a.id` })}`,
   );
   return row?.hasNewer ? row.learners : 0;
@@ -148,8 +178,7 @@ export async function readUnfinished(cohort: CohortReader): Promise<Map<string, 
 }
 
 /**
- * Earlier releases gave a folder kata's stage its share only if it held. This says whether the submission `s` in the
- * attempt `a` has such a verdict, and could earn more today. The last stage needs a pass either way.
+ * Earlier releases gave a folder kata's stage its share only if it held. This says whether the submission `s` has
+ * such a verdict, and could earn more today. The last stage needs a pass either way.
  */
-export const isStrictFailure = Prisma.sql`(a.mode <> 'practice' and s."earnedStages" is null
-  and coalesce(s.progress->'stages'->>(-2) <> 'held', false))`;
+const isStrictFailure = Prisma.sql`(s."earnedStages" is null and coalesce(s.progress->'stages'->>(-2) <> 'held', false))`;

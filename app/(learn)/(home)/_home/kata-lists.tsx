@@ -2,6 +2,7 @@
 import { Fragment } from 'react';
 import { GradeChanges } from '#app/(learn)/_course/grade-changes.tsx';
 import { keyOf } from '#app/(learn)/_course/grade-words.ts';
+import { RegradeNote } from '#app/(learn)/_course/regrade-note.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { familyRows } from '#content/standing/family-rows.ts';
@@ -63,6 +64,7 @@ const SecretAssignments = ({ home: { course } }: { home: Home }) =>
         {isWorthShowing(grade) && <Points grade={untitled} />}
         {date && <KataDate date={date} mixed={course.mixed} titled={false} />}
         <GradeChanges grade={untitled} />
+        <RegradeNote grade={untitled} />
       </div>
     );
   });
@@ -110,6 +112,7 @@ function rowOf(home: Home, kata: Kata): Row {
         <Fragment key={keyOf(grade)}>
           {grade.exam && <Points grade={grade} />}
           <GradeChanges grade={grade} />
+          <RegradeNote grade={grade} />
         </Fragment>
       ))}
       {isRestricted && <p className="text-13">In {withOr(languages)}</p>}

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { visibilityOfSubmission } from '#domain/work/access/visibility.ts';
+import { listRegradedResults } from '#domain/work/history/regraded-results.ts';
 import { selectSurroundings } from '#domain/work/history/surroundings.ts';
 import { readSubmission } from '#domain/work/submission/submission.ts';
 import { selectKataTitle } from '#server/cohorts/kata/select-katas.ts';
@@ -17,6 +18,7 @@ import { HistoryPageFrame } from '../../attempts/_history/page-frame.tsx';
 import { InSeat } from '../in-seat.tsx';
 import { attemptCrumbs, selectTitledName, submissionTitle } from '../titles.ts';
 import { CompareWith } from './compare-with.tsx';
+import { RegradedResults } from './regraded-results.tsx';
 import { SubmissionFacts } from './submission-facts.tsx';
 import { SubmissionView } from './submission-view.tsx';
 
@@ -34,11 +36,12 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
   if (visibility.kind !== 'shown') notFound();
   const submission = await readSubmission(viewer, visibility);
   const { kata: slug, language, createdAt, state, learner } = submission;
-  const [title, surroundings, guide, discussion] = await Promise.all([
+  const [title, surroundings, guide, discussion, regraded] = await Promise.all([
     selectKataTitle(actor, slug),
     selectSurroundings(viewer, submission),
     selectRuleGuide(actor, slug),
     selectDiscussion(actor, id),
+    listRegradedResults(viewer, submission),
   ]);
   const { text, leftOut } = shownSource(submission.source);
   const seated = Boolean(actor.seat);
@@ -61,6 +64,7 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
             </a>
           </div>
         )}
+        <RegradedResults results={regraded} kataTitle={title} />
         <RuleGuideProvider guide={guide}>
           <SubmissionView
             key={id}

@@ -2,6 +2,7 @@
 import { findAssignment } from '#content/course/course.ts';
 import { earnsByStages, knowsKata, shownTitle, type ExamState } from '#content/course/exam.ts';
 import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
+import type { Regraded } from '#content/course/regraded.ts';
 import type { Shares } from '#content/course/shares.ts';
 import { isPast } from '#content/course/window.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -56,6 +57,8 @@ export interface OwnGrade extends Pick<
   adjustedDue: InForce | null;
   /** Whether an ordinary attempt with a clock would earn points now. `urgent`: they are due within a day, or overdue. */
   clock: 'needless' | 'needed' | 'urgent';
+  /** Set if a regrade has changed the points. It names no submission and no rule while reasons are hidden. */
+  regraded?: (Omit<Regraded, 'submission'> & { submission: string | null }) | undefined;
   /** Null for homework. */
   exam: ExamProgress | null;
   /** When the server read it, in ms since 1970. */
@@ -125,9 +128,16 @@ function ownGrade(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
     adjustedPoints: !set || (exam?.isResit && exam.state !== 'sat') ? null : inForce(set.reason),
     adjustedDue: grade.isPersonal ? inForce(adjustments.findLast((one) => one.dueMs !== null)?.reason) : null,
     clock: exam || phase !== 'open' ? 'needless' : clockNeed(grade, nowMs),
+    regraded: shownRegrade(grade, kata, reader),
     exam,
     readMs: nowMs,
   };
+}
+
+function shownRegrade({ regraded, points, earned }: Grade, kata: string | null, reader: Reader): OwnGrade['regraded'] {
+  // An instructor's own figure stands, whatever the work earns.
+  if (!regraded || points !== earned) return undefined;
+  return kata === null || hidesReasons(kata, reader) ? { ...regraded, submission: null, ruleTitle: null } : regraded;
 }
 
 const windowPhase = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['phase'] =>

@@ -5,16 +5,12 @@ import { z } from 'zod';
 import { formAction } from '#server/requests/request/form-action.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
 import { requireActor } from '#server/requests/session/session.ts';
-import { deleteKata, finishRegrade, ownKataSchema, showSolutions, startRegrade, withdrawKata } from './manage.ts';
+import { deleteKata, ownKataSchema, showSolutions, withdrawKata } from './manage.ts';
 
 export const showKataSolutions = scriptAction({
   schema: ownKataSchema.extend({ shown: z.boolean() }),
   act: showSolutions,
 });
-
-export const startKataRegrade = scriptAction({ schema: ownKataSchema, act: startRegrade });
-
-export const applyKataRegrade = scriptAction({ schema: ownKataSchema, act: finishRegrade });
 
 /** Withdraws or restores it. */
 export const withdrawKataByForm = formAction({

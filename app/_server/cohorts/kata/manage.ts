@@ -4,23 +4,17 @@ import type { Listing } from '#content/kata-definition/own-kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { kataTaskWaits } from '#contract/folder/task.ts';
 import { jobChannel } from '#contract/job/queue.ts';
-import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
-import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { nameChanges } from '#domain/grade/name-changes.ts';
 import { removeUnlistedPictures } from '#domain/kata/stored-pictures.ts';
 import { readKataUse } from '#domain/work/own-kata/use.ts';
-import { applyRegrade, previewRegrade, type RegradePreview } from '#domain/work/regrade/own-kata.ts';
 import type { OwnKata, Prisma } from '#prisma/generated/client.ts';
-import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
-import type { ManagedKata } from './select-managed.ts';
 
 export const ownKataSchema = z.object({
   cohort: z.uuid(missing.cohort),
@@ -61,12 +55,14 @@ async function manageKata<Answer>(
   });
 }
 
-/** It replaces the kata's task of that kind, whose worker then stops. */
+/** It replaces the kata's check or the regrade's task, whose worker then stops. */
 export async function queueTask(
   transaction: Prisma.TransactionClient,
-  task: Pick<Prisma.KataTaskUncheckedCreateInput, 'kata' | 'kind' | 'files' | 'pictures' | 'remarks'>,
+  task:
+    | ({ kind: 'check'; kata: string } & Pick<Prisma.KataTaskUncheckedCreateInput, 'files' | 'pictures' | 'remarks'>)
+    | { kind: 'regrade'; regradeId: string },
 ): Promise<void> {
-  await transaction.kataTask.deleteMany({ where: { kata: task.kata, kind: task.kind } });
+  await transaction.kataTask.deleteMany({ where: task.kind === 'check' ? { kata: task.kata, kind: task.kind } : task });
   await transaction.kataTask.create({ data: { ...task, createdAt: now() }, select: { id: true } });
   await transaction.$executeRaw`select pg_notify(${jobChannel}, ${kataTaskWaits})`;
 }
@@ -99,51 +95,10 @@ export const deleteKata = (actor: Actor, named: NamedKata) =>
 
     await transaction.otherWindow.deleteMany({ where: { cohortId, assignment: { startsWith: kata } } });
     await transaction.assignment.deleteMany({ where: { cohortId, kata } });
+    await transaction.assignmentRegrade.deleteMany({ where: { cohortId, kata } });
     await transaction.ruleNote.deleteMany({ where: { kata } });
     await transaction.ownKata.delete({ where: { slug: kata } });
     await removeUnlistedPictures(transaction, cohortId);
     await log({ kind: 'kata-deleted', detail: about });
     return done('Deleted the kata.');
   });
-
-const unfinished = (kata: string) => ({ where: { kata, kind: 'regrade', state: { not: 'done' } } }) as const;
-
-/** Has the kata's failures judged again by its newest version. It changes no verdict until `finishRegrade`. */
-export const startRegrade = (actor: Actor, named: NamedKata): Promise<Managed> =>
-  manageKata(actor, named, async ({ transaction, row: { slug, version } }) => {
-    if (version === null) return refused('This kata has passed no check yet, so there is nothing to regrade.');
-    if (!(await transaction.kataTask.count(unfinished(slug))))
-      await queueTask(transaction, { kata: slug, kind: 'regrade' });
-    return done('The regrade has begun.');
-  });
-
-export interface RegradeState extends Omit<RegradePreview, 'points'> {
-  /** Whose points would rise, and below it in how many grades an adjustment would stand instead. */
-  moved: ChangeGroup[];
-  adjusted: number;
-}
-
-/** It reads all the kata's failures, so call it only while no task makes the page refresh. */
-export async function readRegradeState({ slug, cohort, regrade }: ManagedKata): Promise<RegradeState> {
-  const { points, ...preview } = await previewRegrade(asCohort(cohort.id), slug, regrade?.id);
-  const changes = points
-    .filter(({ from, to }) => from !== to)
-    .map((effect) => ({ ...effect, accountId: effect.learner.id }));
-  const moved = await nameChanges(database(), cohort.id, changes);
-  return { ...preview, moved, adjusted: points.length - changes.length };
-}
-
-export async function finishRegrade(actor: Actor, named: NamedKata): Promise<Managed> {
-  const { cohort, kata } = named;
-  const admitted = await manageKata(actor, named, async ({ transaction, about }) =>
-    (await transaction.kataTask.count(unfinished(kata)))
-      ? refused('A regrade is still running. Wait for its results.')
-      : ({ kind: 'kata-regraded', detail: about } as const),
-  );
-  if (admitted.kind === 'refused') return admitted;
-
-  // This takes learners' locks, so the cohort's must be free again.
-  const { pass, settled, stages } = await applyRegrade(asCohort(cohort), kata, actor.id);
-  await keepChange(database(), { ...admitted, by: actor.id, cohort });
-  return done(`Replaced ${counted(pass + settled + stages, 'verdict')}.`);
-}

@@ -40,7 +40,6 @@ export interface ManagedKata extends OwnKataEntry {
   versionAt: Date | null;
   showsSolutions: boolean;
   check: Task | null;
-  regrade: Task | null;
 }
 
 type Row = Omit<OwnKataRow, 'version'> & { version: number | null };
@@ -54,10 +53,10 @@ const entryOf = ({ version, ...row }: Row): Omit<OwnKataEntry, 'check'> => ({
   withdrawn: row.withdrawn,
 });
 
-const taskOf = (kind: 'check' | 'regrade') => Prisma.sql`(
+const checkColumn = Prisma.sql`(
   select json_build_object('id', id, 'state', state, 'stepsDone', "stepsDone", 'steps', steps,
     'lines', lines, 'outcome', outcome)
-  from "KataTask" where kata = k.slug and kind::text = ${kind})`;
+  from "KataTask" where kata = k.slug and kind = 'check')`;
 
 /** Null unless the actor manages the cohort, and the kata is that cohort's. Both ids may be any string. */
 export async function selectOptionalManagedKata(
@@ -67,8 +66,8 @@ export async function selectOptionalManagedKata(
 ): Promise<ManagedKata | null> {
   const cohort = isOwnKata(slug) ? await selectManagedCohort(actor, cohortId) : null;
   if (cohort === null) return null;
-  const [row] = await database().$queryRaw<(Row & { versionAt: Date | null; check: unknown; regrade: unknown })[]>`
-    select ${ownKataColumns()}, ${taskOf('check')} as "check", ${taskOf('regrade')} as regrade,
+  const [row] = await database().$queryRaw<(Row & { versionAt: Date | null; check: unknown })[]>`
+    select ${ownKataColumns()}, ${checkColumn} as "check",
       (select "createdAt" from "KataVersion" where kata = k.slug and number = k.version) as "versionAt"
     from "OwnKata" k where slug = ${slug} and "cohortId" = ${cohortId}::uuid`;
   if (row === undefined) return null;
@@ -79,7 +78,6 @@ export async function selectOptionalManagedKata(
     versionAt: row.versionAt,
     showsSolutions: row.showsSolutions,
     check: taskSchema.nullable().parse(row.check),
-    regrade: taskSchema.nullable().parse(row.regrade),
   };
 }
 

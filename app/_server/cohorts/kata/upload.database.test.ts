@@ -50,7 +50,7 @@ it('uploads of one name at the same moment make one kata, one check and one entr
   expect(await database().change.count({ where: { cohortId: cohort, kind: 'kata-uploaded' } })).toBe(1);
 
   await upload(zebraFolder({ title: 'Second try' }));
-  const kata = await selectOptionalManagedKata(instructor, cohort, task!.kata);
+  const kata = await selectOptionalManagedKata(instructor, cohort, task!.kata!);
   expect(kata).toMatchObject({ title: 'Second try', version: null, check: { state: 'queued', outcome: null } });
   expect(kata!.check!.id).not.toBe(task!.id);
   expect(await listOwnKatas(instructor, kata!.cohort)).toMatchObject([{ title: 'Second try', definition: null }]);

@@ -118,7 +118,7 @@ it('the board counts no try, time, rule or trouble outside the course’s katas 
     ['open', 0],
     ['open', 1],
   ]);
-  expect((await selectOptionalResults(instructor, id, raft))!.times.timesMs).toEqual([]);
+  expect((await selectOptionalResults(instructor, id, raft))!.times!.timesMs).toEqual([]);
   expect(lesson).toMatchObject({ kata: raft, rules: [{ learners: 1, still: 1 }] });
   const rule = await selectOptionalRule(instructor, { id, kata: raft, rule: 'single-leader-per-term' });
   expect(rule!.board.breakers.map(({ learner }) => learner.id)).toEqual([inside.id]);

@@ -134,7 +134,7 @@ describe('a cohort’s dashboard', () => {
   }
 
   it('the results show each learner’s best time, and their median', async () => {
-    const times = results.map((one) => ({ kata: one.assignment.kata, ...one.times }));
+    const times = results.map((one) => ({ kata: one.assignment.kata, ...one.times! }));
     expect(times.map(({ kata, limitMs }) => `${kata} ${limitMs / minuteMs}`)).toEqual([
       'logical-clocks 20',
       'raft-election 60',

@@ -164,7 +164,7 @@ it('a pass of a part sets no time, and meets only half of the requirement', asyn
   expect(timeline.passed?.covers).toBe('Covers the clock rules only');
   const name = await selectOptionalSubmissionName(asViewer(instructor), sheet.attempts[0]!.submissions[0]!.id);
   expect(name).toMatchObject({ outcome: 'passed', part: 'process' });
-  expect((await after([passedWith([])])).results.times.timesMs).toEqual([60_000]);
+  expect((await after([passedWith([])])).results.times!.timesMs).toEqual([60_000]);
 });
 
 it('pages name a rule by its title, and exports by its id', async () => {

@@ -93,15 +93,19 @@ const otherTitles = {
   'no-rule': 'Unfinished, or stopped by an error',
 };
 
+/** Homework without a clock counts any submission in its window, whenever its attempt began. */
+const untimedTitles = { ...otherTitles, early: 'Submitted before it opened', unsubmitted: 'No judged submission' };
+
 type Cause = { rule: string } | keyof typeof otherTitles;
 
 /** Groups learners by what cost them points. The costliest mistake comes first, and each keeps its learners' order. */
-export function costlyMistakes(lacking: readonly Result[], titleOf: TitleOfRule): Mistake[] {
+export function costlyMistakes(lacking: readonly Result[], titleOf: TitleOfRule, hasClock = true): Mistake[] {
   return [...Map.groupBy(lacking, (result) => JSON.stringify(lossCause(result))).values()]
     .map((learners): Mistake => {
       const cause = lossCause(learners[0]!);
       const lost = roundPoints(learners.reduce((sum, { grade }) => sum + grade.outOf - grade.points, 0));
-      if (typeof cause === 'string') return { rule: null, title: otherTitles[cause], lost, learners };
+      if (typeof cause === 'string')
+        return { rule: null, title: (hasClock ? otherTitles : untimedTitles)[cause], lost, learners };
       const language = commonestLanguage(learners.map(({ deciding }) => deciding!.language));
       return { rule: cause.rule, title: titleOf(learners[0]!.grade.kata, cause.rule, language), lost, learners };
     })

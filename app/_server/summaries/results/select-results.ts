@@ -35,6 +35,7 @@ import {
   type Result,
   type Times,
 } from './results.ts';
+import { readRegrading, type Regrading } from './select-regrading.ts';
 
 /** What the class's tries of a homework show, whether or not they earn points. */
 export interface Tries {
@@ -54,7 +55,9 @@ export interface Results {
   /** See `countScoredStrictly`. */
   scoredStrictly: number;
   mistakes: readonly Mistake[];
-  times: Times;
+  /** Null for homework without a clock. */
+  times: Times | null;
+  regrading: Regrading | null;
   /** Null for an exam, and for written work. */
   tries: Tries | null;
   written: Written | null;
@@ -95,8 +98,10 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
     mistakes: costlyMistakes(
       lacking.map((result) => ({ ...result, deciding: deciding.get(result.id) })),
       titleOf,
+      assignment.supervised || assignment.timed,
     ),
-    times: passTimes(measured, course, index),
+    times: assignment.supervised || assignment.timed ? passTimes(measured, course, index) : null,
+    regrading: await readRegrading({ cohort, course, assignment }, results),
     tries: assignment.supervised ? null : await readClassTries(measured, assignment, index, titleOf),
     written: await readWritten(actor, { cohortId, course, assignment }, measured),
   };

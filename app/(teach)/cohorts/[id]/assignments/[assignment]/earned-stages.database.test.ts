@@ -52,13 +52,13 @@ it('the submission that earns most counts, even if its first stage is broken, an
 });
 
 it('an assignment says that it has both kinds of verdict, until a regrade has nothing more to offer', async () => {
-  const { cohortId, kata, exam, ben, homework, sitting, page } = await someTerm();
+  const { kata, exam, ben, homework, sitting, page } = await someTerm();
   expect((await page(kata)).text).not.toContain(notice);
 
   await judged(homework, 1, earning(4, holding(0)));
   const mixed = await page(kata);
   expect(mixed.text).toContain(`${notice}. 1 learner has older ones`);
-  expect(mixed.targetsOf('Regrade the kata')).toEqual([`/cohorts/${cohortId}/katas/${kata}`]);
+  expect(mixed.each('button')).toContain('Regrade');
   expect((await page(exam)).text).not.toContain(notice);
   await judged(sitting, 1, earning(4, holding(0)));
   expect((await page(exam)).text).toContain(notice);

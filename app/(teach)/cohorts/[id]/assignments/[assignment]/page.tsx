@@ -16,6 +16,7 @@ import { Mistakes } from './_results/mistakes.tsx';
 import { MixedScoring } from './_results/mixed-scoring.tsx';
 import { PassTimes } from './_results/pass-times.tsx';
 import { Points } from './_results/points.tsx';
+import { Regrade } from './_results/regrade.tsx';
 import { ResultsHead } from './_results/results-head.tsx';
 import { StageCounts } from './_results/stage-counts.tsx';
 import { WrongClaims } from './_results/wrong-claims.tsx';
@@ -54,6 +55,7 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
           <Panel title="Points" note="as they stand now">
             <Points {...results} />
           </Panel>
+          <Regrade {...results} />
           {written && (
             <Panel title="Marks" note="texts with each">
               <LineMarks {...written} />
@@ -79,9 +81,11 @@ export default async function ResultsPage({ params }: ResultsPageProps) {
               </Panel>
             </>
           )}
-          <Panel title="Time to pass" note="learners by minutes">
-            <PassTimes {...times} />
-          </Panel>
+          {times && (
+            <Panel title="Time to pass" note="learners by minutes">
+              <PassTimes {...times} />
+            </Panel>
+          )}
         </div>
       </div>
     </Page>

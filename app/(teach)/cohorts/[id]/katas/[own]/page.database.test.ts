@@ -3,10 +3,9 @@ import { SuiteWarning } from '#app/(teach)/cohorts/_katas/suite-warning.tsx';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { addOwnKata, addOwnVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import { editorOf } from '#server/cohorts/assignment/testing/editor.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
-import { finishRegrade, startRegrade, withdrawKata } from '#server/cohorts/kata/manage.ts';
+import { withdrawKata } from '#server/cohorts/kata/manage.ts';
 import { uploadKata } from '#server/cohorts/kata/upload.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -92,7 +91,7 @@ it('instructors read which mutants the judge may miss, for as long as that versi
   const note = /In version 1, .* one seed: figure-eight\. .* few executions: forgets-its-vote\./;
   expect((await page()).text).toMatch(note);
 
-  const { id } = await someAttempt(database(), learner.id, { kata, contract: 1 });
+  const { id } = await pastAttempt(learner, { kata, contract: 1, endedAt: null, end: null });
   await addOwnVersion(database(), kata, zebraFolder({ settleMs: 100 }));
   expect((await page()).text).toMatch(note);
   await database().attempt.delete({ where: { id } });
@@ -109,30 +108,16 @@ it('instructors hear of a failed suite until a version with its contract mends i
   expect(room.targets).toEqual([`/cohorts/${cohort}/katas/${kata}`]);
   expect(room.html).not.toMatch(secretWord);
 
-  await addOwnVersion(database(), kata, zebraFolder({ nodes: { min: 7, max: 7 } }));
+  await addOwnVersion(database(), kata, zebraFolder({ outputs: { tally: { arguments: {} } } }));
   expect((await page()).text).toMatch(/earlier contract.*Download version 1/);
   await addOwnVersion(database(), kata, zebraFolder({ title: 'Mended' }));
   expect((await course()).text).not.toContain('suite has failed');
 });
 
-it('an instructor regrades what an older version judged, and sees who gains before applying it', async () => {
-  const { instructor, learner, kata, named, page, add, submit } = await someKata();
-  await add(kata, { title: 'Week 1', points: 10 });
-  const id = await submit({ ...failure, version: 1 });
+it('a kata with work leads to the regrade of each of its assignments', async () => {
+  const { cohort, kata, page, add, submit } = await someKata();
+  await add(kata, { title: 'Week 1' });
   expect((await page()).text).not.toContain('Regrade');
-  await addOwnVersion(database(), kata, zebraFolder({ title: 'Mended' }));
-  expect((await page()).each('button')).toContain('Regrade');
-
-  await startRegrade(instructor, named);
-  expect((await page()).text).toContain('No verdict changes yet');
-  expect(await finishRegrade(instructor, named)).toMatchObject({ kind: 'refused' });
-  const result = { suite: 'version 2', outcome: 'passed', pass: { ...pass, version: 2 }, at: new Date() };
-  await database().regrade.create({ data: { submissionId: id, ...result } });
-  await database().kataTask.updateMany({ where: { kata }, data: { state: 'done', outcome: 'judged' } });
-  const preview = await page();
-  expect(preview.text).toMatch(/1 submission would pass.*Week 1: from 0 to 10/);
-  expect(preview.text).toContain(learner.name);
-
-  expect(await finishRegrade(instructor, named)).toEqual({ kind: 'done', message: 'Replaced 1 verdict.' });
-  expect((await page()).text).toContain('No further verdict would change');
+  await submit({ ...failure, version: 1 });
+  expect((await page()).targetsOf('Week 1')).toEqual([`/cohorts/${cohort}/assignments/${kata}#regrade`]);
 });

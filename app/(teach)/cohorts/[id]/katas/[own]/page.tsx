@@ -9,6 +9,7 @@ import { listSuiteFailures, listWeakVersions, readKataUse } from '#domain/work/o
 import { selectOptionalManagedKata } from '#server/cohorts/kata/select-managed.ts';
 import { listLatestTexts } from '#server/cohorts/kata/select-texts.ts';
 import { asCohort } from '#server/readers.ts';
+import { readCohortCourse } from '#server/summaries/board/select-board.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { CheckReport } from './_kata/check-report.tsx';
@@ -40,11 +41,12 @@ export default async function OwnKataPage({ params }: OwnKataPageProps) {
   if (kata === null) notFound();
   const { cohort, version, withdrawn, showsSolutions } = kata;
   const reader = asCohort(kata.cohort.id);
-  const [use, failures, weakVersions, written] = await Promise.all([
+  const [use, failures, weakVersions, written, { assignments }] = await Promise.all([
     readKataUse(reader, kata.slug),
     listSuiteFailures(reader),
     listWeakVersions(reader, kata.slug),
     listLatestTexts(kata),
+    readCohortCourse(cohort.id),
   ]);
   const textLinks = <TextLinks address={ownKataAddress(id, own)} files={written} />;
   const editable = cohort.leads && !cohort.archived;
@@ -68,7 +70,7 @@ export default async function OwnKataPage({ params }: OwnKataPageProps) {
         ) : (
           textLinks
         )}
-        {editable && use.hasWork && <Regrade kata={kata} />}
+        {editable && use.hasWork && <Regrade cohort={id} assignments={assignments.filter((one) => one.kata === own)} />}
         {editable && (
           <section className="mt-8">
             <h2 className="side-head">{version === null ? 'Upload it again' : 'New version'}</h2>

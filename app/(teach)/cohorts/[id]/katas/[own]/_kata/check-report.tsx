@@ -7,7 +7,7 @@ import type { Task } from '#server/cohorts/kata/select-managed.ts';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { Status, type StatusProps } from '#ui/signs/status.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { TaskProgress } from './task-progress.tsx';
+import { TaskProgress } from '#app/(teach)/cohorts/_katas/task-progress.tsx';
 
 const marks: Record<ReportLine['mark'], StatusProps> = {
   good: { tone: 'held', glyph: CircleCheck, children: 'Good:' },

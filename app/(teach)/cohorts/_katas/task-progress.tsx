@@ -2,7 +2,11 @@
 import type { Task } from '#server/cohorts/kata/select-managed.ts';
 import { FollowTask } from './follow-task.tsx';
 
-export function TaskProgress({ task: { state, stepsDone, steps } }: { task: Task }) {
+export function TaskProgress({
+  task: { state, stepsDone, steps },
+}: {
+  task: Pick<Task, 'state' | 'stepsDone' | 'steps'>;
+}) {
   if (state === 'done') return null;
   return (
     <div className="mt-3 max-w-[30rem]">
