@@ -67,7 +67,7 @@ it('a learner needs a pass for the solutions, even if the course asks for none',
   expect(text).not.toContain('Each node counts its own adds');
 });
 
-it('an attempt keeps its contract, and a verdict its rules, after a new version', async () => {
+it('practice moves on to a version with other rules, and a verdict keeps its own', async () => {
   const { learner, slug } = await ownClass(homework);
   const id = await judged(await pastAttempt(learner, { kata: slug, contract: 1 }), 5, zebraFailure);
   await start(learner, { kata: slug, mode: 'practice' });
@@ -78,14 +78,11 @@ it('an attempt keeps its contract, and a verdict its rules, after a new version'
     zebraFolder({ rules: { prompt: answered! } }, { 'prompt.md': 'Count okapis.', 'mutants.json': '' }),
   );
 
-  expect((await pageOf(learner, slug)).text).toContain('Rangers count zebras');
+  expect((await pageOf(learner, slug)).text).toMatch(/The task has changed.*Count okapis/);
   const submission = await readPage(SubmissionPage, learner, { params: { id } });
   expect(submission.text).toContain('Zebras agree. An answer is a promise');
   expect(submission.facts()['Kata version']).toBe('1');
   expect((await viewerTitle({ params: Promise.resolve({ id, name: 'all-counted' }) })).title).toMatch(/^A zebra broke/);
-
-  await start(learner, { kata: slug, mode: 'timed' });
-  expect((await pageOf(learner, slug)).text).toContain('Count okapis.');
 });
 
 it('a withdrawn kata says so, and starts no attempt', async () => {
@@ -111,17 +108,17 @@ it('an exam on a withdrawn kata closes nothing, and home does not lead to its st
   });
 });
 
-it('a learner takes their practice and its code to a new contract, and a timed attempt gets no such offer', async () => {
+it('a learner takes their practice and its code to a version with other calls, and a timed attempt gets no such offer', async () => {
   const { learner, slug, ada } = await ownClass(homework);
   const offer = 'Continue on the newest version';
-  const newContract = (nodes: number, prompt: string) =>
-    addOwnVersion(database(), slug, zebraFolder({ nodes: { min: nodes, max: nodes } }, { 'prompt.md': prompt }));
+  const newContract = (output: string, prompt: string) =>
+    addOwnVersion(database(), slug, zebraFolder({ outputs: { [output]: { arguments: {} } } }, { 'prompt.md': prompt }));
   const practise = () => start(learner, { kata: slug, mode: 'practice' });
   await ada.save(1, 'practice', 0, 'my tally');
   await withClock(examMinute(2), async () => {
     await addOwnVersion(database(), slug, zebraFolder());
     expect((await pageOf(learner, slug)).text).not.toContain(offer);
-    await newContract(6, 'Count okapis.');
+    await newContract('okapi', 'Count okapis.');
     expect((await pageOf(learner, slug)).each('button')).toContain(offer);
 
     expect(await practise()).toMatchObject({
@@ -134,7 +131,7 @@ it('a learner takes their practice and its code to a new contract, and a timed a
     expect(text).not.toContain(offer);
 
     await start(learner, { kata: slug, mode: 'timed' });
-    await newContract(7, 'Count gnus.');
+    await newContract('gnu', 'Count gnus.');
     expect((await pageOf(learner, slug)).text).not.toMatch(/gnus|newest version/);
   });
 });

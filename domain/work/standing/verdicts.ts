@@ -47,17 +47,18 @@ const couldEarnHomework = (cohort: CohortReader, { languages }: Assignment): Pri
 
 /**
  * By account id. A grade names the submission behind an exam's points or a homework's shares. Other homework takes the
- * first pass once it is met, and until then the last submission that could have earned points.
+ * last one that could have earned points. With `passFirst`, homework that is met takes its first pass instead.
  */
 export async function readDeciding(
   cohort: CohortReader,
   assignment: Assignment,
   results: Results,
+  { passFirst = false } = {},
 ): Promise<Map<string, Deciding>> {
   const asked = results.flatMap(({ id, grade: { exam, shares, state, opensMs, closesMs } }) =>
     exam?.submission === null
       ? []
-      : { id, named: exam?.submission ?? shares?.submission, isMet: state === 'met', opensMs, closesMs },
+      : { id, named: exam?.submission ?? shares?.submission, isMet: passFirst && state === 'met', opensMs, closesMs },
   );
   const couldEarn = couldEarnHomework(cohort, assignment);
   const rows = await readBulk<Row>(

@@ -95,13 +95,18 @@ it('a page that was loaded before a new version records the hint that it showed'
   expect(await open(3, 99)).toMatchObject({ message: 'Hint not found.' });
 });
 
-it('an attempt that keeps its version keeps its numbers', async () => {
-  const { upload, open, opened } = await somePractice();
+it.each([
+  ['a running clock keeps its version and its numbers', true, [1]],
+  ['practice takes its hints along to a new contract', false, [2]],
+])('%s', async (_, hasClock, hints) => {
+  const { attempt, upload, open, opened } = await somePractice();
   await open(1);
+  const clock = { mode: 'timed', limitSeconds: 1200, deadlineAt: new Date('2100-01-01') } as const;
+  if (hasClock) await database().attempt.update({ where: { id: attempt.id }, data: clock });
   const next = new Map(folder('x a b c'));
   next.set('kata.json', next.get('kata.json')!.replace('"settleMs": 500', '"settleMs": 400'));
   expect(await upload(next)).toMatchObject({ changesContract: true });
-  expect(await opened()).toEqual([1]);
+  expect(await opened()).toEqual(hints);
 });
 
 it('a learner stays at their step, and their earlier verdicts name the right one', async () => {

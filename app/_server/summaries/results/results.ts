@@ -149,7 +149,9 @@ function fastestMs({ work, grades }: Measured, course: Course, index: number): n
   const { evidence } = standingOn(requirementOf(assignment), ofAssignment(work, assignment, course), [
     assignment.definition,
   ]);
-  const { exam, opensMs, closesMs } = grades[index]!;
+  const { exam, opensMs, closesMs, regraded, state } = grades[index]!;
+  // Its verdict says that it passed, but the regrade took that away.
+  if (regraded && state === 'open') return null;
   const belongs = ({ id, startedAt }: AttemptItem): boolean => {
     if (exam) return id === exam.attempt;
     const isInWindow = startedAt.getTime() >= (opensMs ?? 0) && startedAt.getTime() < (closesMs ?? Infinity);

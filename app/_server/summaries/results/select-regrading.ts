@@ -83,7 +83,7 @@ export async function readRegrading(subject: Subject, results: readonly Result[]
 async function readVersionCounts({ cohort, assignment }: Subject, results: readonly Result[]): Promise<VersionCount[]> {
   // Any exam may have a sitting on an own kata.
   if (!isOwnKata(assignment.kata) && !assignment.supervised) return [];
-  const deciding = await readDeciding(asCohort(cohort.id), assignment, results);
+  const deciding = await readDeciding(asCohort(cohort.id), assignment, results, { passFirst: true });
   return countByVersion(asCohort(cohort.id), assignment, [...deciding.values()]);
 }
 

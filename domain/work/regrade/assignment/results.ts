@@ -98,6 +98,9 @@ export async function readCandidates(
   }));
 }
 
+const idsOf = (results: readonly Counted[]): Prisma.Sql =>
+  Prisma.sql`select unnest(${uuids(results.map(({ submission }) => submission))})`;
+
 /** Each replaces the result that its submission had in this assignment. */
 export async function makeCount(
   transaction: Transaction,
@@ -106,11 +109,11 @@ export async function makeCount(
 ): Promise<void> {
   await transaction.$executeRaw`
     delete from "RegradeResult" where "cohortId" = ${cohortId}::uuid and assignment = ${assignment} and effect is not null
-      and "submissionId" = any(${uuids(counted.map(({ submission }) => submission))})`;
+      and "submissionId" in (${idsOf(counted)})`;
   for (const [effect, alike] of Map.groupBy(counted, (one) => one.effect))
     await transaction.$executeRaw`
       update "RegradeResult" set effect = ${effect}::"RegradeEffect"
-      where "regradeId" = ${id}::uuid and "submissionId" = any(${uuids(alike.map(({ submission }) => submission))})`;
+      where "regradeId" = ${id}::uuid and "submissionId" in (${idsOf(alike)})`;
 }
 
 /** How many submissions a regrade has not judged, by the reason. */
