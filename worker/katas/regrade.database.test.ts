@@ -101,7 +101,8 @@ test('a regrade can leave out a budget', async () => {
 
 test('work that was still running, or came after the preview, is treated alike', async () => {
   const { kata, begin, regrade, apply, points } = await ownFinal(counter());
-  const [first, second] = [await begin(), await begin()];
+  const first = await begin();
+  const second = await begin();
   await addOwnVersion(database(), kata, counter({ always: { fast: within(50) } }));
   await regrade();
   const beforeApplying = await first.handIn(slow(right));
@@ -143,7 +144,8 @@ test('after the judge has improved, a regrade needs no upload, and judges only w
   const { source } = parseFolder(register).mutants.find(({ name }) => name === 'lone-node-waits')!;
   const { kata, cohort, learner } = await ownCourse(register);
   await database().assignment.updateMany({ where: { kata }, data: { partial: true, points: 12 } });
-  const [older, newer] = [await learner(), await learner()];
+  const older = await learner();
+  const newer = await learner();
   const job = await sent(older.attempt, source);
   const strict = JSON.stringify(await judged(job), (key, value: unknown) => (key === 'earns' ? undefined : value));
   const verdict = { ...(JSON.parse(strict) as object), suite: 'older' };
@@ -168,7 +170,8 @@ test('an assignment on a kata of ours is regraded by today’s suite', async () 
   const kata = 'quorum-register';
   await database().assignment.create({ data: { cohortId, kata, title: 'Register', points: 20 } });
   const { solutions, mutants } = parseFolder(readFolder(join(import.meta.dirname, '../../content/katas', kata)));
-  const [ada, ben] = [await member('Ada'), await member('Ben')];
+  const ada = await member('Ada');
+  const ben = await member('Ben');
   const sourceOf = (programs: typeof solutions) => {
     const { language, source } = programs.find((one) => one.language.endsWith('script'))!;
     return { language, source: Buffer.from(source) };

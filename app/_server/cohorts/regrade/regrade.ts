@@ -18,7 +18,7 @@ import { refusalToLead } from '../cohort/managed.ts';
 import { isArchived, queueTask, type Managed } from '../kata/manage.ts';
 
 /** A regrade judges each submission once, one at a time, so this bounds its work. */
-export const submissionsMax = 30_000;
+const submissionsMax = 30_000;
 
 const noSuchRule = 'The kata’s newest version has no such rule. Reload the page.';
 const isGone = 'This regrade has been applied or replaced. Reload the page.';

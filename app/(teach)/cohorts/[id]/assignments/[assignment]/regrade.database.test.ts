@@ -174,7 +174,8 @@ it('adjusted points stand', async () => {
 });
 
 it('a loss changes neither the learner’s own work nor another cohort’s points', async () => {
-  const [here, there] = [await someTerm(), await someTerm()];
+  const here = await someTerm();
+  const there = await someTerm();
   const ada = await here.member('Ada');
   const place = { accountId: ada.id, role: 'learner', sharesSince: new Date(0) } as const;
   await database().membership.create({ data: { cohortId: there.cohortId, ...place } });

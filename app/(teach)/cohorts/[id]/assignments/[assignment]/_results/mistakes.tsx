@@ -28,7 +28,7 @@ export function Mistakes({ cohort: { id: cohort }, assignment, mistakes }: Resul
               {rule === null ? (
                 title
               ) : (
-                <Link href={`/cohorts/${cohort}/rules/${assignment.kata}/${rule}`}>
+                <Link href={`/cohorts/${cohort}/rules/${assignment.kata}/${rule}`} className="inline-block min-h-6">
                   <AuthorText>{title}</AuthorText>
                 </Link>
               )}

@@ -43,7 +43,7 @@ export function CheckReport({ check, version, children }: CheckReportProps) {
   );
 }
 
-export const ReportLines = ({ lines }: { lines: readonly ReportLine[] }) =>
+const ReportLines = ({ lines }: { lines: readonly ReportLine[] }) =>
   lines.length > 0 && (
     <ul className="mt-3 grid gap-2 text-13">
       {lines.map(({ mark, text, details, repeat }, index) => (
