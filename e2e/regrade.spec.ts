@@ -77,7 +77,7 @@ test('an instructor leaves out a rule and applies the losses too, and the learne
     await page.getByText('lowered your points from 20 to 16').scrollIntoViewIfNeeded();
     await takeScreenshots(page, 'regrade-home');
     await page.getByRole('link', { name: 'See the submission' }).click();
-    await expect(page.getByRole('main')).toContainText('every node counts every answered add');
+    await expect(page.getByRole('main')).toContainText(/Regraded for Week 3.*counts every answered add/);
     await takeScreenshots(page, 'regrade-submission', expectAccessible);
   } finally {
     await removeAccount(database, wronged);

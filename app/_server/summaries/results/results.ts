@@ -150,8 +150,11 @@ function fastestMs({ work, grades }: Measured, course: Course, index: number): n
     assignment.definition,
   ]);
   const { exam, opensMs, closesMs, regraded, state } = grades[index]!;
-  // Its verdict says that it passed, but the regrade took that away.
-  if (regraded && state === 'open') return null;
+  // A regrade has given or taken the pass, and the verdicts do not show that.
+  if (regraded) {
+    const pass = state === 'open' ? undefined : work.find(({ id }) => id === regraded.submission);
+    return pass?.usedMs ?? null;
+  }
   const belongs = ({ id, startedAt }: AttemptItem): boolean => {
     if (exam) return id === exam.attempt;
     const isInWindow = startedAt.getTime() >= (opensMs ?? 0) && startedAt.getTime() < (closesMs ?? Infinity);

@@ -121,7 +121,13 @@ async function readClassTries(
   // Once the homework has all the passes that it asks for, practising it again moves nobody back.
   const reached = all.flatMap((tries, place): StageReached[] => {
     if (tries.length === 0) return [];
-    return [learners[place]!.grades[index]!.state === 'open' ? stageReached(tries, stages) : 'passed'];
+    const { state, regraded, shares } = learners[place]!.grades[index]!;
+    if (state !== 'open') return ['passed'];
+    const stage = stageReached(tries, stages);
+    // A regrade has taken that pass away.
+    return [
+      stage === 'passed' && regraded && !(shares && shares.held === shares.stages) ? (shares?.held ?? null) : stage,
+    ];
   });
   return { rules: commonBrokenRules(kata, all, titleOf), stages: stages.map(({ title }) => title), reached };
 }

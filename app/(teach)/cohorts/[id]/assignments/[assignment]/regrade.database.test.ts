@@ -114,7 +114,7 @@ it('a learner reads why their points fell, but not the rule while others may sti
 });
 
 it('if a pass falls, the attempt’s next pass or best failure counts', async () => {
-  const { cohortId, kata, member, points } = await mendedTerm();
+  const { cohortId, kata, instructor, member, points } = await mendedTerm();
   const cy = await member('Cy');
   const attempt = await pastAttempt(cy, { kata, contract: 1 });
   const first = await judged(attempt, 1, pass);
@@ -126,6 +126,8 @@ it('if a pass falls, the attempt’s next pass or best failure counts', async ()
   expect(await points(cy)).toEqual([10, 0]);
   await regrade(second);
   expect(await points(cy)).toEqual([6, 0]);
+  const { text } = await readAfterExam(ResultsPage, instructor, { params: { id: cohortId, assignment: kata } });
+  expect(text).toMatch(/All stages hold 1 learner.*Median 5:00/);
 });
 
 it('a later regrade’s gains neither restore nor deepen a loss, and its losses can undo a gain', async () => {
