@@ -117,7 +117,9 @@ test('an instructor sets one kata in Python and opens another later, and the lea
   await expect(page).toHaveURL(`/cohorts/${cohort}/course`);
   await course.edit('outage-postmortem');
   await course.form.getByRole('button', { name: 'Remove from course' }).click();
-  await course.edit('raft-election', { Points: '60', TypeScript: false, JavaScript: false, Due: '2020-02-14' });
+  await course.edit('raft-election', { Points: '60', Due: '2020-02-14' });
+  await course.unfold();
+  await course.fill({ TypeScript: false, JavaScript: false });
   // Go is listed only if the installation has it.
   for (const go of await course.field('Go').all()) await go.uncheck();
   await course.save();

@@ -22,7 +22,7 @@ function soFarOf(grades: readonly Grade[], nowMs: number): SoFar | null {
   let outOf = 0;
   for (const grade of grades) {
     const isDue = grade.exam !== undefined || (isPast(grade.dueMs, nowMs) && !grade.excused);
-    if (!isDue || isUndecided(grade)) continue;
+    if (!isDue || grade.exempt || isUndecided(grade)) continue;
     points += grade.points;
     outOf += grade.outOf;
   }

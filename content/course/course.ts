@@ -113,5 +113,8 @@ export const isFirstOfKata = ({ id, kata }: Pick<Assignment, 'id' | 'kata'>): bo
 export const takesLanguage = ({ languages }: Pick<Terms, 'languages'>, language: Language): boolean =>
   languages.length === 0 || languages.includes(language);
 
+/** Whether it is homework that counts any pass in its window. */
+export const isUntimed = ({ timed, supervised }: Pick<Terms, 'timed' | 'supervised'>): boolean => !timed && !supervised;
+
 export const examModeOf = ({ examFromMemory }: Pick<Terms, 'examFromMemory'>): Exclude<Mode, 'practice'> =>
   examFromMemory ? 'from-memory' : 'timed';

@@ -5,6 +5,7 @@ import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import type { Assignment, Course } from './course.ts';
 import { markedAnalyses, markedArgument, markedFraction, type Marked } from './marked.ts';
 import { roundPoints } from './points.ts';
+import { requirementOf } from './requirements.ts';
 import { inScope, ofAssignment, outsideOf, type Scope } from './scope.ts';
 import { sharesFraction, isWithinLimit, earnedShares, type Parts, type Shares } from './shares.ts';
 
@@ -21,8 +22,15 @@ export type Pending =
   /** Neither the learner's window nor the usual one has opened. */
   | 'exam-ahead';
 
+/** The sum behind the points, if late work earns a percentage: `onTime`, and `percent` of what was `gained` afterwards. */
+export interface LateCredit {
+  onTime: number;
+  gained: number;
+  percent: number;
+}
+
 export interface Credit {
-  /** What the work earns by itself. */
+  /** What the work earns by itself, after any reduction for lateness. */
   earned: number;
   /**
    * `in-review` and `returned`: everything was submitted, but a text is not accepted. `no-sentence`: only the kata's
@@ -35,6 +43,7 @@ export interface Credit {
   shares: Shares | null;
   /** Set if a reviewer's marks earn points. They then replace the share for the rest. */
   marked?: Marked | undefined;
+  late?: LateCredit | undefined;
   /** When all of the work had been submitted, in ms since 1970. Null until all of it is accepted. */
   metMs: number | null;
   /** When all that the due time covers was submitted, accepted or not. Null while some is missing. */
@@ -51,12 +60,12 @@ export interface Credit {
 export function homeworkCredit(all: readonly WorkItem[], assignment: Assignment, course: Course, scope: Scope): Credit {
   const own = ofAssignment(all, assignment, course);
   const counted = inScope(own, scope);
-  const credit = creditFor(counted, assignment);
+  const credit = reducedCredit(counted, assignment, scope);
   if (credit.state === 'met' && credit.earned === assignment.points) return credit;
 
   const gainsFrom = (more: readonly WorkItem[]): boolean => {
     if (more.length === 0) return false;
-    const atBest = creditFor([...counted, ...more], assignment);
+    const atBest = reducedCredit([...counted, ...more], assignment, scope);
     // A pass that would leave only a review to wait for is worth points too.
     if (atBest.marked?.awaitsReview && !credit.marked?.awaitsReview) return true;
     return atBest.earned > credit.earned || (atBest.state === 'in-review' && credit.state === 'open');
@@ -79,10 +88,23 @@ function asPass(submission: SubmissionItem, { definition }: Assignment): Submiss
   return { ...submission, outcome: 'passed', part: asked?.part ?? null };
 }
 
+function reducedCredit(counted: readonly WorkItem[], assignment: Assignment, scope: Scope): Credit {
+  const credit = creditFor(counted, assignment);
+  if (scope.reducedAfterMs === undefined) return credit;
+  const timely = inScope(counted, { ...scope, opensMs: null, closesMs: scope.reducedAfterMs });
+  const onTime = timely.length === counted.length ? credit.earned : creditFor(timely, assignment).earned;
+  const late = { onTime, gained: roundPoints(credit.earned - onTime), percent: assignment.latePercent! };
+  return { ...credit, earned: roundPoints(onTime + (late.gained * late.percent) / 100), late };
+}
+
+/** What the work would earn if none of it were late. */
+export const unreducedPoints = ({ earned, late }: Pick<Credit, 'earned' | 'late'>): number =>
+  late ? roundPoints(late.onTime + late.gained) : earned;
+
 function creditFor(counted: readonly WorkItem[], assignment: Assignment): Credit {
   const { definition: kata, points, partial, earlier } = assignment;
   const katas = [kata.slug];
-  const work = progressTowards({ demand: kata.requirement?.demand ?? 'pass', katas }, counted);
+  const work = progressTowards(requirementOf(assignment), counted);
   if (assignment.markedText) return markedCredit(counted, assignment, work);
   const sentence = earlier && kata.explanation ? progressTowards({ demand: 'explanations', katas }, counted) : null;
   const parts = { work, sentence };

@@ -1,9 +1,9 @@
 /** A learner's grade in each assignment. Every page, file, command and API answer takes it from here. Pure. */
 import { forCohort, type Stay } from '../standing/cohort-count.ts';
 import type { WorkItem } from '../standing/work.ts';
-import type { Course } from './course.ts';
+import { isUntimed, type Course } from './course.ts';
 import { homeworkCredit, type Credit } from './credit.ts';
-import { gradeAdjustments, type Adjustment, type Enrolment } from './enrolment.ts';
+import { gradeAdjustments, isExempt, type Adjustment, type Enrolment } from './enrolment.ts';
 import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { examOf, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
@@ -24,6 +24,10 @@ export interface Graded {
 export interface Grade extends Graded, Omit<Credit, 'sharedMs'>, OwnWindow {
   /** What an instructor has set, or else what the work earns. */
   points: number;
+  /** Set if the assignment counts neither in this learner's total nor in its maximum. `points` is then 0, but no score. */
+  exempt?: true | undefined;
+  /** Set if it is homework that counts any pass in its window. */
+  untimed?: true | undefined;
   /** Whether an instructor has set them. `overtaken`: the work has since come to earn more, but they stand. */
   adjusted: 'no' | 'yes' | 'overtaken';
   /** Oldest first. The latest points count. */
@@ -50,8 +54,9 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
     const window = exam ? examWindowOf(exam) : windows[index]!;
 
     const adjustments = gradeAdjustments({ assignment: id, outOf, exam: examined?.exam }, learner);
-    const set = adjustments.findLast(({ points }) => points !== null);
-    const points = set?.points ?? credit.earned;
+    const exempt = (adjustments.length > 0 && isExempt(id, learner)) || undefined;
+    const set = exempt ? undefined : adjustments.findLast(({ points }) => points !== null);
+    const points = exempt ? 0 : (set?.points ?? credit.earned);
     const earnedThen = roundPoints(outOf * (set?.fraction ?? 0));
     const adjusted = set === undefined ? 'no' : credit.earned > Math.max(earnedThen, points) ? 'overtaken' : 'yes';
     // Spreading `credit` and `window` would cost a large cohort's page more than the rest of this function.
@@ -62,12 +67,13 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
       outOf,
       earned: credit.earned,
       state: credit.state,
-      missing: credit.missing,
+      missing: exempt ? [] : credit.missing,
       shares: credit.shares,
       marked: credit.marked,
+      late: credit.late,
       metMs: credit.metMs,
       submittedMs: credit.submittedMs,
-      outside: set ? undefined : credit.outside,
+      outside: set || exempt ? undefined : credit.outside,
       opensMs: window.opensMs,
       dueMs: window.dueMs,
       closesMs: window.closesMs,
@@ -75,10 +81,12 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
       excused: window.excused,
       isPersonal: window.isPersonal,
       points,
+      exempt,
+      untimed: isUntimed(assignment) || undefined,
       adjusted,
       adjustments,
-      lateness: examined ? 'not-late' : latenessOf(gradedMs(credit, set), window, nowMs),
-      pending: set && !examined ? undefined : credit.pending,
+      lateness: examined || exempt ? 'not-late' : latenessOf(gradedMs(credit, set), window, nowMs),
+      pending: exempt || (set && !examined) ? undefined : credit.pending,
       exam: examined?.exam,
     };
   });
@@ -134,10 +142,12 @@ function gradedMs({ submittedMs, sharedMs }: Credit, set: Adjustment | undefined
 }
 
 /** Whether the assignment still asks for work. After the due time, shares or adjusted points settle that. */
-export const owesWork = (grade: Grade, nowMs: number): boolean =>
-  grade.exam
-    ? grade.exam.state !== 'sat' && grade.exam.state !== 'missed'
-    : grade.submittedMs === null && grade.lateness === latenessOf(null, grade, nowMs) && !isPast(grade.closesMs, nowMs);
+export function owesWork(grade: Grade, nowMs: number): boolean {
+  const { exempt, exam, submittedMs, lateness, closesMs } = grade;
+  if (exempt) return false;
+  if (exam) return exam.state !== 'sat' && exam.state !== 'missed';
+  return submittedMs === null && lateness === latenessOf(null, grade, nowMs) && !isPast(closesMs, nowMs);
+}
 
 const counted = remembered((work: readonly WorkItem[], cohortId: string, joinedMs: number, leftMs: number | null) =>
   forCohort(work, { cohortId, joinedMs, leftMs }),

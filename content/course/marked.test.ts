@@ -14,7 +14,17 @@ const outage = 'outage-postmortem';
 /** Of 20 points, with partial credit. */
 function gradeOf(work: WorkItem[], terms: Partial<StoredAssignment> = {}, dueMs: number | null = null) {
   const { kata } = work[0]!;
-  const row = { id: kata, kata, number: 1, isSet: true, title: 'Homework', points: 20, partial: true, ...terms };
+  const row = {
+    id: kata,
+    kata,
+    number: 1,
+    isSet: true,
+    title: 'Homework',
+    points: 20,
+    partial: true,
+    timed: true,
+    ...terms,
+  };
   const stored = { languages: [], datesOnly: false, incidents: [], assignments: [row] };
   const course = courseOf(stored, 'UTC', () => ({ opensMs: null, dueMs, closesMs: null }));
   return gradesOf(work, course, member, Infinity).find((grade) => grade.kata === kata)!;

@@ -6,6 +6,7 @@ import type { WorkItem } from '../standing/work.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type KataWork, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
 import { takesLanguage, type Assignment, type Course } from './course.ts';
+import { unreducedPoints } from './credit.ts';
 import type { Grade } from './grade.ts';
 import { remembered } from './remembered.ts';
 import { followsStandard, isNeeded } from './requirements.ts';
@@ -28,7 +29,7 @@ export interface Tried {
 export interface Activity {
   /** One per assignment. */
   grades: readonly Grade[];
-  /** Their passes with a clock and their texts, as a cohort counts them. */
+  /** Their passes and their texts, as a cohort counts them. */
   work: readonly WorkItem[];
   katas: readonly Tried[];
   open: readonly OpenAttempt[];
@@ -63,8 +64,8 @@ export function measure(activity: Activity, course: Course, at: Date): Measured 
   });
   // More tries earn nothing for an exam or after a close, so a failure there must not leave its learner stuck for good.
   const asking = grades.filter(
-    ({ exam, closesMs }, index) =>
-      !exam && !isPast(closesMs, at.getTime()) && isNeeded(course.assignments[index]!, course),
+    ({ exam, exempt, closesMs }, index) =>
+      !exam && !exempt && !isPast(closesMs, at.getTime()) && isNeeded(course.assignments[index]!, course),
   );
   const required = asking.map(({ kata, state }) => ({ kata, isOwed: state === 'open' }));
   const stuck = stuckOn({ left, katas: withDone(katas, required, work, at), open, seenAt }, at);
@@ -81,7 +82,11 @@ export const isUndecided = (grade: Grade): boolean =>
     ? lacksFigure(grade)
     : grade.adjusted === 'no' && (grade.state === 'in-review' || Boolean(grade.pending ?? grade.marked?.awaitsReview));
 
-export const lacksPoints = (grade: Grade): boolean => grade.points < grade.outOf && !isUndecided(grade);
+/** Whether the work falls short. Points that lateness cost say nothing about that. */
+export function lacksPoints(grade: Grade): boolean {
+  const points = grade.adjusted === 'no' ? unreducedPoints(grade) : grade.points;
+  return points < grade.outOf && !grade.exempt && !isUndecided(grade);
+}
 
 /** Says of each kata whether its code needs no more work. One that is not `required` may also be set aside. */
 export const withDone = (

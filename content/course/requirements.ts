@@ -8,8 +8,11 @@ import type { Assignment, Course } from './course.ts';
 import { defaultTerms } from './terms.ts';
 
 /** What its points need, besides the sentence under the earlier rules. */
-export const requirementOf = ({ definition, supervised }: Assignment): Requirement =>
-  supervised ? onePass(definition) : ownRequirement(definition);
+export function requirementOf({ definition, supervised, timed, markedText }: Assignment): Requirement {
+  // Without a clock, code needs one pass, and an argument only if its marks earn points.
+  const asksMore = timed || markedText !== undefined || definition.languages.length === 0;
+  return asksMore && !supervised ? ownRequirement(definition) : onePass(definition);
+}
 
 /** Whether the course requires just the completion standard's katas. Learners may then try any other kata too. */
 export const followsStandard = ({ assignments }: Pick<Course, 'assignments'>): boolean =>

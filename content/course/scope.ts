@@ -1,6 +1,6 @@
 /** Which of a learner's work can earn a homework's points. Pure. */
-import type { WorkItem } from '../standing/work.ts';
-import { takesLanguage, type Assignment, type Course } from './course.ts';
+import type { AttemptItem, WorkItem } from '../standing/work.ts';
+import { isUntimed, takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Enrolment } from './enrolment.ts';
 import { earnsPoints } from './incident-choice.ts';
 import { remembered } from './remembered.ts';
@@ -10,16 +10,19 @@ import { isPast, otherSittings, windowOf, type OwnWindow } from './window.ts';
 export interface Scope extends Pick<OwnWindow, 'opensMs' | 'closesMs'> {
   /** The ids of their attempts at the course's exams, which earn only those exams' points. */
   sittings: readonly string[];
+  /** Later work earns only the assignment's percentage. Absent if it has none, or this learner cannot be late. */
+  reducedAfterMs?: number | undefined;
 }
 
 export const scopeOf = (
   assignment: Assignment,
   learner: Enrolment,
-  { opensMs, closesMs }: OwnWindow = windowOf(assignment, learner),
+  { opensMs, dueMs, closesMs, excused }: OwnWindow = windowOf(assignment, learner),
 ): Scope => ({
   opensMs,
   closesMs,
   sittings: otherSittings(assignment, learner).map(({ attempt }) => attempt),
+  reducedAfterMs: assignment.latePercent === null || excused ? undefined : (dueMs ?? undefined),
 });
 
 export type Scopes = readonly (Scope | null)[];
@@ -54,14 +57,34 @@ const usualHomework = (course: Course, learner: Enrolment): Homework =>
   usual.get(course) ?? usual.set(course, ownHomework(learner, course)).get(course)!;
 
 /** The kata's work in the assignment's languages, or on the course's incidents, whenever it was done. */
-export const ofAssignment = (work: readonly WorkItem[], assignment: Assignment, course: Course): WorkItem[] =>
-  work.filter(
+export function ofAssignment(work: readonly WorkItem[], assignment: Assignment, course: Course): WorkItem[] {
+  const own = work.filter(
     (item) =>
       item.kata === assignment.kata &&
       (item.kind === 'submission'
         ? takesLanguage(assignment, item.language)
         : item.incident === null || earnsPoints(course, item.incident)),
   );
+  return isUntimed(assignment) ? own.map(withoutClock) : own;
+}
+
+/**
+ * Homework without a clock takes an item as if it had a timed attempt to itself, which began just then and has no limit.
+ * The standard's rules then count practice, overtime and given-up attempts, and an opening applies to the item's own time.
+ */
+export function withoutClock<Item extends WorkItem>(item: Item): Item {
+  if (item.attempt === null) return item;
+  const { mode, end } = item.attempt;
+  const attempt: AttemptItem = {
+    ...item.attempt,
+    mode: mode === 'practice' ? 'timed' : mode,
+    end: end === 'abandoned' ? 'handed-in' : end,
+    startedAt: item.at,
+    deadlineAt: null,
+    standardDeadlineAt: null,
+  };
+  return { ...item, attempt };
+}
 
 export const inScope = (work: readonly WorkItem[], scope: Scope): WorkItem[] =>
   work.filter((item) => outsideOf(item, work, scope) === null);

@@ -10,8 +10,8 @@ import { isPast } from './window.ts';
 export const lacksFigure = ({ points, pending, exam }: Pick<Grade, 'points' | 'pending' | 'exam'>): boolean =>
   exam !== undefined && pending !== undefined && !(exam.standsUntilResit && points > 0);
 
-const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
-  points === 0 && adjusted === 'no' && state !== 'met';
+const hasNothing = ({ points, adjusted, state, exempt }: Grade): boolean =>
+  points === 0 && adjusted === 'no' && state !== 'met' && !exempt;
 
 /** Whether the learner has no points yet, but the opening or the due time was still ahead at `atMs`. */
 export const stillHasTime = (grade: Grade, atMs: number): boolean =>
@@ -19,8 +19,9 @@ export const stillHasTime = (grade: Grade, atMs: number): boolean =>
 
 export const isUnopened = ({ opensMs }: Grade, atMs: number): boolean => opensMs !== null && atMs < opensMs;
 
-/** Null if an exam has no figure yet, or the grade is not the cohort's to see. */
-export const pointsOf = (grade: Grade): number | null => (lacksFigure(grade) || grade.hidden ? null : grade.points);
+/** Null if an exam has no figure yet, the grade is not the cohort's to see, or the learner is exempt. */
+export const pointsOf = (grade: Grade): number | null =>
+  lacksFigure(grade) || grade.hidden || grade.exempt ? null : grade.points;
 
 /**
  * What a platform's file holds. Learners would see a 0 in their running grade, so it waits for the opening, the due

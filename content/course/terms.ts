@@ -28,6 +28,10 @@ export interface Field {
   time?: string;
   /** If this is false, the form leaves the term out, and it is stored with its default. */
   applies?: (terms: Ticks, kata: TermsKata) => boolean;
+  /** The form shows it only on request. */
+  folded?: true;
+  /** The form no longer offers it, except to turn it off. */
+  retired?: true;
   /** The change log says only that it changed. */
   secret?: true;
 }
@@ -69,6 +73,7 @@ export const termsSchema = z.object({
   languages: term(z.array(languageSchema).max(languages.length).readonly().default([]), {
     label: 'Languages',
     input: 'languages',
+    folded: true,
     applies: hasCode,
   }),
   supervised: term(z.boolean().default(false), {
@@ -77,7 +82,7 @@ export const termsSchema = z.object({
     hint: 'An exam: one attempt, in one browser.',
     applies: hasCode,
   }),
-  opens: term(date(), { label: 'Opens', input: 'date', time: '09:00', hint: 'Earlier attempts earn nothing.' }),
+  opens: term(date(), { label: 'Opens', input: 'date', time: '09:00', hint: 'Earlier work earns nothing.' }),
   due: term(date(), {
     label: 'Due',
     input: 'date',
@@ -92,14 +97,15 @@ export const termsSchema = z.object({
       label: 'Late work earns',
       input: 'number',
       unit: '%',
-      hint: 'Of the points gained after the due time.',
+      hint: 'Of the points that it gains after the due time.',
       applies: ({ supervised, due }) => !supervised && due !== null,
     },
   ),
   timed: term(z.boolean().default(false), {
     label: 'Against the clock',
     input: 'tick',
-    hint: 'Only timed attempts count, as in the completion standard.',
+    hint: 'Only timed attempts count, and clocks needs two passes.',
+    folded: true,
     applies: inHomework,
   }),
   examMinutes: term(whole(1, 480, 'Enter the minutes as a whole number from 1 to 480.').nullable().default(null), {
@@ -131,6 +137,7 @@ export const termsSchema = z.object({
     label: 'Name the kata',
     input: 'tick',
     hint: 'Otherwise learners see it only when they start.',
+    retired: true,
     applies: ({ supervised }, { own }) => supervised && !own,
   }),
 });

@@ -17,5 +17,18 @@ const phrases = {
 
 export type Missing = keyof typeof phrases;
 
+const untimedPhrases: Record<Missing, string> = {
+  ...phrases,
+  pass: 'a pass',
+  analyses: 'analyses of two incidents',
+  'second-analysis': 'an analysis of another incident',
+};
+
 /** "a timed pass and the one-sentence explanation". */
-export const missingWords = (missing: readonly Missing[]): string => withAnd(missing.map((one) => phrases[one]));
+export const missingWords = ({
+  missing,
+  untimed,
+}: {
+  missing: readonly Missing[];
+  untimed?: true | undefined;
+}): string => withAnd(missing.map((one) => (untimed ? untimedPhrases : phrases)[one]));

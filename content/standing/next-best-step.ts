@@ -58,13 +58,20 @@ export function neededSteps(
     ...stepsOf(unmet, (one) => explain(one, katas, (kata) => fresh.includes(kata))),
     ...stepsOf(inOrder, (one) => begin(one, katas)),
   ];
-  const isRequired = ({ step }: RequirementStep) => katas.some(({ slug, required }) => required && slug === step.kata);
+  const isRequired = ({ step }: RequirementStep) => isAskedFor(step, katas);
   return [
     ...stepsOf(unmet, (one) => resume(one, katas)),
     ...steps.filter(isRequired),
     ...steps.filter((one) => !isRequired(one)),
   ];
 }
+
+export const isAskedFor = ({ kata, href }: NextBestStep, katas: readonly PlannedKata[]): boolean =>
+  katas.some(
+    ({ slug, required, isUntimed }) => slug === kata && required && !(isUntimed && href === sentenceHref(slug)),
+  );
+
+const sentenceHref = (kata: string): string => `/explanations/${kata}`;
 
 const stepsOf = (
   requirements: readonly RequirementStanding[],
@@ -76,7 +83,7 @@ export const isOwed = ({ have, need, evidence }: RequirementStanding): boolean =
   have + evidence.filter(({ counting }) => counting.kind === 'waits').length < need;
 
 /** The attempt has passed and is still open: only the argument is missing. */
-const resume = ({ evidence }: RequirementStanding, katas: readonly Kata[]): NextBestStep[] =>
+const resume = ({ evidence, untimed }: RequirementStanding, katas: readonly Kata[]): NextBestStep[] =>
   evidence.flatMap((one) => {
     if (one.kind !== 'attempt' || one.attempt.end !== null || one.counting.kind !== 'does-not-count') return [];
     if (one.counting.why !== 'no-argument' && one.counting.why !== 'argument-too-short') return [];
@@ -85,7 +92,7 @@ const resume = ({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
       kind: 'resume',
       kata,
       title: titleOf(kata, katas),
-      text: 'Your code passed. Submit your argument before time runs out.',
+      text: `Your code passed. Submit your argument${untimed ? '' : ' before time runs out'}.`,
       act: 'Continue attempt',
       href: `/katas/${kata}`,
     };
@@ -143,7 +150,7 @@ const proseOf = (evidence: RequirementStanding['evidence']) =>
   });
 
 const hrefOf = ({ kind, id, kata }: { kind: string; id: string; kata: string }): string =>
-  kind === 'explanation' ? `/explanations/${kata}` : `/writings/${id}`;
+  kind === 'explanation' ? sentenceHref(kata) : `/writings/${id}`;
 
 const explain = (
   { evidence }: RequirementStanding,
@@ -160,7 +167,7 @@ const explain = (
       text:
         katas.find(({ slug }) => slug === kata)?.explanation?.question ?? 'Explain its core technique in one sentence.',
       act: 'Write your sentence',
-      href: `/explanations/${kata}`,
+      href: sentenceHref(kata),
     };
   });
 
@@ -173,6 +180,7 @@ function begin(standing: RequirementStanding, katas: readonly PlannedKata[]): Ne
   if (!kata || missing === null || !isOwed(standing)) return [];
   const about = { kind: 'begin', kata: kata.slug, title: kata.title, text: missing } as const;
   if (kata.languages.length === 0) return [{ ...about, ...wayInto(kata, 'timed') }];
+  if (standing.untimed) return [{ ...about, ...wayInto(kata, 'practice') }];
   const mode = modeOf(standing);
   const practice = standing.clock
     ? `${missing} You can practise first, but practice earns no points.`

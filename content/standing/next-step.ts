@@ -8,7 +8,7 @@ import { isSuccess } from './family-steps.ts';
 import { missingForFluent } from './fluent.ts';
 import { repetitionOf, repetitionStep } from './kata-repetition.ts';
 import type { KataScores } from './level-scores.ts';
-import { neededSteps, nextBestStep, type RequirementStep } from './next-best-step.ts';
+import { isAskedFor, neededSteps, nextBestStep, type RequirementStep } from './next-best-step.ts';
 import { somethingNew } from './something-new.ts';
 import type { NextBestStep, PlannedKata, RequirementStanding } from './standing.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
@@ -64,8 +64,7 @@ function turnOf(learner: Learner, one: RequirementStep): Turn {
   if (canWait(learner, one)) return standing.clock ? 'repeat-for-points' : 'repeat';
   // A sentence explains a kata, so it makes no sense before the learner has tried that.
   if (step.kind === 'explain' && !learner.read.work.some(({ kata }) => kata === step.kata)) return 'too-early';
-  const isAsked = learner.studyPlan.katas.some(({ slug, required }) => required && slug === step.kata);
-  return isAsked || step.kind === 'resume' ? 'asked' : 'outside-course';
+  return isAskedFor(step, learner.studyPlan.katas) || step.kind === 'resume' ? 'asked' : 'outside-course';
 }
 
 /** A course's own katas are among the needed steps, or else are not asked for. */

@@ -4,7 +4,11 @@ import type { Requirement } from '../kata-definition/requirement.ts';
 import type { AttemptItem, ReviewState, SubmissionItem, WritingItem } from './work.ts';
 
 /** A kata as a learner's courses see it. They require their assignments' katas, and no step begins a locked one. */
-export type PlannedKata = Kata & { isLocked?: boolean };
+export type PlannedKata = Kata & {
+  isLocked?: boolean;
+  /** Its homework has no clock, and so asks for nothing of the standard's, not even the sentence. */
+  isUntimed?: boolean;
+};
 
 /** Why a piece of work is shown but not counted. */
 export type WhyNot =
@@ -70,8 +74,10 @@ export interface RequirementStanding {
   evidence: readonly Evidence[];
   /** One sentence on the work that is left. Null once the requirement is met. */
   missing: string | null;
-  /** Set by a course whose points depend on an attempt with a clock. `urgent`: they are nearly due. `again`: a pass came too early. */
+  /** Set by a course whose points depend on an attempt. `urgent`: they are nearly due. `again`: a pass came too early. */
   clock?: 'needed' | 'urgent' | 'again';
+  /** Set if that attempt needs no clock. */
+  untimed?: true;
   /** When the first of those points are due, or close if they have no due time. */
   dueMs?: number;
 }

@@ -87,7 +87,9 @@ const assignmentId = z
 const withheldSchema = z.object({
   assignment: assignmentId,
   kata: z.string(),
-  why: z.string().describe('`verdict`, `our-error`, an exam’s running `attempt` or open `window`, or `not-shared`.'),
+  why: z
+    .string()
+    .describe('`verdict`, `our-error`, an exam’s running `attempt` or open `window`, `not-shared`, or `exempt`.'),
 });
 
 const gradeSchema = z.object({
@@ -109,6 +111,12 @@ const gradeSchema = z.object({
   missing: z.array(z.string()).optional().describe('What the work lacks, such as `pass`, `sentence` or `review`.'),
   shares: sharesSchema.nullable().optional().describe('Null without partial credit, and for a kata without stages.'),
   marked: markedSchema.optional().describe('Present if a reviewer’s marks earn points. A line is worth half a stage.'),
+  late: z
+    .object({ onTime: z.number(), gained: z.number(), percent: z.int() })
+    .optional()
+    .describe(
+      'Present if late work earns a percentage: `earned` is `onTime` and `percent` of what was `gained` later.',
+    ),
   adjusted: z
     .enum(['no', 'yes', 'overtaken'])
     .optional()
@@ -132,8 +140,12 @@ export const gradebookRowSchema = z.object({
   ungraded: z
     .enum(['not joined', 'left', 'not shared', 'pending'])
     .nullable()
-    .describe('Why `total` and `grades` are null.'),
+    .describe('Why `total` and `grades` are null. `pending` also covers an exemption: see `ownTotal`.'),
   total: z.number().nullable().describe('Of all assignments, including those in `furtherGrades`.'),
+  ownTotal: z
+    .object({ points: z.number(), outOf: z.number() })
+    .nullable()
+    .describe('The total and its maximum, both without the assignments from which they are exempt.'),
   grades: z.array(gradeSchema).nullable().describe('One for each of `katas`, in that order.'),
   withheld: z
     .array(withheldSchema)

@@ -36,7 +36,8 @@ const learners = z
   .max(learnersMax, `Adjust at most ${grouped(learnersMax)} learners at a time.`)
   .refine((all) => new Set(all.map(({ id }) => id)).size === all.length, 'Name each learner once.');
 
-export const adjustmentSchema = assignmentKeySchema.extend({ learners, points: pointsSchema, reason });
+/** Null points exempt the learners. */
+export const adjustmentSchema = assignmentKeySchema.extend({ learners, points: pointsSchema.nullable(), reason });
 
 export type TypedAdjustment = z.input<typeof adjustmentSchema>;
 export type NewAdjustment = z.output<typeof adjustmentSchema>;
@@ -48,6 +49,6 @@ export interface AdjustmentFault {
 
 /** Null if the points fit the assignment's worth. */
 export const misfitOf = ({ points }: NewAdjustment, worth: number): AdjustmentFault | null =>
-  points > worth
+  points !== null && points > worth
     ? { field: 'points', message: `This assignment is worth ${counted(worth, 'point')}. Enter no more than that.` }
     : null;

@@ -5,10 +5,11 @@ import { database } from '#server/database.ts';
 import { firstClick, withLaunches } from '#server/entrances/lti/testing/journey.ts';
 import { listPlatforms } from '#server/people/platform/platforms.ts';
 import { asViewer } from '#server/readers.ts';
+import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { checkGradebook } from '#server/summaries/gradebook/actions.ts';
 import { ownLists } from '#server/summaries/own-data/download.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
-import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { dialects, kata, overdue, postsTo, someClass } from './testing/some-class.ts';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -267,4 +268,17 @@ test('a silent platform holds up no other, and no second worker takes its course
   expect(await quick.shownAfter(minuteMs)).toBe(7);
   released.resolve();
   expect([await hanging, postsTo(slow.platform)]).toEqual([0, 1]);
+});
+
+test('a platform gets the reduced points for late work, and an exemption clears its cell', async () => {
+  const { learner, instructor, cohort, at, shownAfter } = await someClass({
+    ...overdue,
+    timed: false,
+    latePercent: 60,
+  });
+  expect(await shownAfter()).toBe(0);
+  await judged(await pastAttempt(learner, { kata, ...untimed }), 0, pass, { createdAt: examMinute(0) });
+  expect(await shownAfter()).toBe(12);
+  await at(() => adjustAs(instructor, cohort, [learner], { points: null }));
+  expect(await shownAfter()).toBeNull();
 });

@@ -13,7 +13,7 @@ import { ProofField, useWaysIn } from './proof-field.tsx';
 export const formAnchor = 'new-token';
 
 export const scopeWords: Record<Scope, { label: string; note: string }> = {
-  practise: { label: 'Practise', note: 'Submits practice, which earns no points, and reads only your own work.' },
+  practise: { label: 'Practise', note: 'Submits practice, and reads only your own work.' },
   read: { label: 'Read', note: 'Reads your work, and that of any cohorts you manage.' },
   push: { label: 'Push', note: 'Uploads katas to the cohorts you lead, with “kata push”. It reads nobody’s work.' },
 };

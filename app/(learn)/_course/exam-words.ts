@@ -30,6 +30,7 @@ export function examWords(
   prefix = `${examName(grade)}: `,
 ): { lead: string; rest: string } {
   const { exam } = grade;
+  if (grade.exemption) return { lead: `${prefix}exempt.`, rest: 'It doesn’t count towards your total.' };
   const isSet = grade.adjustedPoints !== null;
   const worth = `${prefix}${isSet ? scoreWords(grade) : counted(grade.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
   if (exam.isCalledOff) return { lead: worth, rest: 'Your instructor has withdrawn its kata, so you can’t start it.' };

@@ -11,6 +11,12 @@ export function GradeChanges({ grade }: { grade: OwnGrade }) {
   const { adjustedPoints, adjustedDue, due, movedMinutes, owed, lateness } = grade;
   const wordsOf = useDateWords();
   const isMoved = movedMinutes > 0 && (owed || lateness === 'late');
+  if (grade.exemption)
+    return (
+      <p className="w-full text-13 wrap-anywhere text-ink-2">
+        <Reason {...grade.exemption} />
+      </p>
+    );
   if (!adjustedPoints && !adjustedDue && !isMoved) return null;
   return (
     <p className="w-full text-13 wrap-anywhere text-ink-2">

@@ -1,4 +1,5 @@
 /** Tells a learner what their points are, and what the rest depend on. Pure. */
+import { lateSumWords } from '#content/course/late-words.ts';
 import { missingWords } from '#content/standing/missing-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
@@ -14,6 +15,10 @@ export const scoreWords = ({ points, outOf }: OwnGrade): string => `${grouped(po
 /** "20 points" at first, because "0 of 20" would read as a mark. */
 export const pointsWords = (grade: OwnGrade): string =>
   isUnscored(grade) ? counted(grade.outOf, 'point') : scoreWords(grade);
+
+/** Stands in place of the points. */
+export const exemptWords = (grade: OwnGrade): string =>
+  `You’re exempt from ${grade.label === null ? 'this assignment' : quotedLabel(grade).trim()}${inCohort(grade)}, so it doesn’t count towards your total.`;
 
 /** " in Spring". Empty for a learner with one cohort. */
 export const inCohort = ({ cohort }: OwnGrade): string => (cohort === null ? '' : ` in ${listedNames([cohort])}`);
@@ -49,7 +54,19 @@ const outsideWords = {
 };
 
 /** Why work that would have earned more did not. Empty if there is none. */
-export const whyNotCounted = ({ outside }: OwnGrade): string => (outside ? outsideWords[outside] : '');
+export function whyNotCounted({ outside, untimed, phase }: OwnGrade): string {
+  if (outside !== 'early' || !untimed) return outside ? outsideWords[outside] : '';
+  const advice = { early: ' Submit it again then.', open: ' Submit it again.', closed: '' }[phase];
+  return `Work that you submitted before the opening doesn’t count.${advice}`;
+}
+
+/** The sum behind reduced points, or else what late work would earn. Empty if that no longer matters. */
+export function lateWords({ late, adjustedPoints, followsWork, state, due, closes }: OwnGrade): string {
+  if (!late || adjustedPoints !== null) return '';
+  if (late.gained > 0) return `That is ${lateSumWords(late)}.`;
+  const canBeLate = followsWork && state === 'open' && closes?.atMs !== due?.atMs;
+  return canBeLate ? `Late work earns ${late.percent}% of what it gains.` : '';
+}
 
 /** What a reviewer's marks have earned. Empty if they earn no points. */
 export function markedWords({ marked, adjustedPoints }: OwnGrade): string {
@@ -60,25 +77,27 @@ export function markedWords({ marked, adjustedPoints }: OwnGrade): string {
 
 /** What the remaining points depend on. Empty if nothing can change them. */
 export function outlookWords(grade: OwnGrade): string {
-  const { outOf, state, missing, shares, languages, adjustedPoints } = grade;
+  const { outOf, state, missing, shares, languages, adjustedPoints, untimed } = grade;
   if (adjustedPoints !== null || missing.length === 0) return '';
   if (grade.phase === 'closed' && state === 'open') return 'Further work earns no points.';
   const only = missing.length === 1 ? missing[0] : null;
   if (only === 'review') return 'An instructor has yet to review your written work.';
   const condition = languages !== null && state === 'open' ? ` The code must be in ${languages}.` : '';
   const them = outOf === 1 ? 'it' : 'them';
-  if (only === 'pass' && shares === null) return `Only a timed pass earns ${them}.${condition}`;
+  if (only === 'pass' && shares === null)
+    return `${untimed ? 'Any' : 'Only a timed'} pass earns ${them}${untimed ? ', also in practice' : ''}.${condition}`;
   const lead = isUnscored(grade) && shares === null && !grade.marked ? `To earn ${them}, you need` : 'Still missing:';
-  return `${sharesWords(shares)} ${lead} ${missingWords(missing)}.${condition}`.trim();
+  return `${sharesWords(grade)} ${lead} ${missingWords(grade)}.${condition}`.trim();
 }
 
 /** Follows "each". */
 export const stageRule = (hasGoals: boolean): string =>
   `stage earns a share, up to the first that falls short.${hasGoals ? ' The goals come last, and count in any order.' : ''}`;
 
-function sharesWords(shares: OwnGrade['shares']): string {
+function sharesWords({ shares, untimed }: OwnGrade): string {
   if (shares === null) return '';
   if (shares.held === shares.stages) return 'You have every stage’s share.';
-  if (shares.held === 0) return `In a timed attempt, each ${stageRule(shares.hasGoals === true)}`;
+  if (shares.held === 0)
+    return `${untimed ? 'Each' : 'In a timed attempt, each'} ${stageRule(shares.hasGoals === true)}`;
   return `You have the ${shares.held === 1 ? 'share' : 'shares'} for ${shares.held} of ${shares.stages} stages.`;
 }

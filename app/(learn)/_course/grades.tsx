@@ -7,8 +7,10 @@ import { ExamLine } from './exam-line.tsx';
 import { GradeChanges } from './grade-changes.tsx';
 import {
   dueVerb,
+  exemptWords,
   forAssignment,
   keyOf,
+  lateWords,
   markedWords,
   outlookWords,
   pointsWords,
@@ -46,8 +48,9 @@ function nextPhaseMs({ phase, opens, closes }: OwnGrade): number {
   return phase === 'open' && closes ? closes.atMs + minuteMs : Infinity;
 }
 
-/** "40 points, due today, 04:51. Only a timed pass earns them." */
+/** "40 points, due today, 04:51. Any pass earns them, also in practice." */
 export function GradeLine({ grade, afterPass }: { grade: OwnGrade; afterPass: boolean }) {
+  if (grade.exemption) return <span className="wrap-anywhere">{exemptWords(grade)}</span>;
   if (grade.exam) return <ExamLine grade={grade} />;
   const { opens, due, closes, phase, owed, points, outOf } = grade;
   const verb = dueVerb(grade);
@@ -58,8 +61,8 @@ export function GradeLine({ grade, afterPass }: { grade: OwnGrade; afterPass: bo
       {phase === 'early' && <When verb="opens" date={opens!} />}
       {due && verb && <When verb={verb} date={due} />}
       {closes && owed && (closes.atMs === due?.atMs ? ', when it closes' : <When verb="closes" date={closes} />)}
-      {phase === 'closed' && points < outOf && <When verb="closed" date={closes!} />}. {whyNotCounted(grade)}{' '}
-      {markedWords(grade)} {outlookWords(grade)}
+      {phase === 'closed' && points < outOf && <When verb="closed" date={closes!} />}. {lateWords(grade)}{' '}
+      {whyNotCounted(grade)} {markedWords(grade)} {outlookWords(grade)}
     </span>
   );
 }

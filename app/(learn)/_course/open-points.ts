@@ -1,4 +1,5 @@
 /** What an attempt can do for a learner's points. It only reads their grade, and computes none. Pure. */
+import { roundPoints } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
@@ -10,16 +11,19 @@ import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { OpenPoints } from '#ui/attempt/mode-words.ts';
 import { phaseOf, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 
-const needsClock = ({ clock }: OwnGrade): boolean => clock !== 'needless';
+const isOpen = ({ clock }: OwnGrade): boolean => clock !== 'needless';
 
 /** Whether the learner's ordinary work can still raise the points. */
-export const canRise = ({ points, outOf, followsWork }: OwnGrade): boolean => followsWork && points < outOf;
+export const canRise = ({ points, outOf, late, followsWork }: OwnGrade): boolean =>
+  followsWork && (late ? roundPoints(late.onTime + late.gained) : points) < outOf;
 
 export function openPointsOf(grades: readonly OwnGrade[]): OpenPoints {
-  const open = grades.filter(needsClock);
+  const open = grades.filter(isOpen);
   if (open.length === 0) return grades.some(({ exam }) => exam) ? 'exam' : 'none';
-  if (open.every(({ missing }) => missing[0] === 'from-memory')) return 'from-memory';
-  return open.some(({ shares }) => shares !== null) ? 'shares' : 'whole';
+  const timed = open.filter(({ untimed }) => !untimed);
+  if (timed.length === 0) return 'untimed';
+  if (timed.every(({ missing }) => missing[0] === 'from-memory')) return 'from-memory';
+  return timed.some(({ shares }) => shares !== null) ? 'shares' : 'whole';
 }
 
 /** An attempt from memory may be judged on only a part of its kata. */
@@ -28,7 +32,7 @@ const isInPart = (kata: Pick<Kata, 'fromMemory'>, mode: Mode): boolean =>
 
 /** The gravest limit whose minute a clock would start before and end after. */
 export function limitPassed(grade: OwnGrade, startMs: number, endMs: number): 'close' | 'due time' | null {
-  if (!needsClock(grade)) return null;
+  if (!isOpen(grade)) return null;
   const passes = (date: DateAt | null) =>
     date !== null && startMs < date.atMs + minuteMs && endMs > date.atMs + minuteMs;
   if (passes(grade.closes)) return 'close';
@@ -49,11 +53,16 @@ export function cautionFor(
   { kata, withoutPoints }: Subject,
 ): string | null {
   const { mode, startedAt, deadlineAt } = attempt;
+  if (grade.exemption) return null;
   if (grade.exam) return 'This attempt isn’t the exam.';
   if (grade.adjustedPoints !== null) return 'An instructor set your points, so further work doesn’t change them.';
   if (!canRise(grade)) return null;
-  if (deadlineAt === null) return 'Practice earns no points.';
+  if (deadlineAt === null && !grade.untimed) return 'Practice earns no points.';
   if (withoutPoints?.includes(grade.cohortId)) return 'This incident earns no points.';
+  if (grade.untimed || deadlineAt === null) {
+    if (grade.phase === 'early') return 'Work that you submit before the opening earns no points.';
+    return isInPart(kata, mode) ? 'From memory, you write only a part, which earns no points.' : null;
+  }
   if (phaseOf(attempt) !== 'open') return 'Work after the time limit earns no points.';
   if (startedAt < (grade.opens?.atMs ?? 0)) return 'This attempt began before the opening, so it earns no points.';
   const limit = limitPassed(grade, startedAt, deadlineAt);
@@ -64,10 +73,15 @@ export function cautionFor(
 
 /** Whether a verdict may have raised the points, so that the page must ask for them again. */
 export function mayRaise(grades: readonly OwnGrade[], mode: Mode | undefined, verdict: Verdict): boolean {
-  if (mode === 'practice') return false;
   const earned = stagesOf(verdict).filter(earnsShare).length;
   return grades
-    .filter((grade) => needsClock(grade) || (grade.exam?.state === 'running' && !grade.exam.isResit))
+    .filter(({ untimed }) => untimed || mode !== 'practice')
+    .filter(
+      (grade) =>
+        isOpen(grade) ||
+        (grade.untimed && grade.phase === 'early') ||
+        (grade.exam?.state === 'running' && !grade.exam.isResit),
+    )
     .some(
       ({ shares, exam }) =>
         verdict.kind === 'passed' || ((exam?.byStages ?? shares !== null) && earned > (shares?.held ?? 0)),

@@ -22,8 +22,8 @@ export function WindowWarning({ grades, limitMinutes }: WindowWarningProps) {
     if (grade.opens && nowMs < grade.opens.atMs)
       return (
         <span key={keyOf(grade)} className={look}>
-          An attempt that starts now earns no points{forAssignment(grade)}. The assignment opens{' '}
-          {wordsOf(grade.opens).when}.
+          {grade.untimed ? 'Work that you submit now' : 'An attempt that starts now'} earns no points
+          {forAssignment(grade)}. The assignment opens {wordsOf(grade.opens).when}.
         </span>
       );
     const limit = limitPassed(grade, nowMs, nowMs + limitMinutes * minuteMs);

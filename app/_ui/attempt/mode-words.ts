@@ -16,8 +16,14 @@ export interface Offer {
   line: string;
 }
 
-/** What a clock can still earn in the learner's courses. `from-memory`: no other kind of pass is missing. `exam`: nothing, because only an exam earns the points. */
-export type OpenPoints = 'none' | 'whole' | 'shares' | 'from-memory' | 'exam';
+/**
+ * What a clock can still earn in the learner's courses. `untimed`: the same as practice. `from-memory`: no other kind of
+ * pass is missing. `exam`: nothing, because only an exam earns the points.
+ */
+export type OpenPoints = 'none' | 'untimed' | 'whole' | 'shares' | 'from-memory' | 'exam';
+
+/** Whether there are points to earn, but not in practice or overtime. */
+export const needsClock = (points: OpenPoints): boolean => points !== 'none' && points !== 'untimed';
 
 type OfferedKata = Pick<Kata, 'fromMemory'>;
 
@@ -31,7 +37,9 @@ export function codingOffers(kata: OfferedKata, points: OpenPoints): Offer[] {
 }
 
 const practiceLine = (points: OpenPoints): string =>
-  `A pass earns the step “solved”${points === 'none' ? '' : ', but no points'}.`;
+  points === 'untimed'
+    ? 'It earns your points.'
+    : `A pass earns the step “solved”${needsClock(points) ? ', but no points' : ''}.`;
 
 function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
   const forPoints = 'A pass within the limit goes towards your points.';
@@ -39,6 +47,8 @@ function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
   switch (points) {
     case 'none':
       return `A pass within the limit earns “${mode === 'timed' ? 'in time' : 'from memory'}”.`;
+    case 'untimed':
+      return inPart ? 'That earns no points.' : 'It earns the same points as practice.';
     case 'whole':
       return inPart ? 'Your points also need a whole timed pass.' : forPoints;
     case 'shares':

@@ -2,11 +2,11 @@
  * Reads the work behind many learners' grades, in one query per kind of row and without sources or traces. The queries
  * skip the submissions that cannot change a grade, and skipped-rows.database.test.ts holds them to that.
  */
-import type { Assignment, Course } from '#content/course/course.ts';
+import { isUntimed, type Assignment, type Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { homeworkOf, outsideOf, type Scopes } from '#content/course/scope.ts';
-import type { WorkItem } from '#content/standing/work.ts';
+import { homeworkOf, outsideOf, withoutClock, type Scopes } from '#content/course/scope.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import {
   attemptItem,
@@ -28,47 +28,78 @@ interface Enrolled {
 }
 
 /**
- * By account id: their passed and unjudged submissions with a clock, their texts, and their failures if one of the
- * courses has partial credit or an exam.
+ * By account id: their passed and unjudged submissions, their texts, and their failures if one of the courses has
+ * partial credit or an exam. Practice is left out unless a course has homework without a clock.
  */
 export async function readWork(
   versions: Versions,
   enrolled: readonly Enrolled[],
 ): Promise<Map<string, readonly WorkItem[]>> {
   const assignments = enrolled.flatMap(({ course }) => course.assignments);
-  const [passes, writings] = await Promise.all([readPasses(versions), readWritings(versions)]);
+  const untimed = assignments.filter(isUntimed);
+  const readFor = (read: typeof readPasses, isNeeded: (id: string) => boolean) => {
+    const byLearner = new Map([...versions.byLearner].filter(([id]) => isNeeded(id)));
+    return byLearner.size > 0 ? read({ ...versions, byLearner }) : null;
+  };
+
+  const [passes, practicePasses, writings] = await Promise.all([
+    readPasses(versions),
+    untimed.length > 0 ? readPracticePasses(versions) : null,
+    readWritings(versions),
+  ]);
   const marksArguments = assignments.some(({ markedText }) => markedText === 'argument');
-  const outsiders = new Map(
-    [...versions.byLearner].filter(
-      ([id]) =>
-        enrolled.some((one) => passedOutside(id, passes.get(id)!, one)) ||
-        (marksArguments && arguedElsewhere(passes.get(id)!, writings.get(id)!)),
-    ),
-  );
+  const needsEveryFailure = (id: string): boolean =>
+    [passes, practicePasses].some((some) => {
+      const own = some?.get(id);
+      if (own === undefined) return false;
+      return holdsIn(enrolled, id, hasLesserPass, own) || (marksArguments && arguedElsewhere(own, writings.get(id)!));
+    });
 
   // Only now, so that a submission which fails meanwhile is read either as waiting or with its stages.
-  const [failures, everyFailure, examined] = await Promise.all([
+  const [failures, practiceFailures, everyFailure, examined] = await Promise.all([
     assignments.some(givesShares) ? readFailures(versions) : null,
-    outsiders.size > 0 ? readEveryFailure({ ...versions, byLearner: outsiders }) : null,
+    untimed.some(givesShares) ? readPracticeFailures(versions) : null,
+    readFor(untimed.length > 0 ? readEveryFailure : readEveryTimedFailure, needsEveryFailure),
     assignments.some(({ supervised }) => supervised) ? readExamined(versions) : null,
   ]);
-  return new Map(
-    [...passes].map(([id, own]) => [
-      id,
-      workItems(own, writings.get(id)!, everyFailure?.get(id) ?? failures?.get(id), examined?.get(id)),
-    ]),
+  const lists = [practicePasses, failures, practiceFailures, everyFailure, examined];
+  const work = new Map<string, readonly WorkItem[]>(
+    [...passes].map(([id, own]) => [id, workItems(own, writings.get(id)!, ...lists.map((list) => list?.get(id)))]),
   );
+  if (untimed.length === 0) return work;
+
+  const repeated = await readFor(readRepeated, (id) => holdsIn(enrolled, id, spansOpening, work.get(id)!));
+  for (const [id, rows] of repeated ?? []) work.set(id, withRepeated(work.get(id)!, rows));
+  return work;
 }
 
 const givesShares = ({ partial, supervised, definition }: Assignment): boolean =>
   partial && !supervised && definition.languages.length > 0;
 
-/** Whether one of the learner's passes earns an assignment nothing, so that a failure may earn it more. */
-function passedOutside(id: string, passes: Rows, { course, enrolments }: Enrolled): boolean {
-  const learner = enrolments.get(id);
-  if (learner === undefined || !course.assignments.some(givesShares)) return false;
-  return isAnyOutside(passes, course, homeworkOf(course, learner).scopes);
-}
+/** Whether `test` holds for the learner's `work` in one of the courses. */
+const holdsIn = <Work>(
+  enrolled: readonly Enrolled[],
+  id: string,
+  test: (work: Work, course: Course, scopes: Scopes) => boolean,
+  work: Work,
+): boolean =>
+  enrolled.some(({ course, enrolments }) => {
+    const learner = enrolments.get(id);
+    return learner !== undefined && test(work, course, homeworkOf(course, learner).scopes);
+  });
+
+/** Whether a pass earns an assignment nothing, or only a percentage, so that a failure may matter beside it. */
+const hasLesserPass = remembered((passes: Rows, { assignments }: Course, scopes: Scopes) =>
+  assignments.some((assignment, index) => {
+    if (!givesShares(assignment)) return false;
+    const scope = scopes[index]!;
+    const inFull = { ...scope, closesMs: scope.reducedAfterMs ?? scope.closesMs };
+    return submissionItems(passes).some(
+      (pass) =>
+        pass.kata === assignment.kata && outsideOf(isUntimed(assignment) ? withoutClock(pass) : pass, [], inFull),
+    );
+  }),
+);
 
 /** With a better argument, an attempt that failed may earn more than one that passed. */
 const arguedElsewhere = (passes: Rows, writings: Texts): boolean =>
@@ -77,10 +108,21 @@ const arguedElsewhere = (passes: Rows, writings: Texts): boolean =>
       kind === 'argument' && passes.some((pass) => pass.kata === kata && pass.attemptId !== attemptId),
   );
 
-const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: Scopes) =>
-  submissionItems(passes).some((pass) =>
-    assignments.some((one, index) => givesShares(one) && one.kata === pass.kata && outsideOf(pass, [], scopes[index]!)),
-  ),
+/**
+ * The queries keep only an attempt's first submission with each result. Without a clock, that one may be too early
+ * although a repeat of it is not.
+ */
+const spansOpening = remembered((work: readonly WorkItem[], { assignments }: Course, scopes: Scopes) =>
+  assignments.some((assignment, index) => {
+    const opensMs = isUntimed(assignment) ? scopes[index]!.opensMs : null;
+    const goesOn = ({ endedAt, end }: AttemptItem): boolean => end === 'expired' || !endedAt || +endedAt >= opensMs!;
+    return (
+      opensMs !== null &&
+      work.some(
+        (one) => one.kind === 'submission' && one.kata === assignment.kata && +one.at < opensMs && goesOn(one.attempt),
+      )
+    );
+  }),
 );
 
 type Row = SubmissionItemRow & AttemptItemRow;
@@ -89,27 +131,41 @@ type Texts = readonly (WritingItemRow & (AttemptItemRow | { attemptId: null }))[
 
 const submissionItems = remembered((rows: Rows) => rows.map((row) => submissionItem(row, attemptItem(row))));
 
-const workItems = remembered((passes: Rows, writings: Texts, failures: Rows = [], examined: Rows = []) => {
-  const submissions = [passes, failures, examined].flatMap((rows) => submissionItems(rows));
+const distinct = (items: readonly WorkItem[]): WorkItem[] => [...new Map(items.map((one) => [one.id, one])).values()];
+
+const workItems = remembered((passes: Rows, writings: Texts, ...more: (Rows | undefined)[]) => {
+  const submissions = [passes, ...more].flatMap((rows) => (rows ? submissionItems(rows) : []));
   const texts = writings.map((row) => writingItem(row, row.attemptId === null ? null : attemptItem(row)));
-  return [...new Map(submissions.map((one) => [one.id, one])).values(), ...texts];
+  return [...distinct(submissions), ...texts];
 });
+
+const withRepeated = remembered((work: readonly WorkItem[], rows: Rows) =>
+  distinct([...work, ...submissionItems(rows)]),
+);
 
 const submissionColumns = Prisma.sql`a."accountId", a.kata, a.incident, ${attemptItemColumns}, ${submissionItemColumns}`;
 
+const hasClock = Prisma.sql`a.mode <> 'practice'`;
+const isPractice = Prisma.sql`a.mode = 'practice'`;
+
+/** No index serves `state <> 'done'`, so that would read every submission. */
+const mayPass = Prisma.sql`(s.outcome in ('passed', 'internal-error') or s.state in ('queued', 'running'))`;
+
 /**
- * Reads the first pass per language of each attempt that has a clock, because a course may count only some languages.
+ * Reads the first pass per language of each of these attempts, because a course may count only some languages.
  * Likewise the first that may yet be a pass, since it waits for its verdict or met an error of ours.
  */
-export const readPasses = rowsByLearner<Row>(
-  (ids) => Prisma.sql`
-    select distinct on (a.id, s.language, s.outcome) ${submissionColumns}
-    from "Submission" s join "Attempt" a on a.id = s."attemptId"
-    where s."accountId" = any(${ids}) and a.mode <> 'practice'
-      -- No index serves <> 'done', so that would read every submission.
-      and (s.outcome in ('passed', 'internal-error') or s.state in ('queued', 'running'))
-    order by a.id, s.language, s.outcome, s."createdAt", s.id`,
-);
+const passesIn = (attempts: Prisma.Sql) =>
+  rowsByLearner<Row>(
+    (ids) => Prisma.sql`
+      select distinct on (a.id, s.language, s.outcome) ${submissionColumns}
+      from "Submission" s join "Attempt" a on a.id = s."attemptId"
+      where s."accountId" = any(${ids}) and ${attempts} and ${mayPass}
+      order by a.id, s.language, s.outcome, s."createdAt", s.id`,
+  );
+
+export const readPasses = passesIn(hasClock);
+const readPracticePasses = passesIn(isPractice);
 
 /** The condition of the index `Submission_shares_idx`. */
 const earnsAShare = Prisma.sql`"judgedPart" is null and progress is not null
@@ -119,29 +175,44 @@ const earnsAShare = Prisma.sql`"judgedPart" is null and progress is not null
  * The failures that may earn partial credit: each attempt's first with the same language and stages. Its best would not
  * do, because that may come after the time limit or the close, or after the learner left.
  */
-const failuresAmong = (submissions: Prisma.Sql): Prisma.Sql => Prisma.sql`
+const failuresAmong = (submissions: Prisma.Sql, attempts: Prisma.Sql): Prisma.Sql => Prisma.sql`
   select distinct on (a.id, s.language, "stageIds", outcomes, s."earnedStages") ${submissionColumns}, ${stageColumns}
   from ${submissions} join "Attempt" a on a.id = s."attemptId"
-  where a.mode <> 'practice' and ${earnsAShare}
+  where ${attempts} and ${earnsAShare}
   order by a.id, s.language, "stageIds", outcomes, s."earnedStages", s."createdAt", s.id`;
 
-const readEveryFailure = rowsByLearner<Row>((ids) =>
-  failuresAmong(Prisma.sql`unnest(${ids}) as learner ("accountId") join "Submission" s using ("accountId")`),
-);
+const submissionsOf = (ids: Prisma.Sql): Prisma.Sql =>
+  Prisma.sql`unnest(${ids}) as learner ("accountId") join "Submission" s using ("accountId")`;
+
+const readEveryTimedFailure = rowsByLearner<Row>((ids) => failuresAmong(submissionsOf(ids), hasClock));
+const readEveryFailure = rowsByLearner<Row>((ids) => failuresAmong(submissionsOf(ids), Prisma.sql`true`));
 
 /**
- * Leaves out a language's failures if it has a pass in time, unless the learner had left a cohort by then. That is
- * enough for a learner whose passes all lie within their windows.
+ * Leaves out a language's failures if it has one of these `passes`, unless the learner had left a cohort by then. That
+ * is enough for a learner whose passes all earn their points in full.
  */
-const readFailures = rowsByLearner<Row>(
+const failuresWithout = (passes: Prisma.Sql, attempts: Prisma.Sql) =>
+  rowsByLearner<Row>(
+    (ids) => Prisma.sql`
+      with unpassed as materialized (
+        select distinct "accountId", kata, language from "Submission" where "accountId" = any(${ids}) and ${earnsAShare}
+        except select s."accountId", s.kata, s.language from "Submission" s join "Attempt" a on a.id = s."attemptId"
+        where s."accountId" = any(${ids}) and outcome = 'passed' and "judgedPart" is null and ${passes}
+          and not exists (select from "Membership" where "accountId" = s."accountId" and "leftAt" <= s."createdAt"))
+      ${failuresAmong(Prisma.sql`unpassed join "Submission" s using ("accountId", kata, language)`, attempts)}`,
+  );
+
+const readFailures = failuresWithout(
+  Prisma.sql`${hasClock} and s."createdAt" <= coalesce(a."standardDeadlineAt", a."deadlineAt")`,
+  hasClock,
+);
+const readPracticeFailures = failuresWithout(Prisma.sql`true`, isPractice);
+
+/** Skips no submission that could earn points. */
+const readRepeated = rowsByLearner<Row>(
   (ids) => Prisma.sql`
-    with unpassed as materialized (
-      select distinct "accountId", kata, language from "Submission" where "accountId" = any(${ids}) and ${earnsAShare}
-      except select s."accountId", s.kata, s.language from "Submission" s join "Attempt" a on a.id = s."attemptId"
-      where s."accountId" = any(${ids}) and outcome = 'passed' and "judgedPart" is null
-        and a.mode <> 'practice' and s."createdAt" <= coalesce(a."standardDeadlineAt", a."deadlineAt")
-        and not exists (select from "Membership" where "accountId" = s."accountId" and "leftAt" <= s."createdAt"))
-    ${failuresAmong(Prisma.sql`unpassed join "Submission" s using ("accountId", kata, language)`)}`,
+    select ${submissionColumns}, ${stageColumns} from ${submissionsOf(ids)} join "Attempt" a on a.id = s."attemptId"
+    where ${mayPass} or ${earnsAShare}`,
 );
 
 /** Reads each sitting's first submission with the same outcome and stages. No pass elsewhere makes them needless. */

@@ -36,13 +36,15 @@ interface Row extends TryColumns {
  * The conditions of content/course/scope.ts, for the submission `s` in the attempt `a`. The query must supply the
  * learner's "opensMs" and "closesMs".
  */
-const couldEarnHomework = (cohort: CohortReader, { languages }: Assignment): Prisma.Sql => Prisma.sql`
-  s.outcome <> 'internal-error' and a.mode <> 'practice'
+const couldEarnHomework = (cohort: CohortReader, { languages, timed }: Assignment): Prisma.Sql => Prisma.sql`
+  s.outcome <> 'internal-error' and ${timed ? isWithinLimit : Prisma.sql`true`}
   and (${languages.length === 0} or s.language = any(${[...languages]}::text[]))
   and (a.sitting is null or a."examCohortId" is distinct from ${cohort.id}::uuid)
-  and ${ms('s."createdAt"')} <= ${ms('coalesce(a."standardDeadlineAt", a."deadlineAt")')} + ${graceMs}::int
-  and ("opensMs" is null or ${ms('a."startedAt"')} >= "opensMs")
+  and ("opensMs" is null or ${ms(timed ? 'a."startedAt"' : 's."createdAt"')} >= "opensMs")
   and ("closesMs" is null or ${ms('s."createdAt"')} < "closesMs" + ${minuteMs}::int)`;
+
+const isWithinLimit = Prisma.sql`a.mode <> 'practice'
+  and ${ms('s."createdAt"')} <= ${ms('coalesce(a."standardDeadlineAt", a."deadlineAt")')} + ${graceMs}::int`;
 
 /**
  * By account id. A grade names the submission behind an exam's points or a homework's shares. Other homework takes the
@@ -132,17 +134,18 @@ export async function countUnstaged(cohort: CohortReader): Promise<Map<string, n
   return new Map(rows.map(({ kata, learners }) => [kata, learners]));
 }
 
-/** By account id: the katas with a running clock, or a timed submission without a lasting verdict, outside its exams. */
+/** By account id: the katas with a running clock, or a submission that counts but has no lasting verdict, outside its exams. */
 export async function readUnfinished(cohort: CohortReader): Promise<Map<string, string[]>> {
   const rows = await cohort.database.$queryRaw<{ id: string; katas: string[] }[]>`
     select m."accountId" as id, array_agg(a.kata) as katas
-    from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and a.mode <> 'practice'
+    from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and (a.mode <> 'practice' or a.kata in (
+      select kata from "Assignment" where "cohortId" = ${cohort.id}::uuid and not timed))
     left join (
       select "attemptId", min("createdAt") as at from "Submission"
       where state in ('queued', 'running') or "rejudgeAt" is not null group by 1
     ) as unjudged on unjudged."attemptId" = a.id
     where m."cohortId" = ${cohort.id}::uuid and ${sharesGrades} and a."examCohortId" is distinct from m."cohortId"
-      and (a."endedAt" is null and m."leftAt" is null or unjudged.at < coalesce(m."leftAt", 'infinity'))
+      and (a."endedAt" is null and a.mode <> 'practice' and m."leftAt" is null or unjudged.at < coalesce(m."leftAt", 'infinity'))
     group by 1`;
   return new Map(rows.map(({ id, katas }) => [id, katas]));
 }

@@ -43,6 +43,11 @@ export class CoursePage {
     }
   }
 
+  /** Shows the languages and the clock. */
+  async unfold(): Promise<void> {
+    await this.form.getByText(/^Work counts/).click();
+  }
+
   async submit(): Promise<void> {
     await this.form.getByRole('button', { name: 'Save assignment' }).click();
   }

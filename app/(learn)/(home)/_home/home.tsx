@@ -31,7 +31,9 @@ export async function Home() {
   ]);
   const { cohorts, complete } = home;
   // An empty ring would only be one more thing for a newcomer to understand.
-  const showsStandard = home.stricter.length > 0 || home.standing.met > 0 || home.work.some(isSuccess);
+  const hasBegun = home.stricter.length > 0 || home.standing.met > 0 || home.work.some(isSuccess);
+  // A course without clocks speaks of points and dates. Its learners find the standard under Progress.
+  const showsStandard = hasBegun && !home.course.untimed;
   return (
     <>
       <TopBar person={actor} />

@@ -5,7 +5,7 @@ import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
 import { isFluent } from '#content/standing/fluent.ts';
 import type { Earner } from '#content/standing/marks.ts';
-import { stepForKata } from '#content/standing/next-best-step.ts';
+import { isAskedFor, stepForKata } from '#content/standing/next-best-step.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
@@ -51,7 +51,12 @@ export async function loadHome(actor: Actor): Promise<Home> {
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
   const next = nextStep({ katas, summaries, work: read.work, step: nextStepOf(progress), exams: course.exams });
   const mend = next.kind === 'advance' ? next.mend : null;
-  const neededFor = (slug: string) => stepForKata(studyPlan.requirements, studyPlan.katas, slug)?.step ?? null;
+  function neededFor(slug: string): NextBestStep | null {
+    const step = stepForKata(studyPlan.requirements, studyPlan.katas, slug)?.step ?? null;
+    // Beside homework without a clock, a step of the standard's would read as a condition for its points.
+    const isUntimed = studyPlan.katas.some((kata) => kata.slug === slug && kata.isUntimed);
+    return step && isUntimed && !isAskedFor(step, studyPlan.katas) ? null : step;
+  }
   const asked = new Set(studyPlan.requirements.flatMap(({ requirement }) => requirement.katas));
   const isComplete = standing.met === standing.requirements.length;
   return {

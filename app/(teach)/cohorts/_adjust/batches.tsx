@@ -23,7 +23,7 @@ export function Batches({ cohort, assignment: { id, batches }, today, reload }: 
       {batches.length === 0 && <p className="pt-2 text-ink-3">None for this assignment.</p>}
       <ul className="lines">
         {batches.map((batch) => {
-          const words = adjustmentWords(batch.points, batch.due && wallWords(batch.due, today));
+          const words = adjustmentWords(batch, batch.due && wallWords(batch.due, today));
           return (
             <li key={batch.atMs} className="block">
               <Undoable

@@ -2,7 +2,8 @@
 import type { AssignmentChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 
 export function PresentGrade({ learner, assignment }: { learner: LearnerChoice; assignment: AssignmentChoice }) {
-  const { points, adjusted } = learner.grades[assignment.id]!;
+  const { points, adjusted, exempt } = learner.grades[assignment.id]!;
+  if (exempt) return <span className="flex-none font-medium">Exempt</span>;
   return (
     <span className="num flex-none font-medium">
       {points === null ? 'Not shared' : `${points} of ${assignment.points}`}

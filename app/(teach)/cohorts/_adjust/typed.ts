@@ -13,11 +13,12 @@ export interface Typed {
   assignment: string;
   /** Account ids. */
   ticked: ReadonlySet<string>;
+  exempt: boolean;
   points: string;
   reason: string;
 }
 
-export const blank: Typed = { assignment: '', ticked: new Set(), points: '', reason: '' };
+export const blank: Typed = { assignment: '', ticked: new Set(), exempt: false, points: '', reason: '' };
 
 export function requestOf(
   cohort: string,
@@ -29,7 +30,13 @@ export function requestOf(
     const { mark, points } = grades[assignment.id]!;
     return { id, mark, points };
   });
-  return { cohort, assignment: assignment.id, learners, points: typed.points, reason: typed.reason };
+  return {
+    cohort,
+    assignment: assignment.id,
+    learners,
+    points: typed.exempt ? null : typed.points,
+    reason: typed.reason,
+  };
 }
 
 /** The server's own checks, made here first so that the dialog can point at the field. */
@@ -42,6 +49,7 @@ export function faultOf(request: TypedAdjustment, assignment: AssignmentChoice):
 
 /** Says who would be worse off, or is empty. A gift to everyone also replaces higher points. */
 export function lossWords(typed: Typed, assignment: AssignmentChoice, chosen: readonly LearnerChoice[]): string {
+  if (typed.exempt) return '';
   const points = pointsSchema.safeParse(typed.points).data ?? Infinity;
   const lowered = chosen.filter(({ grades }) => (grades[assignment.id]!.points ?? 0) > points).length;
   return lowered === 0 ? '' : `This lowers the points of ${counted(lowered, 'learner')}.`;

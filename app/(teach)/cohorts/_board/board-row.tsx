@@ -1,5 +1,6 @@
 /** A learner's row on the board. On a phone its cells lie below their name. */
 import { memo } from 'react';
+import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { BoardCell, BoardColumn, BoardRow as Row } from '#server/summaries/board/board.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -41,6 +42,7 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
   const behind = work?.behind ? [{ mark: 'far behind', why: work.behind }] : [];
   const [reason, ...others] = [...(work?.stuck ?? []), ...behind];
   const ago = agoOf(row, nowMs);
+  const exempted = totalOf(columns.filter(({ index }) => work?.cells[index]!.exempt));
   return (
     <tr data-learner={row.id} data-href={href}>
       <th scope="row">
@@ -81,7 +83,7 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
           ))}
           <td className="num" data-stop="met" tabIndex={-1}>
             {work.met === needed ? <b>{work.points}</b> : work.points}
-            <span className="unit wide:hidden">of {points}</span>
+            <span className={`unit ${exempted > 0 ? '' : 'wide:hidden'}`}>of {points - exempted}</span>
           </td>
           <td className="num text-ink-3" data-stop="seen" tabIndex={-1}>
             {ago === '' ? (
@@ -108,11 +110,11 @@ interface GradeCellProps {
 
 function GradeCell({ cell, column, href }: GradeCellProps) {
   const title = visibleText(column.title);
-  if (cell.hidden)
+  if (cell.hidden || cell.exempt)
     return (
       <td className="board-cell" data-stop={column.id} tabIndex={-1}>
         <div data-title={title}>
-          <small>not shared</small>
+          <small>{cell.exempt ? 'exempt' : 'not shared'}</small>
         </div>
       </td>
     );

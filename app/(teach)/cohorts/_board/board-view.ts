@@ -136,7 +136,7 @@ function rankOf({ work }: BoardRow, by: string, index: number): readonly number[
   if (by === 'seen') return [work.seenMs === null ? 0 : -work.seenMs];
   const cell = work.cells[index];
   if (cell === undefined) return [];
-  if (cell.hidden) return null;
+  if (cell.hidden || cell.exempt) return null;
   return [-cell.points, stateRanks[cell.state], cell.missing.length];
 }
 

@@ -72,7 +72,7 @@ export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points'>):
       adjustedWords[adjusted],
       latenessWords[lateness],
       outside !== undefined && outsideWords[outside].spoken,
-      glyph !== 'open' && missing.length > 0 && `needs ${missingWords(missing)}`,
+      glyph !== 'open' && missing.length > 0 && `needs ${missingWords(cell)}`,
     ),
   };
 }

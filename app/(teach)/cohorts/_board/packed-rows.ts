@@ -36,8 +36,11 @@ function distinct<Value>(keyOf: (value: Value) => string) {
   return { values, placeOf };
 }
 
-const keyOfCell = ({ state, points, adjusted, missing, lateness, outside, hidden, exam }: BoardCell): string =>
-  `${state} ${points} ${adjusted} ${missing.join()} ${lateness} ${outside} ${hidden} ${exam?.words} ${exam?.hasPoints}`;
+function keyOfCell(cell: BoardCell): string {
+  const { state, points, adjusted, missing, lateness, outside, hidden, exempt, untimed, exam } = cell;
+  const grade = `${state} ${points} ${adjusted} ${missing.join()} ${lateness} ${outside}`;
+  return `${grade} ${hidden} ${exempt} ${untimed} ${exam?.words} ${exam?.hasPoints}`;
+}
 
 export function packRows(rows: readonly BoardRow[]): string {
   const results = distinct<BoardCell>(keyOfCell);

@@ -15,6 +15,7 @@ function wordsFor(some: Partial<Caveats>): string {
     lackingWriting: [],
     overtaken: [],
     lateInFull: [],
+    exempt: [],
     left: [],
     ungraded: 0,
     withoutId: [],
@@ -35,7 +36,8 @@ it('the export warns of each gap in the grades, even if it affects one learner',
   expect(wordsFor({ absent: ada })).toContain('get 0 for it: Ada');
   expect(wordsFor({ lackingWriting: ada })).toContain('only a sentence or a revision: Ada');
   expect(wordsFor({ overtaken: ada })).toContain('more than their adjusted points: Ada');
-  expect(wordsFor({ lateInFull: ada })).toMatch(/late, but lost nothing.* Ada/);
+  expect(wordsFor({ lateInFull: ada })).toMatch(/late, and lost nothing.* Ada/);
+  expect(wordsFor({ exempt: ada })).toMatch(/exempt, and get no score.* Ada/);
   expect(wordsFor({ left: [{ name: 'Ada', titles: [] }] })).toMatch(/keep their grades: Ada$/);
   expect(wordsFor({ ungraded: 1 })).toContain('1 learner has no grades');
   expect(wordsFor({ withoutId: ada })).toMatch(/no student ID.* Ada/);

@@ -54,7 +54,11 @@ function Named({ caveats, sendsGrades }: Extract<Checked, { kind: 'found' }>) {
         They’re writing an exam or can still start it, so its points are empty or may change:
       </AffectedNote>
       <AffectedNote people={caveats.lateInFull}>
-        They were late, but lost nothing for it. Adjust their points if lateness costs any:
+        They gained points late, and lost nothing for it. If lateness costs any, set “Late work earns” in the
+        assignment:
+      </AffectedNote>
+      <AffectedNote people={caveats.exempt}>
+        They’re exempt, and get no score. If your platform counts that as 0, exempt them there too:
       </AffectedNote>
       <AffectedNote people={caveats.absent}>They were absent from an exam, and get 0 for it:</AffectedNote>
       <AffectedNote people={caveats.examsOnly}>

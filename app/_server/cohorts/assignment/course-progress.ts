@@ -1,4 +1,5 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
+import { isExempt } from '#content/course/enrolment.ts';
 import { totalOf } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
@@ -32,6 +33,8 @@ export interface CourseProgress {
   set: readonly string[];
   /** Whether the cohorts leave out a kata that the standard requires. */
   narrowed: boolean;
+  /** Whether the learner has homework, and none of it is against the clock. */
+  untimed: boolean;
   /** By slug: the languages in which to do each kata. */
   languages: Readonly<Record<string, readonly Language[]>>;
   /** By slug, for the katas with a date that concerns the learner. */
@@ -65,7 +68,7 @@ export function courseProgress(
   const set = slugs.filter((slug) => all.some(({ kata }) => kata === slug));
   const dated = all
     .map((grade) => ({ ...grade, opens: grade.listedOpens }))
-    .filter(({ opens, due }) => opens !== null || due !== null);
+    .filter(({ opens, due, exemption }) => (opens !== null || due !== null) && !exemption);
   const dates = [...Map.groupBy(dated, ({ kata }) => kata)].flatMap(([kata, some]) => {
     if (kata === null) return [];
     const date = pickNextDate(some, lockedUntil(courses, kata, nowMs), nowMs);
@@ -78,6 +81,7 @@ export function courseProgress(
   return {
     set,
     narrowed: courses.length > 0 && katas.some(({ slug, required }) => required && !set.includes(slug)),
+    untimed: all.some(({ untimed }) => untimed) && all.every(({ untimed, exam }) => untimed || exam),
     languages: Object.fromEntries(katas.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
     mixed: new Set(dated.map(({ cohortId }) => cohortId)).size > 1,
@@ -99,8 +103,10 @@ export function courseProgress(
 
 const opensMs = ({ listedOpens }: OwnGrade): number => listedOpens!.atMs;
 
-const cohortScore = ({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score => ({
-  cohort,
-  earned: totalOf(all.filter(({ cohortId }) => cohortId === enrolment.cohortId)),
-  possible: totalOf(assignments),
-});
+function cohortScore({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score {
+  return {
+    cohort,
+    earned: totalOf(all.filter(({ cohortId }) => cohortId === enrolment.cohortId)),
+    possible: totalOf(assignments.filter(({ id }) => !isExempt(id, enrolment))),
+  };
+}

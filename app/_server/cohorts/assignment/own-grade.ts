@@ -28,7 +28,17 @@ export interface InForce {
 
 export interface OwnGrade extends Pick<
   Grade,
-  'title' | 'points' | 'outOf' | 'state' | 'missing' | 'lateness' | 'movedMinutes' | 'outside' | 'marked'
+  | 'title'
+  | 'points'
+  | 'outOf'
+  | 'state'
+  | 'missing'
+  | 'lateness'
+  | 'movedMinutes'
+  | 'outside'
+  | 'marked'
+  | 'late'
+  | 'untimed'
 > {
   /** Null while it is secret: an exam's until the start, and a cohort's own until its homework opens. */
   kata: string | null;
@@ -48,13 +58,14 @@ export interface OwnGrade extends Pick<
   /** Under the earlier rules an opening limits no points, so `opens` lacks it. Learners still see it. */
   listedOpens: DateAt | null;
   phase: 'early' | 'open' | 'closed';
-  /** Homework asks for no more work once an instructor has set its points, and after its close only for a revision. */
+  /** Homework asks for no more work once an instructor has set its points or exempted the learner, and after its close only for a revision. */
   followsWork: boolean;
   /** Whether some of the work that the due time covers is not submitted yet. */
   owed: boolean;
   adjustedPoints: InForce | null;
+  exemption: InForce | null;
   adjustedDue: InForce | null;
-  /** Whether an ordinary attempt with a clock would earn points now. `urgent`: they are due within a day, or overdue. */
+  /** Whether an attempt would earn points now, with a clock unless it is `untimed`. `urgent`: they are due within a day, or overdue. */
   clock: 'needless' | 'needed' | 'urgent';
   /** Null for homework. */
   exam: ExamProgress | null;
@@ -96,7 +107,7 @@ function ownGrade(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
   const phase = exam ? 'open' : windowPhase(grade, nowMs);
   const dated = (atMs: number | null) => (exam || atMs === null ? null : dateIn(course, atMs));
   const inForce = (reason?: string) => ({ reason: hidesReasons(kata, reader) ? null : (reason ?? null) });
-  const set = adjustments.findLast((one) => one.points !== null);
+  const set = grade.exempt ? undefined : adjustments.findLast((one) => one.points !== null);
   const goals = hasGoals(assignment.definition) && { hasGoals: true as const };
   return {
     kata,
@@ -113,16 +124,19 @@ function ownGrade(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
     cohort: reader.inSeveral ? course.cohort : null,
     shares: kata !== null && shares ? { held: shares.held, stages: shares.stages, ...goals } : null,
     marked: grade.marked,
+    late: grade.late,
+    untimed: grade.untimed,
     languages: kata && earningWords(assignment, assignment.definition),
     opens: dated(grade.opensMs),
     due: dated(grade.dueMs),
     closes: dated(grade.closesMs),
     listedOpens: dated(grade.opensMs ?? assignment.opensMs),
     phase,
-    followsWork: !exam && !set && (phase !== 'closed' || state === 'returned'),
+    followsWork: !exam && !set && !grade.exempt && (phase !== 'closed' || state === 'returned'),
     owed: owesWork(grade, nowMs),
     // A resit will replace them.
     adjustedPoints: !set || (exam?.isResit && exam.state !== 'sat') ? null : inForce(set.reason),
+    exemption: grade.exempt ? inForce(adjustments.findLast((one) => one.exempt)!.reason) : null,
     adjustedDue: grade.isPersonal ? inForce(adjustments.findLast((one) => one.dueMs !== null)?.reason) : null,
     clock: exam || phase !== 'open' ? 'needless' : clockNeed(grade, nowMs),
     exam,
@@ -139,8 +153,11 @@ const hidesReasons = (kata: string | null, { exams, attempts, katas }: Reader): 
   (kata === null ? exams : examsOver(exams, kata)).some(({ state }) => ['due', 'running'].includes(state.kind)) ||
   attempts.some((one) => one.kata === (kata ?? one.kata) && one.mode === 'from-memory' && one.end === null);
 
-function clockNeed({ points, outOf, adjusted, state, dueMs, excused }: Grade, nowMs: number): OwnGrade['clock'] {
-  if (points >= outOf || adjusted !== 'no' || state !== 'open') return 'needless';
+function clockNeed(
+  { points, outOf, adjusted, exempt, state, dueMs, excused }: Grade,
+  nowMs: number,
+): OwnGrade['clock'] {
+  if (points >= outOf || adjusted !== 'no' || exempt || state !== 'open') return 'needless';
   return dueMs !== null && !excused && dueMs - nowMs < dayMs ? 'urgent' : 'needed';
 }
 

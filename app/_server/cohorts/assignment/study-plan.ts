@@ -1,12 +1,14 @@
 /** Turns a learner's courses into a study plan, from which content/standing/next-best-step.ts chooses a step. Pure. */
 import type { Assignment } from '#content/course/course.ts';
 import { countedIn } from '#content/course/grade.ts';
-import { askedOf, isNeeded } from '#content/course/requirements.ts';
+import { askedOf, isNeeded, requirementOf } from '#content/course/requirements.ts';
 import { inScope, ofAssignment, scopeOf } from '#content/course/scope.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { missingWords } from '#content/standing/missing-words.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
 import type { Evidence, PlannedKata, RequirementStanding } from '#content/standing/standing.ts';
 import type { WorkItem, WritingItem } from '#content/standing/work.ts';
@@ -35,7 +37,10 @@ interface Asker extends OwnAssignment {
   counted: readonly WorkItem[];
 }
 
-/** Assignments may count work differently. A requirement stays unmet while any of them, or the standard, lacks its work. */
+/**
+ * Assignments may count work differently. A requirement stays unmet while any of them, or the standard, lacks its work.
+ * Homework without a clock asks for less than the standard, so its own steps come first, and the standard's are optional.
+ */
 export function studyPlanOf(
   courses: readonly OwnCourse[],
   { grades, dates, closed }: CourseProgress,
@@ -51,6 +56,10 @@ export function studyPlanOf(
       const own = ofAssignment(countedIn(work, course.enrolment), assignment, course);
       return { course, assignment, grade, counted: inScope(own, scopeOf(assignment, course.enrolment)) };
     });
+  const isOnlyUntimed = (kata: string): boolean => {
+    const homework = grades[kata]?.filter(({ exam }) => !exam) ?? [];
+    return homework.length > 0 && homework.every(({ untimed }) => untimed);
+  };
   const measure = (requirement: Requirement): RequirementStanding => {
     if (requirement.demand === 'explanations') {
       const sentences = requirement.katas.flatMap((kata) => {
@@ -62,21 +71,41 @@ export function studyPlanOf(
     }
     // Before its opening, nothing that a learner does would count for an assignment.
     const askers = askersOf(requirement.katas[0]!).filter(({ grade }) => grade.phase !== 'early');
-    const inCohorts = askers.map((asker) => standingIn(asker, requirement, work, katas));
-    return withPoints(strictest([...inCohorts, standingOn(requirement, work, katas)]), askers);
+    const [untimed, timed] = [true, undefined].map((is) => askers.filter(({ grade }) => grade.untimed === is));
+    const inCohorts = [
+      ...timed!.map((asker) => standingIn(asker, requirement, work, katas)),
+      ...untimed!.map((asker) => untimedStanding(asker, work, katas)),
+    ];
+    const kata = requirement.katas[0]!;
+    if (!isOnlyUntimed(kata))
+      return withPoints(strictest([...inCohorts, standingOn(requirement, work, katas)]), askers);
+    if (inCohorts.some(isUnmet)) return withPoints(strictest(inCohorts), askers);
+    const early = askersOf(kata).filter(({ grade }) => grade.phase === 'early');
+    if (early.length > 0)
+      return { ...untimedStanding(early[0]!, work, katas), missing: 'It earns points once it opens.' };
+    if (!requiredKatas.includes(kata)) return inCohorts[0]!;
+    return withCondition(standingOn(requirement, work, katas), 'Your points don’t need this.');
   };
+  /** Whether a course asks for work on the kata. */
+  const isRequired = (kata: string): boolean =>
+    grades[kata]!.some(({ followsWork, untimed, state }) => followsWork && !(untimed && state === 'met'));
   const isAsked = (kata: string): boolean =>
     askersOf(kata).some(({ course, assignment }) => isNeeded(assignment, { assignments: knownIn(course) }));
   // A met requirement stays while its kata's sentence is missing, because that makes the sentence the next step.
   const extras = katas
     .filter((kata) => !kata.required && takesAttempts(kata) && isAsked(kata.slug))
-    .map((kata) => askedOf(kata).map(measure))
+    .map((kata) =>
+      askedOf(kata)
+        .slice(0, isOnlyUntimed(kata.slug) ? 1 : undefined)
+        .map(measure),
+    )
     .filter((standings) => standings.some(isUnmet));
   return {
     requirements: inOrderOfDates([...standard.map(measure), ...extras.flat()], dates),
     katas: katas.map((kata) => ({
       ...kata,
-      required: courses.length > 0 ? grades[kata.slug]!.some(({ followsWork }) => followsWork) : kata.required,
+      required: courses.length > 0 ? isRequired(kata.slug) : kata.required,
+      isUntimed: isOnlyUntimed(kata.slug),
       isLocked: dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) || !takesAttempts(kata),
     })),
   };
@@ -105,6 +134,18 @@ function standingIn(
   const kata = katas.find(({ slug }) => slug === assignment.kata)!;
   const repeat = grade.outside === 'early' ? 'Work that you began before the opening earns no points.' : null;
   return withCondition(withCondition(standing, repeat), conditionOf(asker, kata, work));
+}
+
+/** Speaks of the points, because the standard's advice is about clocks. */
+function untimedStanding(asker: Asker, work: readonly WorkItem[], katas: readonly Kata[]): RequirementStanding {
+  const { assignment, grade, counted } = asker;
+  const standing: RequirementStanding = { ...standingOn(requirementOf(assignment), counted, katas), untimed: true };
+  if (grade.missing.includes('new-argument')) return withReturnedArgument(standing, counted);
+  if (standing.missing === null) return standing;
+  const missing = `For your points, you need ${missingWords(grade)}.`;
+  const repeat = grade.outside === 'early' ? 'Work from before the opening counts only if you submit it again.' : null;
+  const kata = katas.find(({ slug }) => slug === assignment.kata)!;
+  return withCondition(withCondition({ ...standing, missing }, repeat), conditionOf(asker, kata, work));
 }
 
 /** The standard takes any argument, but a cohort's return withholds its points. `work` is oldest first. */

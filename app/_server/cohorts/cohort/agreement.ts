@@ -67,7 +67,7 @@ export async function listPlaces(actor: Actor): Promise<DescribedMembership[]> {
     const gradesStay = membership.gradesStaySince !== null;
     const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];
     const finalGrades = kept
-      .filter((grade) => !grade.hidden && !lacksFigure(grade))
+      .filter((grade) => !grade.hidden && !grade.exempt && !lacksFigure(grade))
       // The course's own order follows its katas, and so would give away that of an exam which the learner missed.
       .toSorted((one, other) => one.title.localeCompare(other.title, 'en', { numeric: true }))
       .map((grade) => ({

@@ -1,6 +1,7 @@
 /** The operations about cohorts. */
 import { isFirstOfKata } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
+import { possibleIn } from '#content/course/points.ts';
 import { pageOf } from '#contract/api/paging.ts';
 import { pageCohorts } from '#server/cohorts/cohort/queries.ts';
 import { missing, type Refused } from '#server/refusal.ts';
@@ -38,20 +39,40 @@ function rowOf(row: GradebookRow) {
   const further = listsOf(all.filter((grade) => !isFirst(grade)));
   const more = { furtherGrades: further.grades, furtherWithheld: further.withheld };
   if (!isGraded(row))
-    return { ...row, ...more, account: row.ungraded === 'not shared' ? row.id : null, total: null, grades: null };
+    return {
+      ...row,
+      ...more,
+      account: row.ungraded === 'not shared' ? row.id : null,
+      total: null,
+      ownTotal: null,
+      grades: null,
+    };
 
-  const student = { ...row, ...more, account: row.left ? null : row.id, total: exportedTotalOf(all) };
+  const points = exportedTotalOf(all);
+  // Released clients take a total as out of all assignments, so an exempt one would read as a 0.
+  const isExempt = all.some(({ exempt }) => exempt);
+  const student = {
+    ...row,
+    ...more,
+    account: row.left ? null : row.id,
+    total: isExempt ? null : points,
+    ownTotal: points === null ? null : { points, outOf: possibleIn(all) },
+  };
   if (student.total !== null) return { ...student, ungraded: null, grades: first.grades };
   // Released clients expect a total and a number for every kata, in the course's order, or else neither. So a further
   // assignment holds `grades` back too, and `otherGrades` then has them all.
   return { ...student, ungraded: ungradedOf(row), grades: null, withheld: first.withheld, otherGrades: first.grades };
 }
 
+const lacksScore = (grade: Grade): boolean => grade.exempt ?? isWithheld(grade);
+
 const listsOf = (grades: readonly Grade[]) => ({
-  grades: grades.filter((grade) => !isWithheld(grade)).map(gradeOf),
-  withheld: grades
-    .filter(isWithheld)
-    .map(({ assignment, kata, pending }) => ({ assignment, kata, why: pending ?? 'not-shared' })),
+  grades: grades.filter((grade) => !lacksScore(grade)).map(gradeOf),
+  withheld: grades.filter(lacksScore).map(({ assignment, kata, pending, exempt }) => ({
+    assignment,
+    kata,
+    why: exempt ? 'exempt' : (pending ?? 'not-shared'),
+  })),
 });
 
 function ungradedOf({ grades, left }: GradedRow): Ungraded | 'pending' {
@@ -66,12 +87,14 @@ const gradeOf = (grade: Grade) => ({
   dueAt: timeOf(grade.dueMs),
   closesAt: timeOf(grade.closesMs),
   missing: [...grade.missing],
-  adjustments: grade.adjustments.map(({ points, dueMs, reason, atMs }) => ({
-    points,
-    dueAt: timeOf(dueMs),
-    reason,
-    at: new Date(atMs).toISOString(),
-  })),
+  adjustments: grade.adjustments
+    .filter(({ exempt }) => !exempt)
+    .map(({ points, dueMs, reason, atMs }) => ({
+      points,
+      dueAt: timeOf(dueMs),
+      reason,
+      at: new Date(atMs).toISOString(),
+    })),
 });
 
 export const getExport: Handler<'getExport'> = async ({ actor }, { id, file }) => {

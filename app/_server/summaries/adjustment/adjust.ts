@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import { fractionEarned } from '#content/course/credit.ts';
+import type { Grade } from '#content/course/grade.ts';
 import { learnersMax, misfitOf, type NewAdjustment } from '#contract/teaching/adjustment.ts';
 import { assignmentKeySchema, type AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
@@ -19,7 +20,7 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustmentMark, adjustmentsIn, gradeIn, isAdjustable, readLearners, type Learner } from './read-learners.ts';
 
-/** Sets an assignment's points for all of the learners or for none. Refuses if the dialog showed outdated figures. */
+/** Sets the points of all of the learners, or exempts them all. Refuses if the dialog showed outdated figures. */
 export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> {
   const ids = given.learners.map(({ id }) => id);
   return holdGrades(actor, given, ids, async ({ transaction, course, assignment }) => {
@@ -32,7 +33,7 @@ export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> 
       return refused('Nothing was saved. A learner you chose is no longer in this cohort.');
     const ungraded = chosen.filter((learner) => gradeIn(learner, assignment) === null);
     if (ungraded.length > 0)
-      return refused(`Only learners who share their work can get points. Leave out ${named(ungraded)}.`);
+      return refused(`Only learners who share their work have grades. Leave out ${named(ungraded)}.`);
 
     const changed = chosen.filter((learner, index) => {
       const seen = given.learners[index]!;
@@ -53,7 +54,7 @@ const named = ([first, ...rest]: readonly Learner[]): string =>
 
 function hasAlready(learner: Learner, assignment: Assignment, { points, reason }: NewAdjustment): boolean {
   const latest = adjustmentsIn(learner, assignment).at(-1);
-  return latest?.points === points && latest.reason === reason;
+  return latest?.points === points && latest.exempt === (points === null) && latest.reason === reason;
 }
 
 async function write(
@@ -65,21 +66,31 @@ async function write(
 ): Promise<void> {
   const { id, kata, title, points: outOf } = assignment;
   const createdAt = await nextMoment(transaction, cohortId);
-  const common = { cohortId, assignment: id, points, outOf, reason, createdAt };
+  const exempt = points === null;
+  const common = { cohortId, assignment: id, points, outOf: exempt ? null : outOf, exempt, reason, createdAt };
   await transaction.adjustment.createMany({
     data: chosen.map((learner) => ({
       ...common,
       accountId: learner.id,
-      fraction: fractionEarned(gradeIn(learner, assignment)!),
+      fraction: fractionNow(gradeIn(learner, assignment)!),
     })),
   });
   const changes = chosen.map((learner): NewChange => {
     const from = gradeIn(learner, assignment)!.points;
-    const detail = { kata, title, points: { from, to: points }, due: null, reason };
+    const detail = {
+      kata,
+      title,
+      due: null,
+      reason,
+      ...(exempt ? { points, exempt } : { points: { from, to: points } }),
+    };
     return { kind: 'grade-adjusted', detail, by: actor.id, cohort: cohortId, about: learner.id };
   });
   await keepChanges(transaction, changes);
 }
+
+/** A percentage for late work lowers what the work earns, but not its shares. */
+const fractionNow = (grade: Grade): number => (grade.late?.gained ? grade.earned / grade.outOf : fractionEarned(grade));
 
 /**
  * Later than all of the cohort's adjustments, even if another site's clock is ahead. The last one saved therefore
@@ -113,7 +124,7 @@ export async function undo(actor: Actor, given: z.infer<typeof undoSchema>): Pro
 
     const after = await readLearners(transaction, cohortId, course, accountIds);
     const { zone } = course;
-    const changes = undone.map(({ learner: was, points, dueMs, reason }): NewChange => {
+    const changes = undone.map(({ learner: was, points, exempt, dueMs, reason }): NewChange => {
       const is = after.get(was.id)!;
       const from = gradeIn(was, assignment);
       const to = gradeIn(is, assignment);
@@ -123,6 +134,7 @@ export async function undo(actor: Actor, given: z.infer<typeof undoSchema>): Pro
         points: points !== null && from && to ? { from: from.points, to: to.points } : null,
         due: dueMs === null ? null : { from: typedDueIn(was, assignment, zone), to: typedDueIn(is, assignment, zone) },
         reason,
+        ...(exempt && { exempt }),
       };
       return { kind: 'adjustment-undone', detail, by: actor.id, cohort: cohortId, about: was.id };
     });

@@ -18,6 +18,7 @@ interface Present {
   points: number | null;
   /** Whether an instructor has set the points. */
   adjusted: boolean;
+  exempt?: true | undefined;
   /** The dialog sends it back, so that the server notices a change in between. */
   mark: string;
 }
@@ -40,6 +41,7 @@ export interface Batch {
   names: string[];
   /** Scaled to today's worth. */
   points: number | null;
+  exempt?: boolean | undefined;
   /** Only earlier versions set one here. */
   due: string | null;
   reason: string;
@@ -106,6 +108,7 @@ const presentPoints = (learner: Learner, assignment: Assignment): Present => ({
   adjusted: (gradeIn(learner, assignment)?.adjustments ?? adjustmentsIn(learner, assignment)).some(
     ({ points }) => points !== null,
   ),
+  exempt: gradeIn(learner, assignment)?.exempt,
   mark: adjustmentMark(learner, assignment),
 });
 
@@ -113,10 +116,10 @@ const presentPoints = (learner: Learner, assignment: Assignment): Present => ({
 function savedBatches(learners: readonly Learner[], assignment: Assignment, zone: string): Batch[] {
   const rows = learners.flatMap((learner) => adjustmentsIn(learner, assignment).map((one) => ({ ...one, learner })));
   const batches = [...Map.groupBy(rows, ({ atMs }) => atMs).values()].map((together): Batch => {
-    const { points, dueMs, reason, atMs } = together[0]!;
+    const { points, exempt, dueMs, reason, atMs } = together[0]!;
     const due = dueMs === null ? null : wallAt(dueMs, zone);
     const names = together.flatMap(({ learner }) => (isAdjustable(learner) ? learner.name : [])).slice(0, namesMax);
-    return { ids: together.map(({ id }) => id), names, points, due, reason, atMs };
+    return { ids: together.map(({ id }) => id), names, points, exempt, due, reason, atMs };
   });
   return batches.toSorted((one, other) => other.atMs - one.atMs);
 }

@@ -22,7 +22,7 @@ export interface BoardColumn {
 /** One learner's grade in one column. */
 export interface BoardCell extends Pick<
   Grade,
-  'state' | 'points' | 'adjusted' | 'missing' | 'lateness' | 'outside' | 'hidden'
+  'state' | 'points' | 'adjusted' | 'missing' | 'lateness' | 'outside' | 'hidden' | 'exempt' | 'untimed'
 > {
   /** Only in an exam's column. `hasPoints` is false while a 0 would only mean "not yet". */
   exam?: { words: string; hasPoints: boolean } | undefined;
@@ -31,7 +31,7 @@ export interface BoardCell extends Pick<
 export interface BoardWork {
   /** One for each column. */
   cells: readonly BoardCell[];
-  /** How many of the columns that count are met. */
+  /** How many of the columns that count are met, or not asked of them. */
   met: number;
   points: number;
   /** When the server last received anything from them, in ms since 1970. Null until they begin, and once they leave. */

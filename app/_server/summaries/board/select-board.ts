@@ -148,7 +148,7 @@ const boardColumns = (cohortId: string, course: Course): BoardColumn[] =>
 /** Enough for a former member, whose grades may rest on work that they no longer share, and one who shares only exams. */
 const gradesOnly = (grades: readonly Grade[], columns: readonly BoardColumn[]): BoardWork => ({
   cells: grades.map(boardCell),
-  met: grades.filter(({ state }, index) => state === 'met' && columns[index]!.counts).length,
+  met: grades.filter(({ state, exempt }, index) => (state === 'met' || exempt) && columns[index]!.counts).length,
   points: totalOf(grades),
   seenMs: null,
   stuck: [],
@@ -174,9 +174,9 @@ function boardWork(
 }
 
 function boardCell(grade: Grade): BoardCell {
-  const { state, points, adjusted, missing, lateness, outside, hidden } = grade;
+  const { state, points, adjusted, missing, lateness, outside, hidden, exempt, untimed } = grade;
   const exam = grade.exam && { words: examWords(grade.exam, grade), hasPoints: points > 0 || !grade.pending };
-  return { state, points, adjusted, missing, lateness, outside, hidden, exam };
+  return { state, points, adjusted, missing, lateness, outside, hidden, exempt, untimed, exam };
 }
 
 /** The open attempts, read once per page. Empty if the actor does not manage the cohort or it is archived. */

@@ -35,8 +35,10 @@ export interface Caveats {
   lackingWriting: Affected[];
   /** Their later work would earn more than their adjusted points. */
   overtaken: Affected[];
-  /** A platform gets full points, or all of its marks, for late work, and cannot show that it was late. */
+  /** They gained points late, and neither a percentage nor an adjustment has reduced those. */
   lateInFull: Affected[];
+  /** A platform gets no score for them, but may count that as 0. */
+  exempt: Affected[];
   /** Former members in the platforms' files, whom a platform may no longer know. */
   left: Affected[];
   ungraded: number;
@@ -59,15 +61,18 @@ export function exportCaveats({ rows }: Gradebook, sendsGrades = false): Caveats
     hitByError: affectedAmong(graded, ({ pending }) => pending === 'our-error'),
     stillExamined: affectedAmong(graded, isStillExamined),
     examsOnly: graded.filter(({ grades }) => grades.some(({ hidden }) => hidden)).map(onlyNamed),
-    absent: affectedAmong(graded, ({ exam, adjusted }) => exam?.state === 'missed' && adjusted === 'no'),
+    absent: affectedAmong(
+      graded,
+      ({ exam, adjusted, exempt }) => exam?.state === 'missed' && adjusted === 'no' && !exempt,
+    ),
     awaitingReview: affectedAmong(graded, awaitsReview),
     lackingWriting: affectedAmong(graded, lacksOnlyWriting),
     overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),
     lateInFull: affectedAmong(
-      handedIn,
-      ({ lateness, points, outOf, marked, earned }) =>
-        lateness === 'late' && points >= (marked ? earned : outOf) && points > 0,
+      graded,
+      ({ lateness, late, points, earned }) => lateness === 'late' && !late && earned > 0 && points >= earned,
     ),
+    exempt: affectedAmong(handedIn, ({ exempt }) => exempt === true),
     left: handedIn.filter(({ left }) => left).map(onlyNamed),
     ungraded: rows.length - graded.length,
     withoutId: included.filter(({ studentId }) => usesIds && studentId === null).map(onlyNamed),
@@ -146,7 +151,7 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
 
 /** Whether it is homework whose points a verdict could still raise. */
 function canRise(grade: Grade, atMs: number): boolean {
-  if (grade.exam || grade.hidden || grade.state === 'met' || grade.adjusted !== 'no') return false;
+  if (grade.exam || grade.hidden || grade.exempt || grade.state === 'met' || grade.adjusted !== 'no') return false;
   return grade.pending !== undefined || !(isUnopened(grade, atMs) || isPast(grade.closesMs, atMs));
 }
 

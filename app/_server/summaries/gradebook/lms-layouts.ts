@@ -40,7 +40,8 @@ export const canvasCsv = (gradebook: Gradebook): string =>
       row.studentId,
       row.username ?? row.email,
       row.section && defuseFormulas(row.section),
-      ...row.scores,
+      // Canvas's sign for an excused assignment.
+      ...row.scores.map((score, index) => (row.grades[index]!.exempt ? 'EX' : score)),
     ]),
   ]);
 

@@ -114,24 +114,26 @@ test('the export names whose points wait for what, and in which assignment', () 
   });
 });
 
-test('the export names the late learners whom a platform’s file gives full points', () => {
+test('the export names everybody who gained points late and lost nothing for it', () => {
   const late = (name: string, more: Partial<Grade>) => ({
     ...zoe,
     id: name,
     name,
     email: name,
     studentId: name,
-    grades: [grade(raft, { points: 20, lateness: 'late', ...more })],
+    grades: [grade(raft, { points: 20, earned: 20, lateness: 'late', ...more })],
   });
   const rows = [
     late('Ada', {}),
     late('Ben', { points: 15, adjusted: 'yes' }),
     late('Cy', { lateness: 'excused' }),
     { ...late('Di', {}), offRoster: true },
+    late('Ed', { points: 16, earned: 16 }),
+    late('Flo', { points: 10, earned: 10, late: { onTime: 0, gained: 20, percent: 50 } }),
   ];
-  expect(exportCaveats(someGradebook({ rows })).lateInFull).toEqual([
-    { name: 'Ada', titles: ['Raft leader election'] },
-  ]);
+  expect(exportCaveats(someGradebook({ rows })).lateInFull).toEqual(
+    ['Ada', 'Di', 'Ed'].map((name) => ({ name, titles: ['Raft leader election'] })),
+  );
 });
 
 test('all five files hold a former member’s points, with their decimals and an exact total', async () => {

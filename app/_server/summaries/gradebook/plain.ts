@@ -69,6 +69,12 @@ function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Col
   ];
 }
 
+const possibleColumn = ({ assignments }: Gradebook): Column => ({
+  name: 'points_possible',
+  heading: 'Possible\nafter exemptions',
+  cellOf: (row) => totalOf(assignments.filter((_, index) => !(isGraded(row) && row.grades[index]!.exempt))),
+});
+
 /**
  * Scripts look for the phrases about the whole row, so those come first and stand alone between commas. A title or a name
  * therefore loses its own commas.
@@ -90,10 +96,10 @@ function rowNote(row: GradebookRow, clash: Clash | undefined): string | null {
  * as text if it has a space for the `T`, no seconds or a zone.
  */
 export function plainCsv(gradebook: Gradebook): string {
-  const constant = (name: string, cell: PlainCell): Column => ({ name, heading: name, cellOf: () => cell });
+  const zone = presentName(gradebook.zone);
   const columns = plainColumns(gradebook, [
-    constant('points_possible', totalOf(gradebook.assignments)),
-    constant('time_zone', presentName(gradebook.zone)),
+    possibleColumn(gradebook),
+    { name: 'time_zone', heading: 'Time zone', cellOf: () => zone },
   ]);
   const csvCell = (cell: PlainCell) => (cell instanceof Date ? cell.toISOString().slice(0, 19) : cell);
   const rows = gradebook.rows.map((row) => columns.map((one) => csvCell(one.cellOf(row))));
@@ -111,7 +117,9 @@ const lineHeight = 16;
 
 /** A workbook's cells have types, so no spreadsheet has to guess what an id or a date is. */
 export async function plainWorkbook(gradebook: Gradebook): Promise<Uint8Array<ArrayBuffer>> {
-  const columns = plainColumns(gradebook);
+  // The total's heading has everybody's maximum, unless somebody is exempt.
+  const hasExempt = gradebook.rows.some((row) => isGraded(row) && row.grades.some(({ exempt }) => exempt));
+  const columns = [...plainColumns(gradebook), ...(hasExempt ? [possibleColumn(gradebook)] : [])];
   const rows = gradebook.rows.map((row) => columns.map((column) => column.cellOf(row)));
   const cellsIn = (index: number) => rows.map((row) => row[index]!);
   const titleLines = Math.max(1, ...gradebook.assignments.map(({ title }) => Math.ceil(title.length / (widthMax - 2))));

@@ -87,9 +87,12 @@ function someHomework(kata: string): Assignment {
   return someAssignment(kata, {
     partial,
     earlier,
+    timed: earlier !== null || random.chance(0.4),
+    latePercent: random.chance(0.6) ? null : 50,
+    dueMs: random.chance(0.4) ? null : someMomentMs(),
     markedText: partial && !earlier ? findKata(kata)!.prose : undefined,
     languages: random.chance(0.5) ? [] : [random.pick(languages)],
-    opensMs: random.chance(0.6) ? null : hourAt(random.below(3)),
+    opensMs: random.chance(0.6) ? null : hourAt(random.below(3)) + random.pick([0, 10 * minuteMs]),
     closesMs: random.chance(0.6) ? null : someMomentMs(),
   });
 }
@@ -120,7 +123,7 @@ beforeAll(async () => {
   }
 }, 120_000);
 
-const seeds = Array.from({ length: 30 }, (_, seed) => seed);
+const seeds = Array.from({ length: 50 }, (_, seed) => seed);
 
 test('the submissions that a cohort reads give the same grades as all of them', async () => {
   const seen = new Set<unknown>();

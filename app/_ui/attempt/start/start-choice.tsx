@@ -8,7 +8,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes, type Mode } from '#contract/attempt/attempt.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { modeNames, type OpenPoints } from '../mode-words.ts';
+import { modeNames, needsClock, type OpenPoints } from '../mode-words.ts';
 import { Choices, type ChoicesProps } from './choices.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
 import { ChoicesLink } from './ways-to-start.tsx';
@@ -80,7 +80,7 @@ export function StartChoice(props: StartChoiceProps) {
               <>
                 <span data-if="practice">
                   {props.continues ? 'Continue practice' : 'Start practice'}
-                  {props.points !== 'none' && ' (no points)'}
+                  {needsClock(props.points) && ' (no points)'}
                 </span>
                 <span data-if="timed from-memory">
                   Start the {limitMinutes}-minute clock{props.points === 'exam' && ' (no points)'}

@@ -1,6 +1,14 @@
 /** A learner's points in one cohort: for one assignment, and in all. */
 import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
-import { inCohort, isUnscored, outlookWords, pointsWords, whyNotCounted } from '#app/(learn)/_course/grade-words.ts';
+import {
+  exemptWords,
+  inCohort,
+  isUnscored,
+  lateWords,
+  outlookWords,
+  pointsWords,
+  whyNotCounted,
+} from '#app/(learn)/_course/grade-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { Score } from '#server/cohorts/assignment/course-progress.ts';
 import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
@@ -12,6 +20,7 @@ export function Points({ grade }: { grade: OwnGrade }) {
   const { label, languages } = grade;
   const look = `min-w-0 text-13 ${label === null ? '' : 'basis-full'}`;
   const condition = label !== null && languages !== null ? `In ${languages}.` : '';
+  if (grade.exemption) return <p className={`wrap-anywhere ${look}`}>{exemptWords(grade)}</p>;
   if (grade.exam)
     return (
       <p className={look} data-points={grade.points}>
@@ -19,7 +28,8 @@ export function Points({ grade }: { grade: OwnGrade }) {
       </p>
     );
   const words = isUnscored(grade) ? `${pointsWords(grade)} to earn` : pointsWords(grade);
-  const outlook = `${whyNotCounted(grade)} ${isUnscored(grade) ? condition : outlookWords(grade)}`.trim();
+  const outlook =
+    `${grade.late?.gained ? lateWords(grade) : ''} ${whyNotCounted(grade)} ${isUnscored(grade) ? condition : outlookWords(grade)}`.trim();
   return (
     <p className={`flex flex-wrap items-center gap-x-1.5 ${look}`} data-points={grade.points}>
       {label !== null && <b className="min-w-0 wrap-anywhere">{listedNames([label])}: </b>}

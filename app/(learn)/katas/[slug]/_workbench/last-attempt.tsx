@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { quotedLabel } from '#app/(learn)/_course/grade-words.ts';
 import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import { offersSolutions, type Kata } from '#content/kata-definition/kata.ts';
-import { attemptName } from '#ui/attempt/mode-words.ts';
+import { attemptName, needsClock } from '#ui/attempt/mode-words.ts';
 import { ChoicesLink } from '#ui/attempt/start/ways-to-start.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -73,7 +73,7 @@ export function LastAttempt({ page, onOvertime }: { page: WorkbenchProps; onOver
           }}
         >
           <input type="hidden" name="start" value="overtime" />
-          <Button type="submit">Continue in overtime{openPointsOf(page.grades) !== 'none' && ' (no points)'}</Button>
+          <Button type="submit">Continue in overtime{needsClock(openPointsOf(page.grades)) && ' (no points)'}</Button>
         </form>
       )}
     </div>

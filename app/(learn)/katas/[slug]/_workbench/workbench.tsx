@@ -152,7 +152,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       <WatchDue mark={page.dueMark} heard={workbench.controls.dueMark} save={active?.draft.flush} />
       {help.dialog}
       <AttemptDialogs
-        hasPoints={page.grades.some(canRise)}
+        hasPoints={page.grades.some((grade) => canRise(grade) && (!grade.untimed || grade.marked !== undefined))}
         kata={kata}
         workbench={workbench}
         ending={ending}

@@ -9,7 +9,7 @@ export function someCourse(
 ): OwnCourse {
   const assignments = Object.entries(katas).map(([id, terms]) => {
     const [kata, number = 1] = id.split('--');
-    return { id, kata, number: Number(number), isSet: true, title: null, ...terms };
+    return { id, kata, number: Number(number), isSet: true, title: null, timed: true, ...terms };
   });
   const cohort = {
     name: 'Spring',

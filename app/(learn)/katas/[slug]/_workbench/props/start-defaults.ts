@@ -16,11 +16,14 @@ export function firstMode(
   if (asked !== null) return asked;
   // A clock would look like the exam.
   if (openPointsOf(grades) === 'exam') return 'practice';
+  if (openPointsOf(grades) === 'untimed') return 'practice';
   if (openPointsOf(grades) === 'from-memory') return 'from-memory';
   return attempts.some(({ passed }) => passed !== null) || isUrgent(grades) ? 'timed' : 'practice';
 }
 
-export const isUrgent = (grades: readonly OwnGrade[]): boolean => grades.some(({ clock }) => clock === 'urgent');
+/** Whether points that need a clock are nearly due. */
+export const isUrgent = (grades: readonly OwnGrade[]): boolean =>
+  grades.some(({ clock, untimed }) => clock === 'urgent' && !untimed);
 
 /** The language last used, unless it is not among the `best` for the learner's points. */
 export const usualLanguage = (last: Language | null, best: readonly Language[]): Language =>

@@ -3,11 +3,14 @@
 import { useId, useState, type SubmitEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { Dialog } from '#ui/controls/dialog.tsx';
-import { isApplying, termNames } from '#content/course/terms.ts';
+import { fieldOf, isApplying, termNames, type TermName, type Terms } from '#content/course/terms.ts';
+import { languageTraits } from '#contract/language/languages.ts';
+import { withOr } from '#contract/text/lists.ts';
 import { zoneWords } from '#contract/teaching/zones.ts';
 import { saveAssignment, setAssignmentInCourse } from '#server/cohorts/assignment/actions.ts';
 import type { Entry, ManagedCourse } from '#server/cohorts/assignment/select-course.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Fold } from '#ui/controls/fold.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Select } from '#ui/controls/select.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
@@ -35,6 +38,14 @@ const optionsOf = (katas: readonly ListedKata[]) =>
     </option>
   ));
 
+/** Sums up the folded terms. */
+function countingWords({ supervised, timed, languages }: Terms, kata: ListedKata): string {
+  const names = withOr(languages.map((one) => languageTraits[one].name)) || 'any language';
+  const clock = timed ? 'against the clock' : 'with or without a clock';
+  const conditions = [kata.languages.length > 0 && `in ${names}`, !supervised && clock];
+  return `Work counts ${conditions.filter(Boolean).join(', ')}`;
+}
+
 export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: AssignmentDialogProps) {
   const id = useId();
   const cohort = course.cohort.id;
@@ -42,13 +53,30 @@ export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: A
   const { save, pending, refusal, previewDialog } = useSaving(onClose);
   /** Faults wait for the first try, because most fields are invalid while they are being typed. */
   const [tried, setTried] = useState(false);
+  const [isUnfolded, setUnfolded] = useState(false);
   const languages = course.languages.filter(({ language }) => kata.languages.includes(language));
   const offered = katas.filter(({ withdrawn }) => !withdrawn);
   const own = offered.filter(({ isOwn }) => isOwn);
+  const shown = termNames.filter(
+    (name) => isApplying(name, terms, kata) && (!fieldOf(name).retired || entry?.terms[name]),
+  );
+  const fieldFor = (name: TermName) => (
+    <TermField
+      key={name}
+      name={name}
+      draft={draft}
+      languages={languages}
+      fault={tried ? faults.find(({ term }) => term === name)?.message : undefined}
+      onChange={change}
+    />
+  );
 
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    flushSync(() => setTried(true));
+    flushSync(() => {
+      setTried(true);
+      if (faults.some(({ term }) => fieldOf(term).folded)) setUnfolded(true);
+    });
     if (faults.length > 0) return event.currentTarget.querySelector<HTMLElement>('[aria-invalid]')?.focus();
     const subject = entry ? { assignment: entry.id, seen: entry.terms } : { kata: kata.slug };
     save(saveAssignment, { cohort, subject, terms });
@@ -76,18 +104,19 @@ export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: A
                 </Select>
               </div>
             )}
-            {termNames
-              .filter((name) => isApplying(name, terms, kata))
-              .map((name) => (
-                <TermField
-                  key={name}
-                  name={name}
-                  draft={draft}
-                  languages={languages}
-                  fault={tried ? faults.find(({ term }) => term === name)?.message : undefined}
-                  onChange={change}
-                />
-              ))}
+            {shown.filter((name) => !fieldOf(name).folded).map(fieldFor)}
+          </div>
+          <div className="verdict-folds">
+            <Fold
+              title={countingWords(terms, kata)}
+              aside="Change"
+              open={isUnfolded}
+              onToggle={({ currentTarget }) => setUnfolded(currentTarget.open)}
+            >
+              <div className="grid grid-cols-1 gap-4 pt-1 pb-4">
+                {shown.filter((name) => fieldOf(name).folded).map(fieldFor)}
+              </div>
+            </Fold>
           </div>
           <div role="status">
             {notesOn(terms, { course, kata, entry }).map((note, index) => (

@@ -23,6 +23,8 @@ export function AssignmentRow({ entry: { id, terms, earlier }, kata, today, chil
     terms.title !== kata.title && kata.title,
     counted(terms.points, 'point'),
     terms.examMinutes !== null && counted(terms.examMinutes, 'minute'),
+    terms.timed && 'against the clock',
+    terms.latePercent !== null && `late work ${terms.latePercent}%`,
     terms.languages.map((one) => languageTraits[one].name).join(', '),
     earlier?.locked && 'locked until it opens',
   ];

@@ -26,7 +26,7 @@ export function partsOf(name: TermName, typed: string): { day: string; time: str
 export function valueOf(draft: Draft, name: TermName): unknown {
   const typed = draft[name];
   if (typeof typed !== 'string') return typed;
-  const { input, time: usual } = fieldOf(name);
+  const { input, unit, time: usual } = fieldOf(name);
   const text = typed.trim();
   if (input === 'date') {
     const { day, time } = partsOf(name, text);
@@ -34,7 +34,8 @@ export function valueOf(draft: Draft, name: TermName): unknown {
   }
   if (input === 'text') return text || defaultTerms[name];
   if (text === '') return null;
-  return /^\d+(,\d{3})*$/.test(text) ? Number(text.replaceAll(',', '')) : NaN;
+  const digits = unit && text.endsWith(unit) ? text.slice(0, -unit.length).trim() : text;
+  return /^\d+(,\d{3})*$/.test(digits) ? Number(digits.replaceAll(',', '')) : NaN;
 }
 
 /** A term that cannot be read has a fault, and its default. `titles` are those of the course's other assignments. */

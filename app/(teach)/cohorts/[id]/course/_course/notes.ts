@@ -1,4 +1,5 @@
 /** What an instructor should know about an assignment's terms before saving them. Pure. Code is in backticks. */
+import { isUntimed } from '#content/course/course.ts';
 import { namesKata } from '#content/course/exam-words.ts';
 import { dateNames, type DateName, type Terms } from '#content/course/terms.ts';
 import { momentOf, oddHourOf, wallAt } from '#contract/teaching/moment-of.ts';
@@ -31,6 +32,10 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
   const isTurned = terms.supervised !== entry?.terms.supervised;
   return [
     earlierNote(terms, editing),
+    kata.prose === 'argument' &&
+      isUntimed(terms) &&
+      !terms.partial &&
+      'A pass earns all the points. To give points for the argument too, tick “Partial credit”.',
     ...dateNames.map((name) => oddHourNote(terms[name], name, course.zone)),
     ...(terms.supervised ? [...secrecyNotes(terms, editing), ...examNotes(terms, editing)] : []),
     kata.isOwn &&

@@ -20,7 +20,7 @@ interface TermFieldProps {
 
 export function TermField({ name, draft, languages, fault, onChange }: TermFieldProps) {
   const id = useId();
-  const { label, input, hint } = fieldOf(name);
+  const { label, input, unit, hint } = fieldOf(name);
   const value = draft[name];
   const set = (typed: Draft[TermName]) => onChange({ [name]: typed });
   const invalid = fault ? true : undefined;
@@ -55,7 +55,7 @@ export function TermField({ name, draft, languages, fault, onChange }: TermField
       </div>
     );
   return (
-    <div className={input === 'text' ? 'wide:col-span-2' : ''}>
+    <div className={input === 'text' || unit ? 'wide:col-span-2' : ''}>
       <Field
         label={label}
         hint={hint}
@@ -65,7 +65,9 @@ export function TermField({ name, draft, languages, fault, onChange }: TermField
         autoComplete="off"
         value={value}
         onChange={({ target }) => set(target.value)}
-      />
+      >
+        {unit && <span className="absolute inset-y-0 left-26 flex items-center text-ink-2">{unit}</span>}
+      </Field>
     </div>
   );
 }

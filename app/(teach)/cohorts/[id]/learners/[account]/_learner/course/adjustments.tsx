@@ -24,7 +24,7 @@ export function Adjustments({ grade, withReasons, place, when }: AdjustmentsProp
     <Entry
       key={one.id}
       {...common}
-      words={adjustmentWords(one.points, one.dueMs === null ? null : when(one.dueMs))}
+      words={adjustmentWords(one, one.dueMs === null ? null : when(one.dueMs))}
       target={{ cohort, assignment, adjustments: [one.id] }}
     >
       {withReasons && (
@@ -54,8 +54,12 @@ export function Adjustments({ grade, withReasons, place, when }: AdjustmentsProp
 }
 
 function replacedWords(one: Adjustment, later: readonly Adjustment[]): string {
-  const set = (['points', 'dueMs'] as const).filter((part) => one[part] !== null);
-  const replaced = set.filter((part) => later.some((other) => other[part] !== null));
+  const parts: ((one: Adjustment) => boolean)[] = [
+    ({ points, exempt = false }) => points !== null || exempt,
+    ({ dueMs }) => dueMs !== null,
+  ];
+  const set = parts.filter((isSetIn) => isSetIn(one));
+  const replaced = set.filter((isSetIn) => later.some(isSetIn));
   if (replaced.length === 0) return '';
   return replaced.length === set.length ? ', since replaced' : ', since partly replaced';
 }

@@ -3,7 +3,8 @@ import { Panel } from '#app/(teach)/cohorts/_panel/panel.tsx';
 import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
 import { examWords } from '#content/course/exam-words.ts';
 import type { Grade } from '#content/course/grade.ts';
-import { totalOf } from '#content/course/points.ts';
+import { lateSumWords } from '#content/course/late-words.ts';
+import { possibleIn, totalOf } from '#content/course/points.ts';
 import { missingWords } from '#content/standing/missing-words.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
@@ -30,7 +31,7 @@ const states: Record<Grade['state'], { glyph: RequirementState; word: string }> 
 const lateWords: Partial<Record<Grade['lateness'], string>> = { overdue: 'Overdue', late: 'Late' };
 
 const outsideWords: Record<NonNullable<Grade['outside']>, string> = {
-  early: 'Work from an attempt that began before the opening doesn’t count',
+  early: 'Work that began before the opening doesn’t count',
   'after-close': 'Work that was submitted after the close doesn’t count',
 };
 
@@ -46,11 +47,10 @@ interface CoursePanelProps {
 }
 
 export function CoursePanel({ grades, zone, nowMs, ...setting }: CoursePanelProps) {
-  const outOf = grades.reduce((sum, grade) => sum + grade.outOf, 0);
   const when = (ms: number) => wallWords(wallAt(ms, zone), wallAt(nowMs, zone));
   const total = (
     <span className="num text-13" aria-live="polite" aria-atomic>
-      <b>{totalOf(grades)}</b> <span className="text-ink-3">of {counted(outOf, 'point')}</span>
+      <b>{totalOf(grades)}</b> <span className="text-ink-3">of {counted(possibleIn(grades), 'point')}</span>
     </span>
   );
   return (
@@ -77,6 +77,18 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
   const { state, points, outOf, missing, shares, marked, outside, submittedMs, lateness, exam, pending } = grade;
   const { glyph, word } = states[state];
   const title = visibleText(grade.title);
+  const adjustments = (
+    <Adjustments grade={grade} withReasons={!hidden.includes(grade.kata)} place={place} when={when} />
+  );
+  if (grade.exempt)
+    return (
+      <li>
+        <div className="grid min-w-0 grow grid-cols-1 gap-0.5 text-12">
+          <bdi className="text-13 wrap-anywhere">{title}</bdi>
+          {adjustments}
+        </div>
+      </li>
+    );
   return (
     <li>
       <span className="mt-0.5 flex">
@@ -107,12 +119,13 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
             Written work: {marked.met} of {marked.lines} marks
           </p>
         )}
-        {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(missing)}</p>}
+        {grade.late?.gained ? <p className="text-ink-2">{lateSumWords(grade.late)}</p> : null}
+        {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(grade)}</p>}
         {outside && <p className="text-ochre">{outsideWords[outside]}</p>}
         <DateLines grade={grade} when={when} />
         {submittedMs !== null && <p className="text-ink-3">Submitted {when(submittedMs)}</p>}
         <EffortLine grade={grade} submissions={submissions} />
-        <Adjustments grade={grade} withReasons={!hidden.includes(grade.kata)} place={place} when={when} />
+        {adjustments}
         {!place.own && !(exam && place.leftAt) && (
           <OtherDatesButton
             cohort={place.cohort.id}
