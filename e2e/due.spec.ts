@@ -168,6 +168,7 @@ test('an instructor sets one kata in Python and opens another later, and the lea
     await page.goto('/robots.txt');
     await signIn(context, installation, account);
     await page.goto(`/cohorts/${cohort}/course?edit=raft-election`);
+    await course.unfold();
     await course.fill({ TypeScript: true });
     await course.submit();
     const dialog = page.getByRole('dialog', { name: 'Change these learners’ points?' });

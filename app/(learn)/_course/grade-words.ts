@@ -60,12 +60,14 @@ export function whyNotCounted({ outside, untimed, phase }: OwnGrade): string {
   return `Work that you submitted before the opening doesn’t count.${advice}`;
 }
 
-/** The sum behind reduced points, or else what late work would earn. Empty if that no longer matters. */
-export function lateWords({ late, adjustedPoints, followsWork, state, due, closes }: OwnGrade): string {
-  if (!late || adjustedPoints !== null) return '';
-  if (late.gained > 0) return `That is ${lateSumWords(late)}.`;
-  const canBeLate = followsWork && state === 'open' && closes?.atMs !== due?.atMs;
-  return canBeLate ? `Late work earns ${late.percent}% of what it gains.` : '';
+/** The sum behind reduced points. Empty if lateness has cost none. */
+export const lateSum = ({ late, adjustedPoints }: OwnGrade): string =>
+  late?.gained && adjustedPoints === null ? `That is ${lateSumWords(late)}.` : '';
+
+/** What late work would earn. Empty if the sum shows that, or no more work can be late. */
+export function lateRule({ late, followsWork, state, due, closes, shares }: OwnGrade): string {
+  if (!late || late.gained > 0 || !followsWork || state !== 'open' || closes?.atMs === due?.atMs) return '';
+  return `Late work earns ${late.percent}%${shares?.held ? ' of what it adds' : ''}.`;
 }
 
 /** What a reviewer's marks have earned. Empty if they earn no points. */

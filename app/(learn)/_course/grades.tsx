@@ -10,7 +10,8 @@ import {
   exemptWords,
   forAssignment,
   keyOf,
-  lateWords,
+  lateRule,
+  lateSum,
   markedWords,
   outlookWords,
   pointsWords,
@@ -61,8 +62,8 @@ export function GradeLine({ grade, afterPass }: { grade: OwnGrade; afterPass: bo
       {phase === 'early' && <When verb="opens" date={opens!} />}
       {due && verb && <When verb={verb} date={due} />}
       {closes && owed && (closes.atMs === due?.atMs ? ', when it closes' : <When verb="closes" date={closes} />)}
-      {phase === 'closed' && points < outOf && <When verb="closed" date={closes!} />}. {lateWords(grade)}{' '}
-      {whyNotCounted(grade)} {markedWords(grade)} {outlookWords(grade)}
+      {phase === 'closed' && points < outOf && <When verb="closed" date={closes!} />}. {lateSum(grade)}{' '}
+      {whyNotCounted(grade)} {markedWords(grade)} {outlookWords(grade)} {lateRule(grade)}
     </span>
   );
 }

@@ -23,7 +23,8 @@ export function whatNext(progress: Progress, kata: string, sentence: OwnSentence
   const toPoints = progress.course.grades[kata]?.some(canRise) ? stepForKata(requirements, katas, kata) : null;
   if (toPoints && isElsewhere(toPoints.step) && !canWait(progress, toPoints))
     return { step: toPoints.step, leads: 'step' };
-  return { step: stepsOn(progress).find(isElsewhere) ?? null, leads: isOwed ? 'sentence' : 'step' };
+  const isOptional = katas.some(({ slug, isUntimed }) => slug === kata && isUntimed);
+  return { step: stepsOn(progress).find(isElsewhere) ?? null, leads: isOwed && !isOptional ? 'sentence' : 'step' };
 }
 
 /** The milestones that an attempt has reached, or its kata's sentence since `at`. Later attempts do not repeat them. */

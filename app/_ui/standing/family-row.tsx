@@ -24,6 +24,8 @@ export interface Line extends Named {
 interface FamilyRowProps extends Family {
   kata: Line;
   summary: string | null;
+  /** Beside homework without a clock, the steps would read as conditions for its points. */
+  withoutSteps?: boolean;
   /** Those with a line of their own. */
   variants: readonly Line[];
   /** The others, which share a sentence. */
@@ -67,12 +69,14 @@ export function FamilyRow(props: FamilyRowProps) {
         ))}
         <Services variants={services} />
       </div>
-      <Steps
-        steps={steps}
-        marks={marks}
-        isNamedAbove={!isFirst}
-        className="self-start max-wide:col-start-2 wide:mt-1"
-      />
+      {!props.withoutSteps && (
+        <Steps
+          steps={steps}
+          marks={marks}
+          isNamedAbove={!isFirst}
+          className="self-start max-wide:col-start-2 wide:mt-1"
+        />
+      )}
     </li>
   );
 }

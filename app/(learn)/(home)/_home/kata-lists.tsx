@@ -77,6 +77,7 @@ function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
           family={family}
           variants={variants.map((variant) => rowOf(home, variant))}
           isNewcomer={home.work.length === 0}
+          withoutSteps={home.course.untimed && katas.some(({ slug }) => home.course.set.includes(slug))}
         />
       ))}
     </ol>

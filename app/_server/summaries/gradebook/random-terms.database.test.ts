@@ -46,7 +46,8 @@ async function expectChangeToBeAllowed(act: Act, before: Entry, after: Entry): P
     const old = before.grades[index]!;
     if (['leave', 'dismiss', 'archive'].includes(act)) expect(grade.points).toBe(old.points);
     if (after.left && ['submit', 'finish', 'write'].includes(act)) expect(grade.earned).toBe(old.earned);
-    if (old.adjusted !== 'no' && act !== 'adjust' && act !== 'undo') expect(grade.points).toBe(old.points);
+    if ((old.adjusted !== 'no' || old.exempt) && act !== 'adjust' && act !== 'undo')
+      expect(grade.points).toBe(old.points);
     if (grade.points < old.points || grade.earned < old.earned) {
       expect(['review', 'adjust', 'undo', 'setDates', 'removeDates']).toContain(act);
       expect(new Set((await logged()).map(({ byId }) => byId))).toEqual(new Set([cohort.instructor.id]));
@@ -81,26 +82,31 @@ async function expectCopyToBeFresh(cohort: Class, kata: string): Promise<Class> 
 
 const gistOf = ({ grades, left, archived }: Entry): string =>
   [
-    ...grades.flatMap(({ points, state, adjusted, outside }) => [points, state, adjusted, outside]),
+    ...grades.flatMap(({ points, exempt, state, adjusted, outside }) => [points, exempt, state, adjusted, outside]),
     left,
     archived,
   ].join();
 
 const kindsOf = ({ grades, left, archived }: Entry): string[] =>
-  grades.map(({ points, state, lateness, adjusted }) =>
-    [points > 0, state, lateness, adjusted, left || archived, archived].join(),
+  grades.map(({ points, exempt, late, state, lateness, adjusted }) =>
+    [points > 0, exempt, Boolean(late?.gained), state, lateness, adjusted, left || archived, archived].join(),
   );
 
 /** The cases that a turn has reached. */
 function casesIn(act: Act, before: Entry, { cohort, grades }: Entry): string[] {
   const isMet = ({ state }: Grade): boolean => state === 'met';
-  const perGrade = grades.flatMap(({ kata, points, state, outside, lateness, closesMs }, index) => [
-    `${act} ${['lowers', 'keeps', 'raises'][Math.sign(points - before.grades[index]!.points) + 1]}`,
-    `${kata} ${state}`,
-    `${cohort.name} ${state}`,
-    ...(closesMs === null ? [] : [outside ?? `${state} ${lateness}`]),
-    ...(outside && points > 0 ? ['stages beside better work outside'] : []),
-  ]);
+  const perGrade = grades.flatMap(
+    ({ kata, points, exempt, late, untimed, state, outside, lateness, closesMs }, index) => [
+      `${act} ${['lowers', 'keeps', 'raises'][Math.sign(points - before.grades[index]!.points) + 1]}`,
+      `${kata} ${state}`,
+      `${cohort.name} ${state}`,
+      ...(closesMs === null ? [] : [outside ?? `${state} ${lateness}`]),
+      ...(outside && points > 0 ? ['stages beside better work outside'] : []),
+      ...(exempt ? ['exempt'] : []),
+      ...(late?.gained ? [late.onTime > 0 ? 'partly late credit' : 'late credit'] : []),
+      ...(untimed && state === 'met' ? ['met without a clock'] : []),
+    ],
+  );
   return [...perGrade, `${grades.filter(isMet).length} of 2 met`];
 }
 
@@ -158,6 +164,10 @@ const cases = [
   'after-close',
   'stages beside better work outside',
   'a repeater starts again',
+  'exempt',
+  'late credit',
+  'partly late credit',
+  'met without a clock',
 ];
 
 test(

@@ -4,7 +4,7 @@ import {
   exemptWords,
   inCohort,
   isUnscored,
-  lateWords,
+  lateSum,
   outlookWords,
   pointsWords,
   whyNotCounted,
@@ -29,7 +29,7 @@ export function Points({ grade }: { grade: OwnGrade }) {
     );
   const words = isUnscored(grade) ? `${pointsWords(grade)} to earn` : pointsWords(grade);
   const outlook =
-    `${grade.late?.gained ? lateWords(grade) : ''} ${whyNotCounted(grade)} ${isUnscored(grade) ? condition : outlookWords(grade)}`.trim();
+    `${lateSum(grade)} ${whyNotCounted(grade)} ${isUnscored(grade) ? condition : outlookWords(grade)}`.trim();
   return (
     <p className={`flex flex-wrap items-center gap-x-1.5 ${look}`} data-points={grade.points}>
       {label !== null && <b className="min-w-0 wrap-anywhere">{listedNames([label])}: </b>}

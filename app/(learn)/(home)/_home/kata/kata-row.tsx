@@ -17,13 +17,14 @@ interface KataRowProps extends Row {
   variants: readonly Row[];
   /** A newcomer has enough to read, so an optional kata shows them only its title. */
   isNewcomer: boolean;
+  withoutSteps: boolean;
 }
 
 /** A variant gets a line of its own only if there is something to say about it. */
 const needsLine = ({ terms, summary, access }: Row): boolean =>
   Boolean(terms) || summary.running !== null || summary.practising || access !== 'usual';
 
-export function KataRow({ family, variants, isNewcomer, ...row }: KataRowProps) {
+export function KataRow({ family, variants, isNewcomer, withoutSteps, ...row }: KataRowProps) {
   const services = variants
     .filter((variant) => !needsLine(variant))
     .map(({ kata, summary }) => ({ slug: kata.slug, title: onService(kata), solved: summary.solved }));
@@ -34,6 +35,7 @@ export function KataRow({ family, variants, isNewcomer, ...row }: KataRowProps) 
       summary={isNewcomer && row.optional ? null : row.kata.summary}
       variants={variants.filter(needsLine).map(lineOf)}
       services={services}
+      withoutSteps={withoutSteps}
     />
   );
 }

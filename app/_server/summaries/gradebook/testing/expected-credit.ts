@@ -2,6 +2,7 @@
  * What homework should earn, by a second reading of the window rule. It takes the dates from the rows and all of the
  * learner's work from their own reader, and lets the grading see only an assignment without dates. The zone must be UTC.
  */
+import { expect } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { gradesOf } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
@@ -27,25 +28,30 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
       ? +item.at
       : +work.find(({ kind, attempt }) => kind === item.kind && attempt?.id === item.attempt?.id)!.at;
 
-  return rows.map(({ id, title, points, partial, ...usual }) => {
+  return rows.map(({ id, title, points, partial, timed, latePercent, ...usual }) => {
     const own = others.find(({ assignment }) => assignment === id);
     const opensMs = msOf(own?.opens ?? usual.opens);
     const dueMs = msOf(own?.due ?? usual.due)!;
     const setClosesMs = msOf(own?.closes ?? usual.closes);
     const closesMs = setClosesMs && Math.max(setClosesMs, dueMs);
-    const isInside = (item: WorkItem): boolean =>
-      item.attempt === null ||
-      (+item.attempt.startedAt >= (opensMs ?? 0) && firstMs(item) < (closesMs ?? Infinity) + 60_000);
+    const isBefore = (endMs: number | null) => (item: WorkItem) =>
+      item.attempt === null || firstMs(item) < (endMs ?? Infinity) + 60_000;
+    const opened = work.filter(
+      ({ attempt, at }) => attempt === null || +(timed ? attempt.startedAt : at) >= (opensMs ?? 0),
+    );
 
     const earlier = title === null ? { locked: false, datesOnly: false } : null;
     const markedText = partial && !earlier ? findKata(kata)!.prose : undefined;
-    const course = courseWith(someAssignment(kata, { points, partial, earlier, markedText }));
+    const course = courseWith(someAssignment(kata, { points, partial, timed, earlier, markedText }));
     const creditFor = (items: readonly WorkItem[]) => {
       const { earned, state, marked, submittedMs } = gradesOf(items, course, learner, 0)[0]!;
       return { earned, state, marked, submittedMs };
     };
+    const whole = creditFor(opened.filter(isBefore(closesMs)));
+    const onTime = creditFor(opened.filter(isBefore(dueMs))).earned;
+    const earned = expect.closeTo(onTime + ((whole.earned - onTime) * (latePercent ?? 100)) / 100, 1.9);
     return {
-      expected: { ...creditFor(work.filter(isInside)), opensMs, dueMs, closesMs },
+      expected: { ...whole, earned, opensMs, dueMs, closesMs },
       withoutDates: creditFor(work),
     };
   });

@@ -41,7 +41,8 @@ export async function copyOf(source: Pick<Class, 'id' | 'instructor'>, name: str
 
 /**
  * Both cohorts set the kata twice. In one, the first assignment has the earlier rules, and `partial` says whether stages
- * earn shares. The other is a copy of last term's course, in which they always do.
+ * earn shares. The other is a copy of last term's course, in which they always do. In each, one assignment has no clock,
+ * and in one, late work earns a percentage.
  */
 export async function openTerm(kata: string, partial: boolean): Promise<{ learners: Actor[]; cohorts: Class[] }> {
   const learners = [await someActor(), await someActor()];
@@ -53,12 +54,12 @@ export async function openTerm(kata: string, partial: boolean): Promise<{ learne
   const again = { kata, number: 2, title: 'Again', points: 10 };
   const upgraded = await cohortWith('Upgraded', [
     { kata, points: 20, partial, due: wallAt(4) },
-    { ...again, partial, opens: wallAt(1), due: wallAt(2), closes: wallAt(7) },
+    { ...again, partial, timed: false, latePercent: 50, opens: wallAt(1), due: wallAt(2), closes: wallAt(7) },
   ]);
   const then = (minute: number): string => wallAt(minute, '2025-10-06');
   const lastTerm = await cohortWith('Last term', [
-    { kata, title: 'First', points: 20, partial: true, opens: then(0), due: then(1), closes: then(3) },
-    { ...again, partial: true, opens: then(4), due: then(5), closes: then(8) },
+    { kata, title: 'First', points: 20, partial: true, timed: false, opens: then(0), due: then(1), closes: then(3) },
+    { ...again, partial: true, latePercent: 30, opens: then(4), due: then(5), closes: then(8) },
   ]);
   const cohorts = [upgraded, await copyOf(lastTerm, 'Copied', termDay)];
   for (const { joinCode } of cohorts) for (const learner of learners) await joinCohort(learner, joinCode);
@@ -100,7 +101,7 @@ const acts = {
   review,
   assess,
   adjust(turn) {
-    const typed = { assignment: keyOf(turn).assignment, points: turn.random.pick(['0', '7,5', '9.99']) };
+    const typed = { assignment: keyOf(turn).assignment, points: turn.random.pick(['0', '7,5', '9.99', null, null]) };
     return adjustAs(turn.cohort.instructor, turn.cohort.id, [turn.learner], typed);
   },
   async undo(turn) {
@@ -155,7 +156,7 @@ export async function takeTurn(turn: Turn): Promise<Act> {
 async function submit({ random, kata, learner }: Turn): Promise<void> {
   const { stages, prose } = findKata(kata)!;
   const repeated = kata === 'logical-clocks' && random.chance(0.5);
-  const mode = random.chance(0.1) ? 'practice' : repeated ? 'from-memory' : 'timed';
+  const mode = random.chance(0.25) ? 'practice' : repeated ? 'from-memory' : 'timed';
   const incident = stages ? undefined : random.pick(['github-2018-10-21', 'roblox-2021-10-28', 'gitlab-2017-01-31']);
   const { id } = await started(learner, mode, now(), { kata, incident });
   const attempt = await database().attempt.findUniqueOrThrow({ where: { id } });

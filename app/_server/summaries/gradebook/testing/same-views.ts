@@ -35,19 +35,23 @@ async function cellsIn(name: GradebookFile, headings: string[], { cohort, learne
   const row = rows.find((one) => one.join().includes(learner.email))!;
   return headings
     .map((heading) => row[head!.findIndex((one) => one.startsWith(heading))])
-    .map((cell) => (cell === '' || cell === '-' ? null : Number(cell)));
+    .map((cell) => (cell === undefined || ['', '-', 'EX', 'null'].includes(cell) ? null : Number(cell)));
 }
 
 export async function expectFilesToAgree(entry: Entry): Promise<void> {
   const { grades, atMs } = entry;
-  const figures = grades.map(({ points }) => points);
+  const figures = grades.map(({ points, exempt }) => (exempt ? null : points));
   const names = grades.map(({ assignment }) => `${assignment.replaceAll('-', '_')}_points`);
   const titles = grades.map(({ title }) => title);
   expect(await cellsIn('gradebook.csv', [...names, 'total'], entry)).toEqual([...figures, totalOf(grades)]);
   expect(await cellsIn('gradebook.xlsx', titles, entry)).toEqual(figures);
 
-  const scores = grades.map(({ points, adjusted, state, marked, dueMs }) =>
-    points === 0 && adjusted === 'no' && (state === 'in-review' || marked?.awaitsReview || atMs < dueMs! + 60_000)
+  const scores = grades.map(({ points, exempt, adjusted, state, marked, dueMs }) =>
+    exempt ||
+    (points === 0 &&
+      adjusted === 'no' &&
+      state !== 'met' &&
+      (state === 'in-review' || marked?.awaitsReview || atMs < dueMs! + 60_000))
       ? null
       : points,
   );
@@ -61,8 +65,15 @@ export async function expectPagesToAgree({ cohort, learner, grades, left, archiv
   await database().personalToken.deleteMany({ where: { accountId: cohort.instructor.id } });
   const client = await clientOf(cohort.instructor, 'read');
   const row = (await client.all(`/cohorts/${cohort.id}/gradebook`)).find(({ email }) => email === learner.email);
-  expect(row).toMatchObject({ total, furtherGrades: [gists[1]] });
-  expect(row.grades).toContainEqual(expect.objectContaining({ kata: grades[0]!.kata, ...gists[0] }));
+  const [first, further] = grades;
+  expect(row).toMatchObject({
+    total: grades.some(({ exempt }) => exempt) ? null : total,
+    ownTotal: { points: total },
+    furtherGrades: further!.exempt ? [] : [gists[1]],
+  });
+  expect((row.grades ?? row.otherGrades).filter(({ kata }: Grade) => kata === first!.kata)).toMatchObject(
+    first!.exempt ? [] : [gists[0]],
+  );
   // An archived cohort's page shows the gradebook itself.
   if (archived) return;
 
