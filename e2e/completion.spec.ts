@@ -31,7 +31,7 @@ async function accept(instructor: Page, waiting: number): Promise<void> {
     await instructor.keyboard.press('1');
     await expect(marked).toHaveText(`${line} of ${lines} marked`);
   }
-  await instructor.keyboard.press('a');
+  await instructor.keyboard.press('s');
 }
 
 // It joins steps that the tests of analyses, reviews and standing each take.
@@ -92,7 +92,8 @@ test('submissions and reviews take a learner’s standing from empty to complete
   await test.step('the instructor returns an analysis with a reason and accepts everything else', async () => {
     await instructor.goto(`/reviews/${analyses[0]!}`);
     await expect(instructor.getByText('0 of 6 marked')).toBeVisible();
-    await instructor.keyboard.press('r');
+    await expect(instructor.getByRole('radio').first()).toBeEnabled();
+    for (const key of '111113s') await instructor.keyboard.press(key);
     await instructor.getByRole('dialog').getByLabel('Reasons').fill(reason);
     await instructor.keyboard.press('Control+Enter');
     for (let waiting = 2 + Object.keys(sentences).length; waiting > 0; waiting -= 1) await accept(instructor, waiting);

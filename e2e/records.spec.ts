@@ -89,7 +89,8 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
     await expect(instructor.getByText('they have seen the key')).toBeVisible();
     await expect(instructor.getByText('0 of 3 marked')).toBeVisible();
     await takeScreenshots(instructor, 'review-self-assessed');
-    await instructor.keyboard.press('r');
+    await expect(instructor.getByRole('radio').first()).toBeEnabled();
+    for (const key of '113s') await instructor.keyboard.press(key);
     await instructor.getByRole('dialog').getByLabel('Reasons').fill('Say why two leaders are impossible.');
     await instructor.keyboard.press('Control+Enter');
     await expect(instructor.getByText('Self-assessed:')).toHaveCount(6);

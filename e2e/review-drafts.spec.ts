@@ -70,7 +70,7 @@ test('an instructor writes a review in two browsers, and it stays private until 
     await page.context().setOffline(true);
     await remark(page).fill('Which disk?');
     await page.keyboard.press('Escape');
-    await page.keyboard.press('a');
+    await page.keyboard.press('s');
     await expect(page.locator('.decide').getByRole('alert')).toContainText('Couldn’t reach the server.');
     await takeScreenshots(page, 'review-offline', expectAccessible);
     await page.context().setOffline(false);
@@ -78,7 +78,7 @@ test('an instructor writes a review in two browsers, and it stays private until 
   });
 
   await test.step('sending removes the draft, and a browser that is still open does not revive it', async () => {
-    await page.keyboard.press('a');
+    await page.keyboard.press('s');
     await expect(page.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     expect(await drafts()).toBe(0);
     await remark(second).fill('Too late.');

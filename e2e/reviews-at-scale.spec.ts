@@ -41,7 +41,7 @@ test('an instructor filters the queue, reuses a remark and accepts a page of exp
   await test.step('a saved remark goes to the next text within the filter, which passes the analysis', async () => {
     await page.goto(`/reviews${filter}`);
     await expect(page.getByRole('radio').first()).toBeEnabled();
-    await page.keyboard.press('r');
+    for (const key of '131s') await page.keyboard.press(key);
     const reasons = page.getByRole('dialog').getByLabel('Reasons');
     await expect(reasons).toHaveAccessibleDescription(/their points for this kata stay at 0 of 1/);
     await reasons.fill(remark);
@@ -54,7 +54,7 @@ test('an instructor filters the queue, reuses a remark and accepts a page of exp
     await page.keyboard.press('j');
     await page.keyboard.press('o');
     await expect(page.getByRole('radio').first()).toBeEnabled();
-    await page.keyboard.press('r');
+    for (const key of '131s') await page.keyboard.press(key);
     await page.keyboard.type('Nearly. /vote');
     await expect(page.getByRole('option')).toHaveText([remark]);
     await takeScreenshots(page, 'review-saved-remarks', expectAccessible);

@@ -78,24 +78,24 @@ test('a learner submits, revises after a review, and sees the key once the text 
     await page.keyboard.press('1');
     await page.keyboard.press('3');
     await page.keyboard.press('n');
-    await page.keyboard.type('Third, a remark with r and a.');
+    await page.keyboard.type('Third, a remark with s and j.');
     await page.keyboard.press('Escape');
     await expect(page.getByText('2 of 3 marked')).toBeVisible();
-    await page.keyboard.press('a');
-    await expect(page.locator('.decide').getByRole('alert')).toHaveText(
-      'Mark every line before accepting: 1 line left.',
-    );
+    await page.keyboard.press('s');
+    await expect(page.locator('.decide').getByRole('alert')).toHaveText('Mark every line first: 1 line left.');
     await page.reload();
     await expect(page.getByText('2 of 3 marked')).toBeVisible();
-    await expect(page.getByLabel('Remark on line 3')).toHaveValue('Third, a remark with r and a.');
+    await expect(page.getByLabel('Remark on line 3')).toHaveValue('Third, a remark with s and j.');
     await page.getByLabel('Remark on line 3').fill('How? '.repeat(tooManyWords));
     await page.keyboard.press('Escape');
-    await page.keyboard.press('a');
+    await page.keyboard.press('s');
     await expect(page.locator('.decide').getByRole('alert')).toHaveText('A remark must be 2,000 characters or fewer.');
     await page.getByLabel('Remark on line 3').fill('');
     await page.keyboard.press('Escape');
     await expect(page.getByLabel('Remark on line 3')).toHaveText('Remark N');
-    await page.keyboard.press('r');
+    await page.keyboard.press('1');
+    await expect(page.locator('.decide')).toContainText('These marks return it. Your reasons come next.');
+    await page.keyboard.press('s');
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: /Return work/ }).click();
     await expect(dialog.getByRole('alert')).toHaveText('Give at least one reason for returning this work.');
@@ -131,8 +131,8 @@ test('a learner submits, revises after a review, and sees the key once the text 
     await takeScreenshots(page, 'review-changes', expectAccessible, { thorough: true });
     await expect(page.getByRole('radio').first()).toBeEnabled();
     for (const key of ['1', '1', '2']) await page.keyboard.press(key);
-    await expect(page.getByText('3 of 3 marked')).toBeVisible();
-    await page.keyboard.press('a');
+    await expect(page.locator('.decide')).toContainText('These marks accept it.');
+    await page.keyboard.press('s');
     await expect(page.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
   });
 
@@ -190,13 +190,13 @@ test('an instructor works through the queue, and loses nothing if a colleague re
       createdAt: new Date(),
     },
   });
-  await page.keyboard.press('a');
+  await page.keyboard.press('s');
   await expect(page.locator('.decide').getByRole('alert')).toContainText('has reviewed this since you opened it');
   await page.reload();
   await expect(page.getByText('6 of 6 marked')).toBeVisible();
   await expect(page.getByLabel('Remark on answer 4')).toHaveValue('Say which rows were written where.');
   await expect(page.getByText('The figures.')).toBeVisible();
-  await page.keyboard.press('a');
+  await page.keyboard.press('s');
   await page.waitForURL(`**/reviews/${explanation}`);
   await removeAccount(database, colleague);
 });

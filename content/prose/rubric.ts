@@ -58,8 +58,8 @@ export type Assessment =
   | { kind: 'assessed'; outcome: 'accepted' | 'returned' };
 
 /**
- * Turns a writer's marks of their own prose into an outcome. No one supervises them, so the rule is strict: every line
- * marked, none missing, and at least two thirds met.
+ * Turns marks into an outcome, whether a reviewer or the writer gave them. The bar is every line marked, none missing,
+ * and at least two thirds met.
  */
 export function assess({ lines }: Rubric, marks: Marks): Assessment {
   const given = lines.map(({ id }) => marks[id]);

@@ -153,15 +153,15 @@ it('a learner sees each cohort’s marks on a returned analysis, and that they e
   });
   const learner = await learnerIn(cohortId);
   const writing = await received(learner, await drafted(learner, github));
-  const returned = { writing, outcome: 'returned', remarks: [], reasons: 'More.', seen: null };
+  const returned = { writing, remarks: [], reasons: 'More.', seen: null };
   expect(await recordReview(instructor, { ...returned, marks: {} })).toMatchObject({ kind: 'refused' });
-  await recordReview(instructor, { ...returned, marks: { ...allMet, q2: 'partly' } });
+  await recordReview(instructor, { ...returned, marks: { ...allMet, q1: 'missing', q2: 'partly' } });
   const outsider = await someActor();
   await database().membership.create({
     data: { cohortId: await cohortOf(outsider), accountId: learner.id, role: 'learner' },
   });
   await decide(outsider, writing, 'accepted');
   const { text } = await readWriting(learner, writing);
-  expect(text).toMatch(/earns only its marks.*5\.5 of 6 marks.*it has 6 of 6.*Was it violated\? ?Partly/);
+  expect(text).toMatch(/earns only its marks.*4\.5 of 6 marks.*it has 6 of 6.*Was it violated\? ?Partly/);
   expect(text).not.toMatch(/The claim is|Model answer/);
 });

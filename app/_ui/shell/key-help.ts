@@ -46,8 +46,7 @@ export const reviews: readonly KeyHelp[] = [
   { keys: ['J', 'K'], does: 'Next and previous in the queue' },
   { keys: ['1', '2', '3'], does: 'Mark the line as met, partly met or missing' },
   { keys: ['N'], does: 'Add a remark to the line' },
-  { keys: ['A'], does: 'Accept and continue' },
-  { keys: ['R'], does: 'Return with reasons' },
+  { keys: ['S'], does: 'Save the marks and continue' },
   { keys: ['Ctrl', 'S'], does: 'In a remark or reasons: save the text for other reviews' },
   { keys: ['/'], does: 'In a remark or reasons: insert a saved remark' },
 ];

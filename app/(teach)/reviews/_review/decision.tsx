@@ -1,8 +1,10 @@
 'use client';
-/** Accept or return: below the key in a wide window, and in the footer of a small one. */
+/** Saves the marks, and says beforehand what they decide: below the key in a wide window, and in a small one's footer. */
+import { counted } from '#contract/text/counted.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
+import { remarksOf } from '#ui/prose/review/review-prose.ts';
 import type { ReviewState } from './use-review.ts';
 
 /** While the return dialog is open, it shows the refusal instead. */
@@ -14,7 +16,7 @@ export function Decision({ review }: { review: ReviewState }) {
     <div className={`decide ${refusal ? '' : 'max-wide:hidden'}`}>
       <RefusalNote message={refusal} className="w-full" />
       <span className="contents max-wide:hidden">
-        <Buttons review={review} />
+        <SaveMarks review={review} />
       </span>
     </div>
   );
@@ -25,28 +27,36 @@ export function ActionBar({ review, keyInFront }: { review: ReviewState; keyInFr
   return (
     <footer className="actionbar flex-wrap wide:hidden">
       {!keyInFront && <RefusalNote message={refusalOf(review)} className="basis-full" />}
-      <Buttons review={review} />
+      <SaveMarks review={review} />
     </footer>
   );
 }
 
-function Buttons({ review: { work, askReasons, send } }: { review: ReviewState }) {
+function SaveMarks({ review }: { review: ReviewState }) {
+  const { work, save } = review;
   return (
     <>
       <SavedState draft={work.draft} standalone="closed" />
-      <Button disabled={!work.open} onClick={() => askReasons(true)}>
-        <span className="max-wide:hidden">Return with reasons</span>
-        <span className="wide:hidden">Return</span>{' '}
+      <span className="min-w-0 grow basis-0 text-13 text-ink-2" role="status">
+        <Outlook review={review} />
+      </span>
+      <Button look="primary" className="flex-none" disabled={!work.open} onClick={save}>
+        {work.sending ? 'Saving' : 'Save marks'}{' '}
         <kbd className="max-wide:hidden" translate="no">
-          R
+          S
         </kbd>
       </Button>
-      <Button look="primary" disabled={!work.open} onClick={() => void send('accepted')}>
-        {work.sending ? 'Saving' : 'Accept and next'}{' '}
-        <kbd className="max-wide:hidden" translate="no">
-          A
-        </kbd>
-      </Button>
+    </>
+  );
+}
+
+function Outlook({ review: { outcome, asksFirst, draft } }: { review: ReviewState }) {
+  if (outcome === null) return 'To accept it, two thirds must be met and none missing.';
+  if (outcome === 'accepted') return <b className="text-ink">These marks accept it.</b>;
+  return (
+    <>
+      <b className="text-ink">These marks return it</b>
+      {asksFirst ? '. Your reasons come next.' : `, with your ${counted(remarksOf(draft).length, 'remark')}.`}
     </>
   );
 }

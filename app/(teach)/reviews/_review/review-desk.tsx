@@ -62,7 +62,7 @@ export function ReviewDesk(props: ReviewDeskProps) {
           sending={work.sending}
           refusal={work.refusal}
           onChange={(reasons) => review.write((before) => ({ ...before, reasons }))}
-          onReturn={() => void review.send('returned')}
+          onReturn={() => void review.send()}
           onClose={() => review.askReasons(false)}
         />
       )}
@@ -106,7 +106,7 @@ function ReviewPanes({ page, review }: { page: ReviewDeskProps; review: ReviewSt
 }
 
 /**
- * J and K move through the queue, N writes a remark, A accepts and R returns. Calls `onRemark` before it opens a
+ * J and K move through the queue, N writes a remark and S saves the marks. Calls `onRemark` before it opens a
  * remark's field, so that the desk can show the right pane.
  */
 function useReviewKeys(review: ReviewState, queue: QueueView, onRemark: () => void): void {
@@ -120,8 +120,7 @@ function useReviewKeys(review: ReviewState, queue: QueueView, onRemark: () => vo
         onRemark();
         review.remarks.begin(review.line ?? '');
       },
-      a: () => void review.send('accepted'),
-      r: () => review.askReasons(true),
+      s: review.save,
     }),
   });
 }

@@ -1,7 +1,8 @@
 'use client';
-/** The review in progress: its draft, the current line of the key, and the decision to accept or return. */
+/** The review in progress: its draft, the current line of the key, and the outcome that its marks give. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
+import { assess } from '#content/prose/rubric.ts';
 import { submitReview, takeNext } from '#server/work/review/actions.ts';
 import type { ReviewGiven } from '#server/work/review/record-review.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
@@ -12,7 +13,6 @@ import type { ReviewDeskProps } from './review-desk-props.ts';
 
 interface ReviewToSend {
   writing: string;
-  outcome: 'accepted' | 'returned';
   draft: ReviewDraft;
   /** The latest review that the page shows. */
   seen: string | null;
@@ -28,7 +28,7 @@ async function sendReview({ draft, ...review }: ReviewToSend): Promise<string | 
   return answer.kind === 'refused' ? answer.message : null;
 }
 
-export function useReview({ account, unsent, queue, writing, rubric }: ReviewDeskProps) {
+export function useReview({ account, unsent, queue, writing, rubric, returnCosts }: ReviewDeskProps) {
   const router = useRouter();
   const { text, draft: server } = unsent;
   const work = useStandaloneDraft({ account, text, server, begin: {}, idle: !writing.may.review });
@@ -53,10 +53,10 @@ export function useReview({ account, unsent, queue, writing, rubric }: ReviewDes
     const answer = await takeNext({ filter: queue.filter, after: writing.id }).catch(() => null);
     return answer?.kind === 'done' ? answer.href : queue.oldest;
   };
-  const send = async (outcome: 'accepted' | 'returned') => {
+  const send = async () => {
     const seen = writing.reviews.at(-1)?.id ?? null;
     const taken = await work.deliver((prose, revision) =>
-      sendReview({ writing: writing.id, outcome, draft: reviewOf(prose), seen, revision }),
+      sendReview({ writing: writing.id, draft: reviewOf(prose), seen, revision }),
     );
     if (!taken) return;
     router.push(queue.afterwards ?? (await nextAddress()));
@@ -66,7 +66,15 @@ export function useReview({ account, unsent, queue, writing, rubric }: ReviewDes
     work.dismiss();
     setReturning(asked);
   };
-  return { work, draft, write, remarks, reviewing, line, current, setLine, returning, askReasons, send, nextAddress };
+  const assessment = assess(rubric, draft.marks);
+  const outcome = assessment.kind === 'assessed' ? assessment.outcome : null;
+  // Remarks are reasons enough, but the reviewer must first see a loss of points, or reasons that they began earlier.
+  const asksFirst =
+    outcome === 'returned' &&
+    (remarksOf(draft).length === 0 || draft.reasons !== '' || returnCosts.some(({ before, after }) => after < before));
+  const save = () => (asksFirst ? askReasons(true) : void send());
+  const decision = { outcome, asksFirst, save, returning, askReasons, send };
+  return { work, draft, write, remarks, reviewing, line, current, setLine, nextAddress, ...decision };
 }
 
 export type ReviewState = ReturnType<typeof useReview>;

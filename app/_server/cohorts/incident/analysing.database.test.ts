@@ -134,7 +134,7 @@ it.each(['leaves and rejoins', 'sees the cohort archived and restored'])(
     const desk = (await selectOptionalWriting(instructor, writing))!;
     expect(desk.writerSawKey).toBe(false);
     const seen = desk.reviews.at(-1)!.id;
-    await recordReview(instructor, { writing, outcome: 'accepted', marks: allMet, remarks: [], reasons: '', seen });
+    await recordReview(instructor, { writing, marks: allMet, remarks: [], reasons: '', seen });
     expect((await selectOptionalWriting(learner, writing))?.rubric?.instructorsKey).toBe(fields.key);
   },
 );

@@ -5,8 +5,7 @@ import { someActor } from '#server/testing/database.ts';
 import { writeComment } from '#server/work/conversation/changes.ts';
 import { someFailure } from '#server/work/conversation/testing/request.ts';
 import { acceptExplanations } from '#server/work/review/explanations.ts';
-import { recordReview } from '#server/work/review/record-review.ts';
-import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
+import { cohortOf, decide, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
 import { confirmed, deliver, inMinutes, withOutbox } from './testing/outbox.ts';
 
 withOutbox();
@@ -20,8 +19,7 @@ async function someClass() {
 it('a review’s email links to it, and quotes neither the review nor the work', async () => {
   const { instructor, learner } = await someClass();
   const writing = await writtenBy(learner);
-  const review = { outcome: 'returned', marks: {}, remarks: [], reasons: 'Which majority?', seen: null, revision: 0 };
-  await recordReview(instructor, { writing, ...review });
+  await decide(instructor, writing, 'returned', 'Which majority?');
   const sent = await deliver();
   expect(sent).toMatchObject([{ to: learner.email, token: writing }]);
   expect(JSON.stringify(sent)).not.toMatch(/majority|returned/);

@@ -54,8 +54,10 @@ async function someCohort(name = 'Autumn') {
       >[],
     async review(writing: string, outcome: 'accepted' | 'returned') {
       const { rubric, reviews } = (await selectOptionalWriting(instructor, writing))!;
-      const marks = Object.fromEntries(rubric!.lines.map((line) => [line.id, 'met']));
-      const given = { writing, outcome, marks, remarks: [], reasons: 'Say why.', seen: reviews.at(-1)?.id ?? null };
+      const marks = Object.fromEntries(
+        rubric!.lines.map((line) => [line.id, outcome === 'accepted' ? 'met' : 'missing']),
+      );
+      const given = { writing, marks, remarks: [], reasons: 'Say why.', seen: reviews.at(-1)?.id ?? null };
       expect(await recordReview(instructor, given)).toEqual({ kind: 'recorded', outcome });
     },
   };

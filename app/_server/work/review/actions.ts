@@ -6,7 +6,7 @@ import { findNextText, renewHold, type HoldRenewed, type NextFound } from './hol
 import { recordReview, recordSelfAssessment, type Reviewed } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
 
-/** Accepts or returns a learner's prose. */
+/** Saves the marks on a learner's prose, which accept or return it. */
 export async function submitReview(given: unknown): Promise<Reviewed> {
   return recordReview(await currentCaller(), given);
 }

@@ -9,8 +9,8 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { acceptExplanations, selectExplanationsPage } from './explanations.ts';
-import { recordReview, recordSelfAssessment } from './record-review.ts';
-import { cohortOf, learnerIn, sentence, writtenBy } from './testing/classroom.ts';
+import { recordSelfAssessment } from './record-review.ts';
+import { cohortOf, decide, learnerIn, sentence, writtenBy } from './testing/classroom.ts';
 
 withServerDatabase();
 
@@ -30,8 +30,7 @@ const pageOf = async (actor: Actor, after?: string) =>
   (await selectExplanationsPage(actor, { kata, after })).shown?.explanations ?? [];
 const accept = (actor: Actor | null, shown: readonly { id: string; seen?: string | null }[]) =>
   acceptExplanations(actor, { shown: shown.map(({ id, seen = null }) => ({ writing: id, seen })) });
-const sendBack = (actor: Actor, writing: string) =>
-  recordReview(actor, { writing, outcome: 'returned', marks: {}, remarks: [], reasons: 'On disk?', seen: null });
+const sendBack = (actor: Actor, writing: string) => decide(actor, writing, 'returned', 'On disk?');
 
 it('the ticked explanations get a review without marks and an entry in the log, and the others wait', async () => {
   const { instructor, cohort, learners, ids } = await someClass(3);

@@ -24,6 +24,7 @@ const sentence = 'A leader needs a majority, majorities share a node, and no nod
 const again = 'Any two majorities share a node, and each node’s one vote per term is on disk before it is sent.';
 const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const begun: Prose = { 'mark durable': 'partly', 'remark durable': 'Where is it kept?', reasons: 'Say how' };
+const tooFew = { 'one-vote': 'met', durable: 'missing', majority: 'met' };
 
 async function explained(actor: Actor, text = sentence): Promise<string> {
   const outcome = await receiveExplanation(actor, { kata, sentence: text });
@@ -63,7 +64,6 @@ const assessmentOf = (writing: string): StandaloneText => ({ kind: 'assessment',
 const rows = (actor: Actor) => database().standaloneDraft.count({ where: { accountId: actor.id } });
 const review = (writing: string, more: object = {}) => ({
   writing,
-  outcome: 'accepted',
   marks: allMet,
   remarks: [],
   reasons: '',
@@ -137,7 +137,7 @@ describe('a draft review', () => {
     expect(await save(colleague, text, begun)).toMatchObject({ kind: 'refused', because: 'unknown' });
     expect(await nextReview(colleague, writing)).toEqual(reviewOf(writing));
     const { id: seen } = await database().review.findFirstOrThrow({ where: { writingId: writing } });
-    const second = review(writing, { outcome: 'returned', reasons: 'On second thoughts', seen, revision: 1 });
+    const second = review(writing, { marks: tooFew, reasons: 'On second thoughts', seen, revision: 1 });
     expect(await recordReview(instructor, second)).toMatchObject({ kind: 'recorded' });
     expect(await rows(instructor)).toBe(0);
   });
@@ -161,7 +161,7 @@ describe('a draft review', () => {
     const text = reviewOf(writing);
     const hostile = { reasons: `<script>\u0000\u202E${'é'.repeat(50_000)}` };
     expect(await save(instructor, text, hostile)).toMatchObject({ kind: 'saved' });
-    const sent = review(writing, { outcome: 'returned', ...hostile, revision: 1 });
+    const sent = review(writing, { marks: tooFew, ...hostile, revision: 1 });
     expect(await recordReview(instructor, sent)).toEqual({
       kind: 'refused',
       message: 'Reasons must be 5,000 characters or fewer.',
@@ -177,7 +177,7 @@ describe('a draft review', () => {
   it('a draft review ends with its text’s version, and the next version gets its own', async () => {
     const { instructor, colleague, learner, writing } = await teaching();
     await save(colleague, reviewOf(writing), begun);
-    await recordReview(instructor, review(writing, { outcome: 'returned', reasons: 'Why?' }));
+    await recordReview(instructor, review(writing, { marks: tooFew, reasons: 'Why?' }));
     const second = await explained(learner, again);
     expect(await save(colleague, reviewOf(writing), { reasons: 'late' }, 1)).toMatchObject({ kind: 'ended' });
     expect(await kept(colleague, reviewOf(second))).toBeNull();

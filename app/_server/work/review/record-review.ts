@@ -19,7 +19,6 @@ import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
-import { listMarking } from '../writing/queries.ts';
 import { dropStandaloneDraft, revisionField, standaloneRevision } from '../writing/standalone-texts.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -32,7 +31,6 @@ type Conclusion = { kind: 'concluded'; outcome: Outcome; remarks: Remarks; reaso
 
 const reviewSchema = z.object({
   writing: z.uuid(missing.writing),
-  outcome: z.enum(['accepted', 'returned']),
   marks: marksSchema,
   remarks: remarksSchema,
   reasons: z.string().max(5000, 'Reasons must be 5,000 characters or fewer.'),
@@ -42,7 +40,7 @@ const reviewSchema = z.object({
 });
 export type ReviewGiven = z.infer<typeof reviewSchema>;
 
-/** Records an instructor's review, logs it as a change and notifies the writer's open pages. */
+/** Records an instructor's marks, which determine the outcome. It logs the change and notifies the writer's open pages. */
 export const recordReview = (actor: Caller, given: unknown): Promise<Reviewed> =>
   answerJson({ schema: reviewSchema, signedOutFirst: true, act: review }, actor, given);
 
@@ -53,8 +51,7 @@ const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
       const decision = mayReview(actor, writing);
       return decision.kind === 'denied' ? decision : stillAsSeen(writing, given.seen);
     },
-    conclude: async (transaction, writing) =>
-      concludeReview(rubricOf(writing), await listMarking(transaction, writing, writing.cohortIds), given),
+    conclude: (_transaction, writing) => concludeReview(rubricOf(writing), given),
   });
 
 /** An instructor may not overrule a review that they have not seen, or review an outdated version. */
@@ -66,8 +63,11 @@ function stillAsSeen(writing: Judged, seen: string | null): Decision {
     : denied(`${change.by} has reviewed this since you opened it. Reload the page before you decide.`);
 }
 
-function concludeReview(rubric: Rubric, markedIn: string[], given: ReviewGiven): Conclusion {
-  const { outcome, marks } = given;
+function concludeReview(rubric: Rubric, given: ReviewGiven): Conclusion {
+  const assessment = assess(rubric, given.marks);
+  if (assessment.kind === 'unfinished')
+    return refused(`Mark every line first: ${counted(assessment.unmarked.length, 'line')} left.`);
+  const { outcome } = assessment;
   // Text pasted from a PDF may hold characters that PostgreSQL refuses.
   const { reasons, remarks } = wellFormedJson(
     { reasons: given.reasons.trim(), remarks: given.remarks.filter(({ text }) => text.trim() !== '') },
@@ -75,11 +75,6 @@ function concludeReview(rubric: Rubric, markedIn: string[], given: ReviewGiven):
   );
   if (outcome === 'returned' && reasons === '' && remarks.length === 0)
     return refused('Give at least one reason for returning this work.');
-  const unmarked = rubric.lines.filter(({ id }) => marks[id] === undefined);
-  if (outcome === 'accepted' && unmarked.length > 0)
-    return refused(`Mark every line before accepting: ${counted(unmarked.length, 'line')} left.`);
-  if (markedIn.length > 0 && unmarked.length > 0)
-    return refused(`The marks earn points, so mark every line first: ${counted(unmarked.length, 'line')} left.`);
   return { kind: 'concluded', outcome, remarks, reasons };
 }
 
@@ -119,7 +114,7 @@ function concludeSelfAssessment(rubric: Rubric, { marks }: SelfAssessmentGiven):
 interface Procedure {
   selfAssessed: boolean;
   may: (writing: Judged) => Decision;
-  conclude: (transaction: Transaction, writing: Judged) => Promise<Conclusion>;
+  conclude: (transaction: Transaction, writing: Judged) => Conclusion | Promise<Conclusion>;
 }
 
 /** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than the given `revision`. */

@@ -22,6 +22,7 @@ withServerDatabase();
 const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
 const again = 'Any two majorities share a node, and each node’s one vote per term is on disk before it is sent.';
 const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
+const tooFew = { ...allMet, durable: 'missing' };
 
 async function explained(actor: Actor, text = sentence): Promise<string> {
   const outcome = await receiveExplanation(actor, { kata: 'raft-election', sentence: text });
@@ -43,7 +44,6 @@ async function someCohort(): Promise<{ id: string; instructor: Actor; learner: A
 
 const review = (writing: string, more: object = {}) => ({
   writing,
-  outcome: 'accepted',
   marks: allMet,
   remarks: [],
   reasons: '',
@@ -204,7 +204,7 @@ describe('a review', () => {
     const id = await explained(learner);
     expect((await selectOptionalWriting(learner, id))?.rubric).toBeNull();
     expect((await selectOptionalWriting(instructor, id))?.rubric).not.toBeNull();
-    await recordReview(instructor, review(id, { outcome: 'returned', reasons: 'Say what makes it last a crash.' }));
+    await recordReview(instructor, review(id, { marks: tooFew, reasons: 'Say what makes it last a crash.' }));
     expect((await selectOptionalWriting(learner, id))?.rubric).toBeNull();
     const second = await receiveRevision(learner, { writing: id, prose: { sentence: again } });
     if (second.kind !== 'accepted') throw new Error(JSON.stringify(second));
@@ -218,24 +218,35 @@ describe('a review', () => {
     expect((await selectOptionalWriting(learner, second.id))?.rubric).not.toBeNull();
   });
 
-  it('a reviewer needs a reason to return a text, and a mark on every line to accept it', async () => {
+  it('a reviewer needs a mark on every line, and a reason if the marks return the text', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
-    expect(await recordReview(instructor, review(id, { outcome: 'returned', reasons: ' ' }))).toMatchObject({
+    expect(await recordReview(instructor, review(id, { marks: tooFew, reasons: ' ' }))).toMatchObject({
       message: 'Give at least one reason for returning this work.',
     });
     expect(await recordReview(instructor, review(id, { marks: { durable: 'met' } }))).toMatchObject({
-      message: 'Mark every line before accepting: 2 lines left.',
+      message: 'Mark every line first: 2 lines left.',
     });
     const remarks = [
       { line: 'durable', text: 'On disk?' },
       { line: '', text: ' ' },
     ];
-    expect(await recordReview(instructor, review(id, { outcome: 'returned', marks: {}, remarks }))).toEqual({
+    expect(await recordReview(instructor, review(id, { marks: tooFew, remarks }))).toEqual({
       kind: 'recorded',
       outcome: 'returned',
     });
     expect((await selectOptionalWriting(learner, id))?.reviews).toMatchObject([{ remarks: [remarks[0]] }]);
+  });
+
+  it.for([
+    { marks: ['met', 'met', 'partly'], outcome: 'accepted' },
+    { marks: ['met', 'partly', 'partly'], outcome: 'returned' },
+    { marks: ['met', 'met', 'missing'], outcome: 'returned' },
+  ])('the marks $marks leave a text $outcome', async ({ marks: given, outcome }) => {
+    const { instructor, learner } = await someCohort();
+    const marks = Object.fromEntries(Object.keys(allMet).map((line, index) => [line, given[index]]));
+    const sent = review(await explained(learner), { marks, reasons: 'See the marks.' });
+    expect(await recordReview(instructor, sent)).toEqual({ kind: 'recorded', outcome });
   });
 
   it('a reviewer can overrule a colleague’s review only after seeing it', async () => {
@@ -244,8 +255,8 @@ describe('a review', () => {
     expect(await appointInstructor(instructor, cohort, colleague.email)).toEqual({ kind: 'done' });
     const id = await explained(learner);
     const [one, two] = await Promise.all([
-      recordReview(instructor, review(id, { outcome: 'returned', reasons: 'Durable?' })),
-      recordReview(colleague, review(id, { outcome: 'returned', reasons: 'Majority?' })),
+      recordReview(instructor, review(id, { marks: tooFew, reasons: 'Durable?' })),
+      recordReview(colleague, review(id, { marks: tooFew, reasons: 'Majority?' })),
     ]);
     expect([one.kind, two.kind].toSorted()).toEqual(['recorded', 'refused']);
     const seen = (await selectOptionalWriting(colleague, id))!.reviews[0]!.id;

@@ -25,7 +25,6 @@ const at = <T>(n: number, work: () => T): T => withClock(minute(n), work);
 const marks = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const reviewOf = (writing: string) => ({
   writing,
-  outcome: 'accepted',
   marks,
   remarks: [],
   reasons: '',

@@ -66,4 +66,10 @@ export async function received(learner: Actor, attempt: string): Promise<string>
 }
 
 export const reviewed = (instructor: Actor, writing: string, outcome: 'accepted' | 'returned') =>
-  recordReview(instructor, { writing, outcome, marks: allMet, remarks: [], reasons: `See ${marker}.`, seen: null });
+  recordReview(instructor, {
+    writing,
+    marks: outcome === 'accepted' ? allMet : { ...allMet, q1: 'missing' },
+    remarks: [],
+    reasons: `See ${marker}.`,
+    seen: null,
+  });

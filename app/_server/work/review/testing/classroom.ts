@@ -36,7 +36,7 @@ export async function writtenBy(writer: Actor, more: Partial<Prisma.WritingCreat
   return (await database().writing.create({ data: { accountId: writer.id, ...usual, ...more } })).id;
 }
 
-/** Opens a text as a reviewer would, and decides with every line met. Throws if that is refused. */
+/** Opens a text as a reviewer would, and marks every line as met, but the first as missing for a return. Throws if refused. */
 export async function decide(
   reviewer: Actor,
   writing: string,
@@ -45,9 +45,11 @@ export async function decide(
 ): Promise<void> {
   const shown = await selectOptionalWriting(reviewer, writing);
   if (!shown?.may.review) throw new Error('The page offers no review.');
-  const marks = Object.fromEntries(shown.rubric!.lines.map(({ id }) => [id, 'met']));
+  const marks = Object.fromEntries(
+    shown.rubric!.lines.map(({ id }, index) => [id, index === 0 && outcome === 'returned' ? 'missing' : 'met']),
+  );
   const seen = shown.reviews.at(-1)?.id ?? null;
-  const answer = await recordReview(reviewer, { writing, outcome, marks, remarks: [], reasons, seen });
+  const answer = await recordReview(reviewer, { writing, marks, remarks: [], reasons, seen });
   if (answer.kind === 'refused') throw new Error(answer.message);
 }
 
