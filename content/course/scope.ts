@@ -3,6 +3,7 @@ import type { WorkItem } from '../standing/work.ts';
 import { takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Enrolment } from './enrolment.ts';
 import { earnsPoints } from './incident-choice.ts';
+import { isForfeit } from './keys.ts';
 import { remembered } from './remembered.ts';
 import { isPast, otherSittings, windowOf, type OwnWindow } from './window.ts';
 
@@ -53,14 +54,14 @@ const usual = new WeakMap<Course, Homework>();
 const usualHomework = (course: Course, learner: Enrolment): Homework =>
   usual.get(course) ?? usual.set(course, ownHomework(learner, course)).get(course)!;
 
-/** The kata's work in the assignment's languages, or on the course's incidents, whenever it was done. */
+/** The kata's work in the assignment's languages, or on the course's incidents and without their keys, of any date. */
 export const ofAssignment = (work: readonly WorkItem[], assignment: Assignment, course: Course): WorkItem[] =>
   work.filter(
     (item) =>
       item.kata === assignment.kata &&
       (item.kind === 'submission'
         ? takesLanguage(assignment, item.language)
-        : item.incident === null || earnsPoints(course, item.incident)),
+        : !isForfeit(item, assignment) && (item.incident === null || earnsPoints(course, item.incident))),
   );
 
 export const inScope = (work: readonly WorkItem[], scope: Scope): WorkItem[] =>

@@ -104,6 +104,8 @@ export interface WritingItem {
   /** From the start of the attempt to `at`; null for an explanation. */
   usedMs: number | null;
   words: number;
+  /** Set if its writer had seen the key when they submitted it. That affects points, but not the standard. */
+  afterKey?: true;
   /** An explanation's text, which a grade does not need. Null for other kinds. */
   sentence?: string | null;
   /** The latest review's state, except that a return does not undo the writer's own acceptance. */

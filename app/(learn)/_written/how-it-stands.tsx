@@ -2,7 +2,7 @@
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { barSentence } from '#content/katas/outage-postmortem/claims.ts';
-import { isAddedIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { ReviewSummary } from '#domain/work/writing/state.ts';
@@ -12,6 +12,7 @@ import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { InCohorts } from './in-cohorts.tsx';
+import { KeyNotes } from './key-notes.tsx';
 import { Missed } from './missed.tsx';
 import { Scores } from './scores.tsx';
 
@@ -21,8 +22,12 @@ export function HowItStands({ writing, bare = false }: { writing: WritingDetail;
     <div className="stands" data-state={writing.state.kind}>
       <Standing writing={writing} bare={bare} />
       <Scores writing={writing} />
+      <KeyNotes writing={writing} bare={bare} />
       {writing.used?.mode === 'practice' && writing.state.kind === 'accepted' && (
-        <p className="mt-2 text-13 text-ink-2">You wrote this in practice. The standard asks for timed work.</p>
+        <p className="mt-2 text-13 text-ink-2">
+          You wrote this in practice{writing.pointsIn.length > 0 && ', which is enough for your homework'}. The standard
+          asks for timed work.
+        </p>
       )}
       {writing.followedBy && !bare && (
         <p className="mt-2">
@@ -67,10 +72,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
               <HowToCheck writing={writing} />
             ) : (
               <>
-                Submitted <Moment ms={createdAt.getTime()} />.{' '}
-                {rubric === null &&
-                  !isPersonalIncident(incident) &&
-                  'You’ll see the model answer once your work is accepted.'}
+                Submitted <Moment ms={createdAt.getTime()} />.
               </>
             )}
           </p>

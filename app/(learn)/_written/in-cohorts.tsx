@@ -3,8 +3,12 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { CohortView, WritingDetail } from '#server/work/writing/queries.ts';
 
 export function InCohorts({ writing }: { writing: WritingDetail }) {
-  if (writing.used?.mode === 'practice') return null;
-  return writing.cohorts.map((cohort) => (
+  const { used, pointsIn, forfeit } = writing;
+  // key-notes.tsx speaks for the cohorts in which a new version earns nothing.
+  const cohorts = writing.cohorts.filter(
+    ({ id }) => (used?.mode !== 'practice' || pointsIn.includes(id)) && !forfeit?.cohorts.some((one) => one.id === id),
+  );
+  return cohorts.map((cohort) => (
     <p key={cohort.id} className="mt-2 text-13 wrap-anywhere text-ink-2">
       In “<bdi>{visibleText(cohort.name)}</bdi>”, {meaningIn(cohort, writing)}.
       {cohort.left && ' You’re no longer in that cohort, so it sees a new version only if you rejoin.'}
@@ -12,12 +16,12 @@ export function InCohorts({ writing }: { writing: WritingDetail }) {
   ));
 }
 
-function meaningIn({ id, review }: CohortView, { kind, reviews, markedIn }: WritingDetail): string {
+function meaningIn({ id, review }: CohortView, { kind, reviews, pointsIn, markedIn }: WritingDetail): string {
   if (review?.outcome === 'accepted') return 'it’s still accepted';
   if (markedIn.includes(id) && review?.cohortIds.includes(id))
     return 'this version earns only its marks, until a new one is marked';
   if (kind === 'argument')
-    return review?.cohortIds.includes(id)
+    return pointsIn.includes(id) && review?.cohortIds.includes(id)
       ? 'this argument earns no points until you submit a new one, which has no time limit'
       : 'this costs you no points';
   if (review === null && reviews.some(({ selfAssessed }) => !selfAssessed)) return 'it’s still awaiting review';

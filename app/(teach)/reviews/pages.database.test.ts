@@ -97,7 +97,7 @@ it('an instructor returns what another cohort accepted, and the learner reads ev
   await decide(sam, id, 'accepted');
   expect(await reviewersText(ann, id)).toContain('Sam’s acceptance from another cohort counts until you review');
   await decide(ann, id, 'returned', 'Name the term.');
-  expect(await writersText(learner, id)).toContain('In “Spring”, it’s still accepted. Your sentence');
+  expect(await writersText(learner, id)).toContain('In “Spring”, it’s still accepted. You’ll see the model answer');
   await decide(sam, id, 'returned', 'Name the disk.');
   expect(await writersText(learner, id)).toMatch(/Name the term.*Name the disk/);
 });

@@ -17,14 +17,16 @@ export async function listAnalysedIncidents({ database, id: accountId }: Viewer)
   return rows.flatMap(({ incident }) => incident ?? []);
 }
 
-/** For each incident, how many of the cohort's learners have submitted a timed analysis. */
-export const countAnalysers = (cohort: CohortReader): Promise<{ slug: string; learners: number }[]> => cohort.database
-  .$queryRaw`
+/** For each incident, how many of the cohort's learners have submitted an analysis. Practice counts if `inPractice`. */
+export const countAnalysers = (
+  cohort: CohortReader,
+  { inPractice }: { inPractice: boolean },
+): Promise<{ slug: string; learners: number }[]> => cohort.database.$queryRaw`
   select w.incident as slug, count(distinct w."accountId")::int as learners
   from "Membership" m
   join "Account" learner on learner.id = m."accountId" and learner."removedAt" is null
   join "Writing" w on w."accountId" = m."accountId" and w.kind = 'analysis' and w.complete
-  join "Attempt" a on a.id = w."attemptId" and a.mode <> 'practice'
+  join "Attempt" a on a.id = w."attemptId" and (${inPractice} or a.mode <> 'practice')
   where m."cohortId" = ${cohort.id}::uuid and ${isLearning}
   group by w.incident`;
 

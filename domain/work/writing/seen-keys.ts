@@ -1,8 +1,10 @@
 /** Whose keys a learner has seen. Without a reviewer, a timed analysis counts only if its key was new to its writer. */
+import type { KeySubject } from '#content/course/keys.ts';
 import { isOwnIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { now } from '#domain/clock.ts';
 import type { Seen, Viewer } from '../access/reader.ts';
 import { visibilityOfWriting, type WritingHead } from '../access/visibility.ts';
+import { keySeenAt } from './key-seen-at.ts';
 
 /**
  * The slugs of the incidents whose key they were shown, or of which they have reviewed an analysis. A timed or
@@ -31,19 +33,37 @@ export async function noteKeyShown({ database, id: accountId }: Viewer, attemptI
   });
 }
 
+/** When the viewer first saw this subject's key, or null. */
+export const selectOwnKeySeenAt = (viewer: Viewer, subject: KeySubject): Promise<Date | null> =>
+  readKeySeenAt(viewer, viewer.id, subject);
+
+/** The same for a text's writer. */
+export const selectKeySeenAt = (viewer: Viewer, text: Seen<WritingHead>): Promise<Date | null> =>
+  readKeySeenAt(viewer, text.accountId, text);
+
+async function readKeySeenAt(viewer: Viewer, accountId: string, { kind, kata, incident }: KeySubject) {
+  if (kind === 'explanation') return null;
+  const [{ at }] = await viewer.database.$queryRaw<[{ at: Date | null }]>`
+    select ${keySeenAt} as at
+    from (values (${accountId}::uuid, ${kind}::text, ${kata}::text, ${incident}::text)) as w ("accountId", kind, kata, incident)`;
+  return at;
+}
+
 /**
- * Whether the writer had seen the key when they submitted this text, or has assessed a text on its subject. It gives
- * away no later text that the viewer may not see.
+ * Whether the writer has assessed a text on this one's subject, or had one accepted before they submitted this. Either
+ * opens the key, though an acceptance only if `acceptanceOpens`. It gives away no later text that the viewer may not see.
  */
-export async function hasSeenKey(viewer: Viewer, text: Seen<WritingHead>): Promise<boolean> {
+export async function hasOpenedKey(
+  viewer: Viewer,
+  text: Seen<WritingHead>,
+  { acceptanceOpens }: { acceptanceOpens: boolean },
+): Promise<boolean> {
   const { accountId, kind, kata, incident, createdAt } = text;
-  if (isPersonalIncident(incident)) return false;
-  const before = { lt: createdAt };
-  const shown = { accountId, kata, incident, keyShownAt: before };
-  if (incident !== null && (await viewer.database.attempt.count({ where: shown })) > 0) return true;
-  const accepted = { selfAssessed: false, outcome: 'accepted', createdAt: before } as const;
+  const accepted = { selfAssessed: false, outcome: 'accepted', createdAt: { lt: createdAt } } as const;
   // Assessing an analysis of an own incident shows only the general rubric.
-  const some = isOwnIncident(incident) ? accepted : { OR: [accepted, { selfAssessed: true }] };
+  const ways = [...(acceptanceOpens ? [accepted] : []), ...(isOwnIncident(incident) ? [] : [{ selfAssessed: true }])];
+  if (isPersonalIncident(incident) || ways.length === 0) return false;
+  const some = { OR: ways };
   const first = await viewer.database.writing.findFirst({
     where: { accountId, kind, kata, incident, reviews: { some } },
     orderBy: { createdAt: 'asc' },

@@ -6,6 +6,7 @@ import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
+import { forfeitWords } from '#ui/prose/review/forfeit-words.ts';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';
 import { WhoseCounts } from './whose-counts.tsx';
@@ -58,6 +59,9 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
 }
 
 function SeenKey({ writing }: { writing: WritingDetail }) {
+  const { forfeit } = writing;
+  if (forfeit?.of === 'this' || (forfeit && !writing.writerSawKey))
+    return <p className="note note-ochre mb-4 wrap-anywhere">{forfeitWords(forfeit, 'reviewer')}</p>;
   if (!writing.writerSawKey) return null;
   const isAssessed = writing.reviews.some(({ selfAssessed }) => selfAssessed);
   return (
@@ -65,6 +69,7 @@ function SeenKey({ writing }: { writing: WritingDetail }) {
       {isAssessed
         ? 'The author assessed this text themselves, so they have seen the key.'
         : 'The author has seen the key, through other work on this subject.'}
+      {forfeit && ' A new version earns no points.'}
       {writing.acceptedByWriterOnly &&
         ' The cohort counts it only if an instructor accepts it. Returning it doesn’t lower their own standing.'}
     </p>

@@ -80,7 +80,7 @@ function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & 
   return (
     <p className="mt-2 wrap-anywhere text-ink-2" id={id}>
       {costs.length === 0
-        ? 'They have no grade for this kata in your cohort, so no points change.'
+        ? 'No points in your cohort depend on this text.'
         : mayCost && `A returned ${writingNoun(kind)} earns no points until ${until}.`}
       {costs
         .filter(({ byMarks, outOf }) => !byMarks || outOf > 0)

@@ -40,11 +40,11 @@ export async function readChoices(
 
 export interface CohortIncidents {
   cohort: ManagedCohort;
-  /** `analysedBy`: how many of its learners have submitted a timed analysis. Zero while the cohort is archived. */
+  /** `analysedBy`: how many of its learners have submitted an analysis in a mode that earns points. Zero while it is archived. */
   choices: (IncidentChoice & { analysedBy: number })[];
-  /** Whether outages of learners' own choice earn points, and how many have a timed analysis. */
+  /** Whether outages of learners' own choice earn points, and how many have such an analysis. */
   personal: { ticked: boolean; analyses: number };
-  /** Timed analyses of incidents that other cohorts set. They earn points here only while everything is ticked. */
+  /** Such analyses of incidents that other cohorts set. They earn points here only while everything is ticked. */
   analysesFromElsewhere: number;
 }
 
@@ -52,10 +52,9 @@ export interface CohortIncidents {
 export async function selectOptionalCohortIncidents(actor: Actor, cohortId: string): Promise<CohortIncidents | null> {
   const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null) return null;
-  const [course, counts] = await Promise.all([
-    readCourse(database(), cohortId),
-    cohort.archived ? [] : countAnalysers(asCohort(cohortId)),
-  ]);
+  const course = await readCourse(database(), cohortId);
+  const inPractice = course.assignments.some(({ definition, timed }) => definition.prose === 'analysis' && !timed);
+  const counts = cohort.archived ? [] : await countAnalysers(asCohort(cohortId), { inPractice });
   const choices = await readChoices(database(), cohortId, course);
   const personal = counts.filter(({ slug }) => isPersonalIncident(slug));
   const foreign = counts.filter(

@@ -42,7 +42,7 @@ export async function selectOptionalOwnReport(actor: Actor, slug: string): Promi
 }
 
 /**
- * For the cohort's managers, and for a learner of it who has `earned` the key. The caller must also have asked
+ * For the cohort's managers, and for a learner of it who has `earned` the key or waited for the close. The caller must also have asked
  * `maySeeKey` (writing/policy.ts).
  */
 export async function selectOptionalOwnKey(

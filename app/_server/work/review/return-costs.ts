@@ -22,10 +22,11 @@ export interface ReturnCost {
   byMarks?: true;
 }
 
-/** One for each of the reviewer's cohorts that sets the kata but not as an exam, and in which the writer has a grade. */
+/** One for each of the reviewer's cohorts whose homework may depend on the text, and in which the writer has a grade. */
 export async function listReturnCosts(writing: WritingDetail): Promise<ReturnCost[]> {
   if (!writing.may.review) return [];
-  const costs = await Promise.all(writing.cohorts.map((cohort) => costIn(cohort, writing)));
+  const cohorts = writing.cohorts.filter(({ id }) => writing.kind === 'explanation' || writing.pointsIn.includes(id));
+  const costs = await Promise.all(cohorts.map((cohort) => costIn(cohort, writing)));
   return costs.filter((cost) => cost !== null);
 }
 

@@ -1,36 +1,31 @@
 /** A text's key: whole for a submitted text, or one answered question at a time as feedback in practice. */
 import { z } from 'zod';
-import { closesKey } from '#content/course/incident-choice.ts';
+import { keyTerms, type KeySubject } from '#content/course/keys.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { analysisSchema, isAnswered, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import type { QuestionKey } from '#content/prose/claim-verdicts.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
-import { readCourse } from '#domain/course/read-course.ts';
+import { ownCourses } from '#domain/work/access/own-courses.ts';
 import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
-import { noteKeyShown } from '#domain/work/writing/seen-keys.ts';
+import { noteKeyShown, selectOwnKeySeenAt } from '#domain/work/writing/seen-keys.ts';
 import { selectIncidentReviews } from '#domain/work/writing/versions.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import type { Writing } from '#prisma/generated/client.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectOptionalOwnKey } from '#server/cohorts/incident/own.ts';
-import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-
-type Subject = Pick<Writing, 'kind' | 'kata' | 'incident'>;
-
-/** Whether one of these cohorts keeps the key from its learners until an acceptance. */
-export async function isKeyClosed({ kata, incident }: Subject, cohortIds: readonly string[]): Promise<boolean> {
-  if (incident === null) return cohortIds.length > 0;
-  const courses = await Promise.all(cohortIds.map((id) => readCourse(database(), id)));
-  return courses.some((course) => closesKey(course, kata, incident));
-}
+import { readCourses, selectKeyLock, waitFor, type KeyWait } from './key-lock.ts';
 
 interface Reach {
-  /** An instructor has accepted the text. A learner could otherwise leave, accept their own text and rejoin. */
+  /**
+   * An instructor has accepted the text, or its homework has closed. A learner could otherwise leave, accept their own
+   * text and rejoin.
+   */
   earned: boolean;
   closed: boolean;
 }
@@ -39,7 +34,7 @@ interface Reach {
  * Adds the key to an own incident, unless the actor is outside its cohort. Its model answer must always be earned.
  * `maySeeKey` (policy.ts) says who may see a key.
  */
-export async function selectRubric(actor: Actor, subject: Subject, { earned, closed }: Reach): Promise<Rubric> {
+export async function selectRubric(actor: Actor, subject: KeySubject, { earned, closed }: Reach): Promise<Rubric> {
   const rubric = rubricOf(subject);
   const whole = await selectOptionalOwnKey(actor, subject.incident, { earned });
   if (whole || closed) return { ...rubric, ...whole };
@@ -47,18 +42,27 @@ export async function selectRubric(actor: Actor, subject: Subject, { earned, clo
   return open ? { ...rubric, keys: open.keys } : rubric;
 }
 
-type PracticeKey = { kind: 'open'; keys: readonly QuestionKey[] } | { kind: 'closed' } | { kind: 'none' };
+type PracticeKey =
+  | { kind: 'open'; keys: readonly QuestionKey[] }
+  | { kind: 'closed'; wait: KeyWait }
+  | { kind: 'none' };
 
 /** A cohort that the learner has left still closes the key, if it has an analysis of theirs to review. */
-async function selectPracticeKey(actor: Actor, kata: string, incident: string): Promise<PracticeKey> {
-  if (isPersonalIncident(incident)) return { kind: 'none' };
+async function selectPracticeKey(
+  actor: Actor,
+  kata: string,
+  incident: string,
+): Promise<PracticeKey & { forfeitsIn: string[] }> {
+  if (isPersonalIncident(incident)) return { kind: 'none', forfeitsIn: [] };
   const subject = { kind: 'analysis', kata, incident } as const;
   const [{ cohortIds, isAccepted }, { keys }] = await Promise.all([
     selectIncidentReviews(asViewer(actor), kata, incident),
     selectRubric(actor, subject, { earned: false, closed: false }),
   ]);
-  if (keys === undefined) return { kind: 'none' };
-  return !isAccepted && (await isKeyClosed(subject, cohortIds)) ? { kind: 'closed' } : { kind: 'open', keys };
+  const { forfeitsIn, ...lock } = await selectKeyLock(subject, await readCourses(cohortIds));
+  const wait = waitFor(lock, isAccepted);
+  if (wait !== null) return { kind: 'closed', wait, forfeitsIn };
+  return keys === undefined ? { kind: 'none', forfeitsIn } : { kind: 'open', keys, forfeitsIn };
 }
 
 export interface Feedback {
@@ -66,6 +70,11 @@ export interface Feedback {
   kind: PracticeKey['kind'];
   /** By question: what the open practice shows without being asked again. */
   shown: readonly (QuestionKey | null)[];
+  /** Set while the key is closed. */
+  wait: KeyWait | null;
+  /** The ids of the cohorts in which a new analysis earns nothing once the learner has seen the key. */
+  forfeitsIn: readonly string[];
+  isSeen: boolean;
 }
 
 /** `open` is the actor's open attempt at the incident, with its saved text. */
@@ -74,15 +83,27 @@ export async function selectFeedback(
   { kata, incident }: { kata: string; incident: string },
   open: { id: string; analysis: Analysis } | null,
 ): Promise<Feedback> {
-  const [key, attempt] = await Promise.all([
+  const [key, attempt, seenAt] = await Promise.all([
     selectPracticeKey(actor, kata, incident),
     open && selectOwnAttempt(asViewer(actor), open.id),
+    selectOwnKeySeenAt(asViewer(actor), { kind: 'analysis', kata, incident }),
   ]);
+  const { kind, forfeitsIn } = key;
+  const terms = { kind, wait: key.kind === 'closed' ? key.wait : null, forfeitsIn, isSeen: seenAt !== null };
   if (key.kind !== 'open' || !open || attempt?.mode !== 'practice' || attempt.keyShownAt === null)
-    return { kind: key.kind, shown: [] };
+    return { ...terms, shown: [] };
   const { claims, answers } = open.analysis;
   const shown = key.keys.map((one, index) => (isAnswered(questions[index]!, claims, answers[index]!) ? one : null));
-  return { kind: 'open', shown };
+  return { ...terms, shown };
+}
+
+/** Whether the actor has seen the key to a kata's argument, so that a new one would earn nothing in one of their courses. */
+export async function isArgumentForfeit(actor: Actor, { slug: kata, prose }: Kata): Promise<boolean> {
+  if (prose !== 'argument') return false;
+  const subject = { kind: prose, kata, incident: null };
+  const courses = ownCourses(await listOwnMemberships(actor.id));
+  if (!courses.some((course) => keyTerms(course, subject).forfeits)) return false;
+  return (await selectOwnKeySeenAt(asViewer(actor), subject)) !== null;
 }
 
 const askSchema = z.object({
@@ -112,7 +133,9 @@ async function answer(
   const key = await selectPracticeKey(actor, attempt.kata, attempt.incident);
   if (key.kind === 'none') return refused('This incident has no model answers.');
   if (key.kind === 'closed')
-    return refused('This incident earns points, so you see its model answers once your analysis is accepted.');
+    return refused(
+      `This incident earns points, so you see its model answers once ${key.wait.closeMs === null ? 'your analysis is accepted' : 'the assignment has closed'}.`,
+    );
   await noteKeyShown(asViewer(actor), id);
   return { kind: 'done', key: key.keys[question]! };
 }

@@ -43,14 +43,12 @@ it('only a writer without a cohort assesses their text, and only once', () => {
   expect(allowedIn((text) => maySelfAssess(reader, { ...text, ...alone }))).toEqual([]);
 });
 
-it('a writer sees the key after acceptance or to assess themselves, but never during an attempt', () => {
-  expect(allowedIn(({ state }) => maySeeKey(state, { closed: true, attemptOpen: false }))).toEqual(['accepted']);
-  expect(allowedIn(({ state }) => maySeeKey(state, { closed: false, attemptOpen: false }))).toEqual([
-    'waiting',
-    'returned',
-    'accepted',
-  ]);
-  expect(allowedIn(({ state }) => maySeeKey(state, { closed: false, attemptOpen: true }))).toEqual([]);
+it('a writer sees a finished text’s key unless they must wait, but never during an attempt', () => {
+  const seenIn = (terms: Parameters<typeof maySeeKey>[1]) =>
+    states.filter((state) => maySeeKey(state, terms)).map(({ kind }) => kind);
+  expect(seenIn({ wait: null, attemptOpen: false })).toEqual(['waiting', 'returned', 'accepted']);
+  expect(seenIn({ wait: { closeMs: 1, untilAccepted: false }, attemptOpen: false })).toEqual([]);
+  expect(seenIn({ wait: null, attemptOpen: true })).toEqual([]);
 });
 
 it('a writer cannot replace a waiting or accepted text', () => {

@@ -4,6 +4,7 @@ import type { Person } from '#domain/work/access/reader.ts';
 import type { WritingState } from '#domain/work/writing/state.ts';
 import type { Version } from '#domain/work/writing/versions.ts';
 import { missing } from '#server/refusal.ts';
+import type { KeyWait } from './key-lock.ts';
 
 type Text = Pick<Version, 'accountId' | 'state' | 'hasReviewer' | 'instructs'>;
 
@@ -39,18 +40,20 @@ export function maySelfAssess(actor: Person, writing: Text): Decision {
 }
 
 /**
- * The writer sees the key after acceptance, when it can no longer help them resubmit, or earlier if no cohort keeps it
- * `closed`. They never see it during a timed attempt on the same subject. Other readers of a text always see it.
+ * The writer sees the key of a finished text once their cohorts make them `wait` no longer. They never see it during a
+ * timed attempt on the same subject. Other readers of a text always see it.
  */
-export function maySeeKey(
-  state: WritingState,
-  { closed, attemptOpen }: { closed: boolean; attemptOpen: boolean },
-): Decision {
-  if (attemptOpen) return denied('The model answer is hidden while your attempt is open.');
-  if (state.kind === 'accepted') return allowed;
-  if (state.kind !== 'incomplete' && !closed) return allowed;
-  return denied('You’ll see the model answer once your work is accepted.');
-}
+export const maySeeKey = (
+  state: Pick<WritingState, 'kind'>,
+  { wait, attemptOpen }: { wait: KeyWait | null; attemptOpen: boolean },
+): boolean => !attemptOpen && wait === null && state.kind !== 'incomplete';
+
+/**
+ * Whether a key that costs points opens only on request, so that reading their feedback costs a writer nothing. A text
+ * that is not accepted may need a revision, and another attempt needs a new argument, for which there is only one key.
+ */
+export const mustAskForKey = ({ kind, state }: Pick<Version, 'kind' | 'state'>): boolean =>
+  kind === 'argument' || state.kind !== 'accepted';
 
 /** Submitting again requires a return. The attempt itself handles the first submission. */
 export function mayResubmit(state: Pick<WritingState, 'kind'> | null): Decision {

@@ -14,6 +14,7 @@ import { OpeningFold } from '#ui/opening/opening-frame.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
+import { argumentForfeitWords } from '#ui/prose/review/forfeit-words.ts';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { AuthorText } from '#ui/text/with-code.tsx';
 import { LastAttempt, LastExam, OpenPractice } from './last-attempt.tsx';
@@ -64,6 +65,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
           )}
           {afterExam && <LastExam page={page} />}
           <Grades grades={grades} afterPass={attempts.some(({ passed }) => passed !== null)} />
+          {page.argumentIsForfeit && <p className="note note-ochre mt-4">{argumentForfeitWords}</p>}
           {start.continues && <OpenPractice page={page} />}
           {!afterExam && !start.continues && <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />}
           {step && <NextStepNote step={step} primary={leadsOn} className="mt-4" />}

@@ -225,6 +225,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
         {...languageChoice(page, solution.language)}
         unreachable={unreachable}
         tabs={commands.editorTabs}
+        argumentIsForfeit={page.argumentIsForfeit ?? false}
         menuItem={<DockItem dock={dock} onDock={setDock} />}
         covered={commands.viewed !== null}
       />

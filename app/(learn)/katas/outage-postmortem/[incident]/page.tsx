@@ -1,4 +1,5 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
+import { canRise } from '#app/(learn)/_course/open-points.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { listSeenKeys } from '#domain/work/writing/seen-keys.ts';
@@ -9,6 +10,7 @@ import { notFound } from 'next/navigation';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/extra-time.ts';
 import {
+  listUntimed,
   listWithoutPoints,
   mayAnalyse,
   selectOptionalShown,
@@ -78,10 +80,11 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const [last] = attemptsHere;
   const step = last && attempt?.state.kind !== 'open' ? await selectNextStep(actor) : null;
   const open = here && { id: here.id, analysis: analysisOf(here.work.prose, incident) };
-  const [cohorts, feedback, seen] = await Promise.all([
+  const [cohorts, feedback, seen, untimed] = await Promise.all([
     listOwnCohorts(actor.id),
     selectFeedback(actor, { kata: slug, incident }, open),
     listSeenKeys(asViewer(actor)),
+    listUntimed(actor, { kind: 'analysis', kata: slug, incident }),
   ]);
   const pageAttempt = here && pageAttemptOf(kata, await startClock(asViewer(actor), here));
   const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
@@ -99,6 +102,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       incident={{ slug: incident, title: incidentTitle(incident, titles) }}
       closed={starting.kind === 'denied' ? starting.message : null}
       withoutPoints={withoutPoints}
+      practiceEarns={grades.some((one) => untimed.includes(one.cohortId) && one.phase === 'open' && canRise(one))}
       grades={grades}
       titles={titles}
       attempt={pageAttempt}

@@ -9,6 +9,7 @@ import { argumentLeastWords, checkArgument } from '#content/prose/argument.ts';
 import { guardFields, type PasteGuard } from '#ui/editor/monaco/paste-guard.ts';
 import { InExam } from '#ui/exam/in-exam.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
+import { argumentForfeitWords } from '#ui/prose/review/forfeit-words.ts';
 import { Status } from '#ui/signs/status.tsx';
 
 interface ArgumentEditorProps {
@@ -16,11 +17,13 @@ interface ArgumentEditorProps {
   pasteGuard: PasteGuard | null;
   /** True until the newest draft has loaded, and once an exam's time is up. */
   readOnly: boolean;
+  /** The learner has seen the key, which costs a new argument its points. */
+  isForfeit: boolean;
   onChange(value: string): void;
   ref: Ref<HTMLTextAreaElement>;
 }
 
-export function ArgumentEditor({ value, pasteGuard, readOnly, onChange, ref }: ArgumentEditorProps) {
+export function ArgumentEditor({ value, pasteGuard, readOnly, isForfeit, onChange, ref }: ArgumentEditorProps) {
   const [preview, setPreview] = useState(false);
   const check = checkArgument({ argument: value });
   const inExam = useContext(InExam) !== null;
@@ -32,7 +35,8 @@ export function ArgumentEditor({ value, pasteGuard, readOnly, onChange, ref }: A
         each part guarantees and where that guarantee ends. Write at least {argumentLeastWords} words in Markdown.{' '}
         {inExam
           ? 'The exam’s points don’t need it. Only the standard does.'
-          : 'Afterwards it is compared with a checklist.'}
+          : 'Afterwards it is compared with a checklist.'}{' '}
+        {isForfeit && <b className="text-ochre">{argumentForfeitWords}</b>}
       </p>
       {preview ? (
         <div className="pane-body" tabIndex={0} role="region" aria-label="Argument preview">

@@ -34,6 +34,7 @@ interface EditorPaneProps {
   /** Whether the language's texts wait for the server. */
   unreachable: boolean;
   tabs: EditorTabs;
+  argumentIsForfeit: boolean;
   /** Whether the viewer is open over it. */
   covered: boolean;
   /** The workbench's own command in the editor's menu. */
@@ -106,6 +107,7 @@ export function EditorPane(props: EditorPaneProps) {
           value={argumentOf(solution.prose)}
           pasteGuard={solution.pasteGuard}
           readOnly={!solution.isOpen}
+          isForfeit={props.argumentIsForfeit}
           onChange={(argument) => solution.write({ argument })}
         />
       )}

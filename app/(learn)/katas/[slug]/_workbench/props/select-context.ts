@@ -12,6 +12,7 @@ import { selectKataTexts, type SeenTexts } from '#server/work/attempt/kata-texts
 import { selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
 import { listOwnGrades } from '#server/work/standing/progress.ts';
+import { isArgumentForfeit } from '#server/work/writing/keys.ts';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown, selectShownIn, type Shown } from './select-shown.ts';
@@ -19,7 +20,16 @@ import type { WorkbenchProps } from './workbench-props.ts';
 
 interface Context extends Pick<
   WorkbenchProps,
-  'attempts' | 'onward' | 'teaches' | 'solutionsOpen' | 'extraMinutes' | 'canAsk' | 'conditions' | 'grades' | 'trial'
+  | 'attempts'
+  | 'onward'
+  | 'teaches'
+  | 'solutionsOpen'
+  | 'extraMinutes'
+  | 'canAsk'
+  | 'conditions'
+  | 'grades'
+  | 'trial'
+  | 'argumentIsForfeit'
 > {
   texts: SeenTexts;
   answer: Shown;
@@ -59,6 +69,7 @@ export async function selectContext(
     conditions,
     onward,
     grades,
+    argumentIsForfeit: await isArgumentForfeit(actor, kata),
     trial,
     teaches: kata.own ? isStaff : needsNoPass(places),
     solutionsOpen: isStaff || !mustPass(kata.slug, places),

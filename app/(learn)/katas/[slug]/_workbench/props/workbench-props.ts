@@ -80,6 +80,8 @@ export interface WorkbenchProps {
   dueMark: string | null;
   /** In an exam, only its own. */
   grades: readonly OwnGrade[];
+  /** The learner has seen the key to the kata's argument, so a new one earns no points. Never set in an exam. */
+  argumentIsForfeit?: boolean;
   /** Set if the newest attempt is an instructor's trial of an exam. */
   trial: ExamOffer | null;
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */

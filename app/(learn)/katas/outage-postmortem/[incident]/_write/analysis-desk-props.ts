@@ -25,6 +25,8 @@ export interface AnalysisDeskProps {
   grades: readonly OwnGrade[];
   /** The ids of the learner's cohorts in which this incident earns no points. */
   withoutPoints: readonly string[];
+  /** Homework without a clock gives points for an analysis of this incident. */
+  practiceEarns: boolean;
   titles: IncidentTitles;
   /** This incident's open attempt, or its newest one if that expired. Otherwise null. */
   attempt: PageAttempt | null;

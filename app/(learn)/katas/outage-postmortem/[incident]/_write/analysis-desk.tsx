@@ -19,7 +19,7 @@ import { ActionBar, SubmitOrEnd } from './analysis-buttons.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { EndAnalysis } from './end-analysis.tsx';
 import { IncidentPane } from './incident-pane.tsx';
-import { barWords, keyWarning } from './key-words.ts';
+import { barWords, forfeitWarning, keyWarning, risksPoints } from './key-words.ts';
 import { StartPage } from './start-page.tsx';
 import { useAnalysisAttempt, type AnalysisState } from './use-analysis-attempt.ts';
 import { useAnalysisCommands, type AnalysisCommands, type PaneName } from './use-analysis-commands.ts';
@@ -43,6 +43,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
   if (!active) return <StartPage page={page} state={state} />;
   const isOpen = controls.phase === 'open';
   const timed = active.attempt.mode !== 'practice';
+  const showsKey = state.feedback.keyIsNew && !risksPoints(page);
   const button = isOpen && (
     <SubmitOrEnd
       ready={holds(findings)}
@@ -85,9 +86,8 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
           timed={timed}
           findings={findings}
           caution={
-            timed
-              ? barWords(page)
-              : state.feedback.keyIsNew && `Submitting shows the model answers. ${keyWarning(page.inCohort)}`
+            forfeitWarning(page) ??
+            (timed ? barWords(page) : showsKey && `Submitting shows the model answers. ${keyWarning(page)}`)
           }
           busy={controls.ending !== null}
           refusal={controls.refusal}
@@ -141,6 +141,7 @@ function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
         work={work}
         writing={isWriting}
         quotation={state.quotation}
+        warning={forfeitWarning(page)}
         below={controls.phase === 'open' ? state.feedback.below : undefined}
         over={controls.phase === 'open' ? null : { expired: controls.phase === 'overtime', submitted, drafts }}
       />

@@ -3,6 +3,7 @@
 import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import { WindowWarning } from '#app/(learn)/_course/window-warning.tsx';
 import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
+import { KeyOpens } from '#app/(learn)/_written/key-notes.tsx';
 import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
 import { clockTerms, extraText, type Offer, type OpenPoints } from '#ui/attempt/mode-words.ts';
 import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
@@ -10,16 +11,20 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
-import { barWords, isSpent, practiceWords } from './key-words.ts';
+import { barWords, forfeitWarning, isSpent, practiceWords } from './key-words.ts';
 import type { AnalysisStart } from './use-analysis-start.ts';
 
 export const mayStart = ({ elsewhere, lock, closed }: AnalysisDeskProps): boolean =>
   lock === null && closed === null && (elsewhere === null || elsewhere.mode === 'practice');
 
+const earnsInPractice = (page: AnalysisDeskProps): boolean => page.practiceEarns && forfeitWarning(page) === null;
+
 const offersFor = (page: AnalysisDeskProps, points: OpenPoints): Offer[] => [
   {
     mode: 'practice',
-    line: `${practiceWords(page)} A good analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
+    line: earnsInPractice(page)
+      ? `${practiceWords(page)} A good analysis earns points, and the step “solved”.`
+      : `${practiceWords(page)} A good analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
   },
   {
     mode: 'timed',
@@ -42,7 +47,7 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
     );
   if (page.lock) return <LockedStart lock={page.lock} />;
   if (!mayStart(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
-  const points = openPointsOf(grades);
+  const points = earnsInPractice(page) ? 'none' : openPointsOf(grades);
   const offers = offersFor(page, points);
   const last = page.attempts[0]?.state;
   const wasLeft = last?.kind === 'ended' && last.end === 'abandoned';
@@ -50,7 +55,7 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
   const firstTime = last === undefined && page.isBeginner && points === 'none';
   const first =
     offers.find(({ mode }) => mode === page.asked)?.mode ??
-    (firstTime || about || wasLeft || isSpent(page) ? 'practice' : 'timed');
+    (firstTime || earnsInPractice(page) || about || wasLeft || isSpent(page) ? 'practice' : 'timed');
   const limitMinutes = kata.limitMinutes + extraMinutes;
   return (
     <StartChoice
@@ -81,7 +86,8 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
           {clockTerms} It needs at least {leastWordsForReview} words by then. {barWords(page)}{' '}
         </span>
         {extraMinutes > 0 && `The time limit is ${kata.limitMinutes} minutes${extraText(extraMinutes)}. `}
-        {page.inCohort ? 'An instructor reviews your analysis.' : 'After submitting, you check your own answers.'}
+        {page.inCohort ? 'An instructor reviews your analysis.' : 'After submitting, you check your own answers.'}{' '}
+        {page.feedback.wait && <KeyOpens wait={page.feedback.wait} />}
       </p>
     </StartChoice>
   );

@@ -15,7 +15,7 @@ import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
-import { isSpent } from './key-words.ts';
+import { forfeitWarning, isSpent } from './key-words.ts';
 import { mayStart, StartForm } from './start-form.tsx';
 import type { AnalysisState } from './use-analysis-attempt.ts';
 import { useAnalysisStart } from './use-analysis-start.ts';
@@ -59,6 +59,7 @@ export function StartPage({ page, state }: StartPageProps) {
 function Notes({ page }: { page: AnalysisDeskProps }) {
   const { kata, elsewhere, step, countsAlready } = page;
   const [last] = page.attempts;
+  const forfeit = forfeitWarning(page);
   const mayStillCount = last?.mode === 'timed' && ['waiting', 'returned'].includes(page.submitted?.state.kind ?? '');
   const withoutPoints = page.grades.filter(({ cohortId }) => page.withoutPoints.includes(cohortId));
   return (
@@ -93,13 +94,18 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
           </span>
         </p>
       )}
+      {forfeit && page.closed === null && (
+        <p className="note note-ochre mt-4 block wrap-anywhere">
+          {forfeit} <Link href={`/katas/${kata.slug}#incidents`}>Choose another incident</Link>.
+        </p>
+      )}
       {isSpent(page) && !mayStillCount && (
         <p className="note mt-4 block">
           You’ve seen this incident’s model answers, so a new analysis of it is only for practice. For the standard,{' '}
           <Link href={`/katas/${kata.slug}#incidents`}>analyse another incident</Link>.
         </p>
       )}
-      {countsAlready && !isSpent(page) && page.closed === null && (
+      {countsAlready && !isSpent(page) && !forfeit && page.closed === null && (
         <p className="note mt-4">
           You’ve already analysed this incident. You can do it again, but the standard needs two different incidents.
         </p>

@@ -10,20 +10,21 @@ import { Dialog } from '#ui/controls/dialog.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { KeyReply } from '#ui/prose/key-reply.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
-import { isJudgedByKey, keyWarning } from './key-words.ts';
+import { isJudgedByKey, keyWarning, risksPoints } from './key-words.ts';
 
 const unreachable = { kind: 'refused', message: 'Couldn’t reach the server. Try again.' } as const;
 
 const replyId = (index: number): string => `feedback-${index + 1}`;
 
 export function useFeedback(page: AnalysisDeskProps, analysis: Analysis) {
-  const { attempt, feedback, sawKey, inCohort } = page;
+  const { attempt, feedback, sawKey } = page;
   const [keys, setKeys] = useState(questions.map((_, index) => feedback.shown[index] ?? null));
   /** The question for which the warning is open. */
   const [warning, setWarning] = useState<number | null>(null);
   const [refusal, setRefusal] = useState<{ index: number; message: string } | null>(null);
   const isOffered = attempt?.mode === 'practice' && feedback.kind === 'open';
-  const keyIsNew = (isOffered || isJudgedByKey(page)) && !sawKey && keys.every((key) => key === null);
+  const keyIsNew =
+    (isOffered || isJudgedByKey(page)) && (!sawKey || risksPoints(page)) && keys.every((key) => key === null);
 
   const check = async (index: number) => {
     setWarning(null);
@@ -59,7 +60,7 @@ export function useFeedback(page: AnalysisDeskProps, analysis: Analysis) {
 
   const dialog = warning !== null && (
     <Dialog title="Show the model answer?" onClose={() => setWarning(null)} className="w-[32rem]">
-      <p className="mt-2 text-ink-2">{keyWarning(inCohort)}</p>
+      <p className="mt-2 text-ink-2">{keyWarning(page)}</p>
       <p className="mt-4 flex flex-wrap gap-2">
         <Button look="primary" onClick={() => void check(warning)}>
           Show it

@@ -17,6 +17,8 @@ interface WritePaneProps {
   work: AnalysisInHand;
   writing: boolean;
   quotation: QuotationKnown;
+  /** Why this analysis earns no points. */
+  warning: string | null;
   below: ((index: number) => ReactNode) | undefined;
   /**
    * Set if the attempt ended while the page was open. Once the page knows the outcome, `submitted` is the submitted
@@ -29,7 +31,7 @@ interface WritePaneProps {
   } | null;
 }
 
-export function WritePane({ bodyRef, sheetRef, work, writing, quotation, below, over }: WritePaneProps) {
+export function WritePane({ bodyRef, sheetRef, work, writing, quotation, warning, below, over }: WritePaneProps) {
   const { analysis, write, draft } = work;
   const known = quotation === 'asking' || quotation === 'later' ? null : quotation;
   return (
@@ -37,6 +39,7 @@ export function WritePane({ bodyRef, sheetRef, work, writing, quotation, below, 
       <div className="pane-body" ref={bodyRef} tabIndex={-1}>
         <div className="mx-auto max-w-[41rem]" aria-live="polite">
           {over && <Over {...over} unsaved={draft.sync.kind === 'ended' && draft.sync.unsaved !== null} />}
+          {warning && !over && <p className="note note-ochre mt-4 wrap-anywhere">{warning}</p>}
           {draft.recovered && !over && (
             <p className="note mt-4">Restored unsaved changes from this browser. They appear in your answers below.</p>
           )}

@@ -19,7 +19,7 @@ export function ClaimKeyField({ value, error, onChange }: ClaimKeyFieldProps) {
       <legend className="field-label">Claims (optional)</legend>
       <p id={note} className={`hint mt-0 ${error === null ? '' : 'text-shu'}`} aria-live="polite">
         {error ??
-          'The site checks each question that has a right choice. Say why it is right: a wrong claim without a reason of its own gets that one. Learners see the results once their analysis is accepted, or at once while the incident earns no points.'}
+          'The site checks each question that has a right choice. Say why it is right: a wrong claim without a reason of its own gets that one. Learners see the results with the model answer, or at once while the incident earns no points.'}
       </p>
       <div className="verdict-folds mt-2">
         {questions.map(({ id, claim }, index) => {

@@ -48,7 +48,7 @@ export function OwnForm({ cohort, incident }: OwnFormProps) {
         {...field('key')}
         label="Key"
         rows={8}
-        hint="What a good analysis finds: the fallacy, the failure model, time, failure detection, consensus and prevention. Reviewers mark against it, and a learner sees it once their analysis is accepted."
+        hint="What a good analysis finds: the fallacy, the failure model, time, failure detection, consensus and prevention. Reviewers mark against it, and learners see it once the homework has closed for everybody. Without a close, they see it once their analysis is accepted."
       />
       <ClaimKeyField {...field('claimKey')} />
       <RefusalNote message={refusal} className="" />
