@@ -91,6 +91,8 @@ export const serverActions = {
   'review/keepOpen': doneBy(instructors),
   'review/submitAcceptances': doneBy(instructors),
   'review/submitSelfAssessment': doneBy([]),
+  // A key stays closed while its text awaits review: work/writing/key-lock.ts.
+  'writing/showKey': doneBy([]),
 
   // Saved remarks are the caller's own, so an instructor of any cohort has them.
   'review/saveRemark': doneBy([...instructors, 'stranger']),

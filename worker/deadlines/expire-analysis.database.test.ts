@@ -68,8 +68,8 @@ it('an instructor can accept a 200-word analysis that the deadline submitted, an
   const { id, rubric } = await runOut();
   expect(rubric).toBeNull();
   expect(await listWaiting(asViewer(instructor))).toMatchObject([{ id }]);
-  const marks = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'partly']));
-  await recordReview(instructor, { writing: id, outcome: 'accepted', marks, remarks: [], reasons: '', seen: null });
+  const marks = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'met']));
+  await recordReview(instructor, { writing: id, marks, remarks: [], reasons: '', seen: null });
   expect((await selectStanding(actor)).requirements[3]).toMatchObject({ have: 1 });
 });
 

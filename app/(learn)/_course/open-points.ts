@@ -17,6 +17,10 @@ const isOpen = ({ clock }: OwnGrade): boolean => clock !== 'needless';
 export const canRise = ({ points, outOf, late, followsWork }: OwnGrade): boolean =>
   followsWork && (late ? roundPoints(late.onTime + late.gained) : points) < outOf;
 
+/** Whether an argument in an attempt of this mode could raise the points. Without a clock, only its marks can. */
+export const argumentEarns = (grade: OwnGrade, mode: Mode | undefined): boolean =>
+  canRise(grade) && (grade.untimed ? grade.marked !== undefined : mode !== 'practice');
+
 export function openPointsOf(grades: readonly OwnGrade[]): OpenPoints {
   const open = grades.filter(isOpen);
   if (open.length === 0) return grades.some(({ exam }) => exam) ? 'exam' : 'none';

@@ -15,6 +15,7 @@ import { usedMs } from '#contract/attempt/used-time.ts';
 import { dateOf, ms } from '#domain/bulk-sql.ts';
 import { Prisma, type Miss } from '#prisma/generated/client.ts';
 import { listSummary, type Gist } from '../submission/gist.ts';
+import { keySeenAt } from '../writing/key-seen-at.ts';
 import { selfAcceptance, withMiss, writingState, type ReviewSummary } from '../writing/state.ts';
 
 const { sql } = Prisma;
@@ -129,6 +130,7 @@ export interface WritingItemRow extends Pick<WritingItem, 'id' | 'kind' | 'kata'
   atMs: number;
   complete: boolean;
   sameAs: string | null;
+  afterKey: boolean | null;
   /** Oldest first. */
   reviews: ReviewRow[];
   miss?: Miss | null;
@@ -142,6 +144,7 @@ export interface WritingItemRow extends Pick<WritingItem, 'id' | 'kind' | 'kata'
  */
 export const writingItemColumns = (reviewerName = sql`null::text`): Prisma.Sql => sql`
   w.id, w.kind::text, w.kata, w.incident, ${ms('w."createdAt"')} as "atMs", w.words, w.complete,
+  ${keySeenAt} < w."createdAt" as "afterKey",
   case when w.incident like 'personal-%' then (select "sameAs" from "OwnIncident" own
     where own."accountId" = w."accountId" and 'personal-' || own.id = w.incident) end as "sameAs",
   array(select json_build_object('id', id, 'outcome', outcome, 'selfAssessed', "selfAssessed", 'cohortIds', "cohortIds",
@@ -161,6 +164,7 @@ export function writingItem(row: WritingItemRow, attempt: AttemptItem | null): W
     at,
     usedMs: attempt && usedMs(attempt, at),
     words,
+    ...(row.afterKey && { afterKey: true }),
     review: reviewState(row),
     reviews: row.reviews
       .filter(({ selfAssessed }) => !selfAssessed)

@@ -1,12 +1,10 @@
 /** The incidents that a learner is offered, may open and may start. */
 import { earnsPoints, type Choosable } from '#content/course/incident-choice.ts';
-import { homeworkRewarding, type KeySubject } from '#content/course/keys.ts';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { isOwnIncident, isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { ownCourses } from '#domain/work/access/own-courses.ts';
 import { managesIncident } from '#domain/work/access/private-work.ts';
 import { listStartedIncidents } from '#domain/work/writing/incidents.ts';
 import { database } from '#server/database.ts';
@@ -46,12 +44,6 @@ export async function listOffers(actor: Actor): Promise<CohortOffer[]> {
 /** The ids of the learner's cohorts in which an analysis of this incident earns nothing. */
 export const listWithoutPoints = async (actor: Actor, slug: string): Promise<string[]> =>
   (await listOwnCohorts(actor.id)).filter((cohort) => !earnsPoints(cohort, slug)).map(({ id }) => id);
-
-/** The ids of those in which homework without a clock gives points for such an analysis. */
-export const listUntimed = async (actor: Actor, subject: KeySubject): Promise<string[]> =>
-  ownCourses(await listOwnMemberships(actor.id))
-    .filter((course) => homeworkRewarding(course, subject).some(({ timed }) => !timed))
-    .map(({ enrolment }) => enrolment.cohortId);
 
 export type ShownIncident =
   | { kind: 'published'; incident: Incident }

@@ -30,7 +30,7 @@ it('an assignment’s results count the marks and wrong claims of its timed anal
       source: '',
       prose: { ...good, claims: good.claims.with(0, fallacy) },
     });
-    const review = { outcome: 'accepted', marks: { ...allMet, q1 }, remarks: [], reasons: '', seen: null };
+    const review = { marks: { ...allMet, q1 }, remarks: [], reasons: 'See my marks.', seen: null };
     await recordReview(reviewer, { writing: await received(learner, id), ...review });
   }
 

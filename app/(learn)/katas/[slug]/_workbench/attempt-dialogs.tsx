@@ -13,8 +13,8 @@ import type { WorkbenchState } from './use-workbench.ts';
 
 interface DialogProps {
   kata: Kata;
-  /** Whether a course's points depend on this kata. */
-  hasPoints: boolean;
+  /** Whether a course's points depend on this attempt's argument. */
+  argumentEarns: boolean;
   workbench: WorkbenchState;
   ending: Ending;
   /** Shows the argument's editor. */
@@ -158,12 +158,12 @@ function FinishExamDialog(props: DialogProps) {
 }
 
 /** Null if the argument is ready. */
-function argumentWarning({ hasPoints, workbench: { solution, controls } }: DialogProps): string | null {
+function argumentWarning({ argumentEarns, workbench: { solution, controls } }: DialogProps): string | null {
   const { kind, message } = checkArgument({ argument: argumentOf(solution.prose) });
   if (kind === 'ready') return null;
   if (kind === 'too-long') return `${message} The rest won’t be submitted.`;
   const short = `Your argument has ${message}, so it won’t be submitted.`;
-  if (controls.attempt?.mode === 'practice') return short;
-  const goal = hasPoints ? 'For the standard and for full points, you need' : 'The standard needs';
+  if (controls.attempt?.mode === 'practice' && !argumentEarns) return short;
+  const goal = argumentEarns ? 'For full points, you need' : 'The standard needs';
   return `${short} ${goal} a pass and an argument from the same attempt, and you can’t add one later.`;
 }

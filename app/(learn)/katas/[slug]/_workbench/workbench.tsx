@@ -3,7 +3,7 @@
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
-import { canRise } from '#app/(learn)/_course/open-points.ts';
+import { argumentEarns } from '#app/(learn)/_course/open-points.ts';
 import { GradesBar } from '#app/(learn)/_course/grades-bar.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
@@ -152,7 +152,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       <WatchDue mark={page.dueMark} heard={workbench.controls.dueMark} save={active?.draft.flush} />
       {help.dialog}
       <AttemptDialogs
-        hasPoints={page.grades.some((grade) => canRise(grade) && (!grade.untimed || grade.marked !== undefined))}
+        argumentEarns={page.grades.some((grade) => argumentEarns(grade, page.attempt?.mode))}
         kata={kata}
         workbench={workbench}
         ending={ending}

@@ -10,7 +10,6 @@ import { notFound } from 'next/navigation';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/cohorts/extra-time/extra-time.ts';
 import {
-  listUntimed,
   listWithoutPoints,
   mayAnalyse,
   selectOptionalShown,
@@ -80,11 +79,10 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const [last] = attemptsHere;
   const step = last && attempt?.state.kind !== 'open' ? await selectNextStep(actor) : null;
   const open = here && { id: here.id, analysis: analysisOf(here.work.prose, incident) };
-  const [cohorts, feedback, seen, untimed] = await Promise.all([
+  const [cohorts, feedback, seen] = await Promise.all([
     listOwnCohorts(actor.id),
     selectFeedback(actor, { kata: slug, incident }, open),
     listSeenKeys(asViewer(actor)),
-    listUntimed(actor, { kind: 'analysis', kata: slug, incident }),
   ]);
   const pageAttempt = here && pageAttemptOf(kata, await startClock(asViewer(actor), here));
   const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
@@ -102,7 +100,9 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       incident={{ slug: incident, title: incidentTitle(incident, titles) }}
       closed={starting.kind === 'denied' ? starting.message : null}
       withoutPoints={withoutPoints}
-      practiceEarns={grades.some((one) => untimed.includes(one.cohortId) && one.phase === 'open' && canRise(one))}
+      practiceEarns={grades.some(
+        (one) => one.untimed && !withoutPoints.includes(one.cohortId) && one.phase === 'open' && canRise(one),
+      )}
       grades={grades}
       titles={titles}
       attempt={pageAttempt}

@@ -65,7 +65,7 @@ const solution = { kata: 'logical-clocks', language: 'typescript', source: 'expo
 const somebodyNew = () => ({ name: 'Somebody', email: `${randomUUID()}@example.test`, password });
 const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const remarks = [{ line: 'one-vote', text: 'Well put.' }];
-const acceptance = { outcome: 'accepted', marks: allMet, remarks, reasons: '', seen: null, revision: 0 };
+const acceptance = { marks: allMet, remarks, reasons: '', seen: null, revision: 0 };
 const [story] = stories;
 
 /** A scene may serve several calls, and a cohort's katas need different names. */
@@ -188,6 +188,7 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   },
   'writing/submitRevision': ({ returned }) =>
     writing.submitRevision({ writing: returned, prose: { sentence: `Today, ${sentence}` }, revision: 0 }),
+  'writing/showKey': ({ waiting }) => writing.showKey({ writing: waiting }),
   'review/submitReview': ({ waiting }) => review.submitReview({ writing: waiting, ...acceptance }),
   'review/takeNext': ({ waiting }) => review.takeNext({ filter: {}, after: waiting }),
   'review/keepOpen': ({ waiting }) => review.keepOpen({ writing: waiting }),

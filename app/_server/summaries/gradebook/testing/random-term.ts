@@ -215,9 +215,11 @@ async function marked({ random, learner }: Turn) {
 }
 
 async function review(turn: Turn): Promise<void> {
-  const outcome = turn.random.chance(0.65) ? 'accepted' : 'returned';
+  const isReturned = !turn.random.chance(0.65);
   const text = await marked(turn);
-  if (text) await recordReview(turn.cohort.instructor, { ...text, outcome, remarks: [], reasons: 'Say why.' });
+  if (text === null) return;
+  const marks = { ...text.marks, ...(isReturned && { [Object.keys(text.marks).at(-1)!]: 'missing' }) };
+  await recordReview(turn.cohort.instructor, { ...text, marks, remarks: [], reasons: 'Say why.' });
 }
 
 async function assess(turn: Turn): Promise<void> {
