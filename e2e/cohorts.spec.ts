@@ -137,7 +137,7 @@ test('an instructor sees a learner join and get stuck, adjusts their points, app
   await test.step('next term’s cohort has the course, with its dates moved', async () => {
     await page.getByRole('link', { name: 'Copy for next term' }).click();
     await page.getByLabel('New cohort name').fill(`${cohortName} 2099`);
-    await page.getByLabel('First date').fill('2099-03-11');
+    await page.getByLabel('First day').fill('2099-03-11');
     await page.getByRole('button', { name: 'Copy for next term' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${cohortName} 2099`);
     const copied = { cohort: { name: `${cohortName} 2099` }, ...homework, due: '2099-03-11T12:00' };

@@ -23,7 +23,7 @@ export function listFirstSteps(cohort: string, steps: FirstSteps, learners: numb
       title: 'Set the course',
       note:
         course === null
-          ? 'Give the assignments points and dates, or add an exam.'
+          ? 'Take the twelve-week course, or set your own points, dates and exams.'
           : `${counted(course.assignments, 'assignment')}, ${course.dated || 'none'} with dates.`,
       action: { label: 'Edit course', href: `${page}/course` },
     },

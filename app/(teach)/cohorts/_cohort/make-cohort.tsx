@@ -1,14 +1,15 @@
 'use client';
-/** Creates a cohort, with the standard course or a copy of another cohort's. */
+/** Creates a cohort, with the standard course, the twelve-week one or a copy of another cohort's. */
 import { useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { FormAction } from '#contract/site/form-state.ts';
-import { dayMs } from '#contract/time-units.ts';
+import { twelveWeeks } from '#contract/teaching/twelve-weeks.ts';
 import type { CopySource } from '#server/cohorts/cohort/copy-course.ts';
 import { Field } from '#ui/controls/field.tsx';
 import { Form } from '#ui/controls/form.tsx';
 import { Select } from '#ui/controls/select.tsx';
 import { useForm } from '#ui/controls/use-form.ts';
+import { copyHint, FirstDay, twelveWeeksHint, twelveWeeksWords } from '../_forms/first-day.tsx';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */
 function fillInZone(field: HTMLInputElement | null): void {
@@ -29,6 +30,7 @@ export function MakeCohort({ action, sources, copy, name, hidden }: MakeCohortPr
   const form = useForm(action);
   const [chosen, setChosen] = useState(form.state.kind === 'refused' ? form.state.values['source'] : copy);
   const source = sources.find((one) => one.id === chosen);
+  const dates = source?.dates;
   const act = source ? 'Copy for next term' : 'Create cohort';
   return (
     <Form id="new" form={form} act={act} look="primary" hidden={hidden} typed={['name']} className="max-w-[28rem]">
@@ -41,56 +43,28 @@ export function MakeCohort({ action, sources, copy, name, hidden }: MakeCohortPr
         placeholder="Distributed systems, autumn"
         defaultValue={name}
       />
-      {sources.length > 0 && (
-        <div>
-          <label htmlFor={id} className="field-label">
-            Course
-          </label>
-          <Select id={id} name="source" defaultValue={source?.id} onChoose={setChosen} aria-describedby={`${id}-hint`}>
-            <option value="">The standard course</option>
-            {sources.map((one) => (
-              <option key={one.id} value={one.id}>
-                A copy of {visibleText(one.name)}
-              </option>
-            ))}
-          </Select>
-          <p id={`${id}-hint`} className="hint">
-            A copy has the assignments, incidents and notes on rules, but no people, other dates or room codes.
-          </p>
-        </div>
-      )}
-      {source?.dates && <FirstDay key={source.id} {...source.dates} />}
+      <div>
+        <label htmlFor={id} className="field-label">
+          Course
+        </label>
+        <Select id={id} name="source" defaultValue={chosen} onChoose={setChosen} aria-describedby={`${id}-hint`}>
+          <option value="">The standard course</option>
+          <option value={twelveWeeks}>The twelve-week course</option>
+          {sources.map((one) => (
+            <option key={one.id} value={one.id}>
+              A copy of {visibleText(one.name)}
+            </option>
+          ))}
+        </Select>
+        <p id={`${id}-hint`} className="hint">
+          {source ? copyWords : chosen === twelveWeeks ? twelveWeeksWords : standardWords}
+        </p>
+      </div>
+      {chosen === twelveWeeks && <FirstDay hintFor={twelveWeeksHint} />}
+      {dates && <FirstDay key={chosen} suggested={dates.suggested} hintFor={(firstMs) => copyHint(firstMs, dates)} />}
     </Form>
   );
 }
 
-const fullDay = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeZone: 'UTC' });
-const weekday = new Intl.DateTimeFormat('en-GB', { weekday: 'long', timeZone: 'UTC' });
-
-function FirstDay({ suggested, days }: NonNullable<CopySource['dates']>) {
-  const [day, setDay] = useState(suggested);
-  // The field also takes years of five digits.
-  const firstMs = day.length === 10 ? Date.parse(day) : NaN;
-  const usual = weekday.format(Date.parse(suggested));
-  const notes = [
-    'All dates move with it, and keep their times.',
-    !Number.isNaN(firstMs) && `The last is then ${fullDay.format(firstMs + days * dayMs)}.`,
-    !Number.isNaN(firstMs) && weekday.format(firstMs) !== usual && `Choose a ${usual} to keep the weekdays.`,
-  ];
-  return (
-    <Field
-      label="First date"
-      hint={
-        // Browsers punctuate a date differently from the server.
-        <span suppressHydrationWarning>{notes.filter(Boolean).join(' ')}</span>
-      }
-      type="date"
-      name="firstDay"
-      required
-      min="2000-01-01"
-      max="2099-12-31"
-      value={day}
-      onChange={({ target }) => setDay(target.value)}
-    />
-  );
-}
+const standardWords = 'The required katas, at one point each and without dates.';
+const copyWords = 'A copy has the assignments, incidents and notes on rules, but no people or other dates.';

@@ -3,6 +3,7 @@
 import { scriptAction } from '#server/requests/request/script-action.ts';
 import { assignmentSchema, inCourseSchema, setAssignment, setInCourse } from './set-assignment.ts';
 import { setSettings, settingsSchema } from './set-settings.ts';
+import { setTwelveWeeks, twelveWeeksSchema } from './twelve-weeks.ts';
 
 export const saveAssignment = scriptAction({ schema: assignmentSchema, act: setAssignment });
 
@@ -10,3 +11,5 @@ export const saveAssignment = scriptAction({ schema: assignmentSchema, act: setA
 export const setAssignmentInCourse = scriptAction({ schema: inCourseSchema, act: setInCourse });
 
 export const saveCourseSettings = scriptAction({ schema: settingsSchema, act: setSettings });
+
+export const saveTwelveWeeks = scriptAction({ schema: twelveWeeksSchema, act: setTwelveWeeks });

@@ -11,8 +11,7 @@ import { formAction, type Outcome } from '#server/requests/request/form-action.t
 import { scriptAction } from '#server/requests/request/script-action.ts';
 import { requireActor, type Actor } from '#server/requests/session/session.ts';
 import { answerSharing } from './agreement.ts';
-import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
-import { copyCohort } from './copy-course.ts';
+import { archiveCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
 import {
   appointInstructor,
   dismissMember,
@@ -22,7 +21,7 @@ import {
   findAppointee,
   type Appointee,
 } from './members.ts';
-import { newCohortSchema } from './new-cohort.ts';
+import { foundCohort, newCohortSchema } from './new-cohort.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
@@ -46,8 +45,8 @@ const cohortAction = <Input>(
 export const makeCohortByForm = formAction({
   schema: newCohortSchema,
   who: requireActor,
-  async act(actor, { name, source, firstDay, timeZone }): Promise<Outcome> {
-    const made = await (source ? copyCohort(actor, { source, name, firstDay }) : makeCohort(actor, name, timeZone));
+  async act(actor, given): Promise<Outcome> {
+    const made = await foundCohort(actor, given);
     // A redirect keeps the layout, whose menu gains Reviews and Cohorts with the first cohort. After a refusal, the
     // form may need dates that its source has gained.
     refresh();

@@ -20,7 +20,7 @@ export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
 const standardCourse = publicKatas.all
   .filter(({ required }) => required)
-  .map(({ slug, title }) => ({ kata: slug, title }));
+  .map(({ slug, title }) => ({ kata: slug, title, timed: false }));
 
 /** Creates a cohort with the standard course. */
 export const makeCohort = (actor: Founder, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> =>

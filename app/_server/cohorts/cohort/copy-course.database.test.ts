@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
+import { findAssignment } from '#content/course/course.ts';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { browserOf } from '#server/work/exam/testing/candidate.ts';
 import { added, fields, someCohort } from '../incident/testing/own-incident.ts';
 import { makeCohort } from './cohorts.ts';
 import { copyCohort, listCopySources } from './copy-course.ts';
@@ -51,8 +53,45 @@ it('a copy has the same assignments under today’s rules, at the same times on 
     { id: raft, points: 20, languages: ['python'], opens: '2087-02-03T09:00', due: '2087-02-14T23:59' },
     { id: `${raft}--3`, examMinutes: 30, opens: '2087-05-16T10:00', closes: '2087-05-16T11:00' },
   ]);
-  const kept = { cohortId: id, OR: [{ roomCode: { not: null } }, { locked: true }, { title: 'Dropped' }] };
+  const kept = { cohortId: id, OR: [{ roomCode: 'HALL' }, { locked: true }, { title: 'Dropped' }] };
   expect(await database().assignment.count({ where: kept })).toBe(0);
+});
+
+it('a copied exam needs a new room code, if it had one', async () => {
+  const { copy } = await someSource({
+    assignments: {
+      create: [
+        { kata: raft, ...exam },
+        { kata: 'raft-log', ...exam, title: 'Quiz', roomCode: null },
+      ],
+    },
+  });
+  const { id: cohortId } = await copy('2026-03-01');
+  const codeOf = async (title: string) =>
+    (await database().assignment.findFirstOrThrow({ where: { cohortId, title } })).roomCode;
+  expect([await codeOf('Final'), await codeOf('Quiz')]).toEqual([expect.stringMatching(/^\d{3}-\d{3}$/), null]);
+
+  const learner = await someActor();
+  await database().membership.create({ data: { cohortId, accountId: learner.id, role: 'learner' } });
+  const ada = browserOf(learner, cohortId, raft, 'Final');
+  for (const code of ['', 'HALL']) expect(await ada.start(0, { code })).toEqual(refused('room code'));
+  expect(await ada.start(0, { code: await codeOf('Final') })).toMatchObject({ kind: 'started' });
+});
+
+it('a copy keeps each homework’s clock, and releases nothing', async () => {
+  const released = { verdictsReleased: true, practiceReleased: true, beforeReleases: true };
+  const create = [
+    { kata: raft },
+    { kata: 'raft-log', title: 'Log', timed: false },
+    { kata: 'paxos', ...exam, ...released },
+  ];
+  const { id } = await (await someSource({ assignments: { create } })).copy('2087-02-03');
+  const course = await readCourse(database(), id);
+  expect(create.map(({ kata }) => findAssignment(course, kata))).toMatchObject([
+    { timed: true },
+    { timed: false },
+    { verdictsReleased: false, practiceReleased: false, beforeReleases: false },
+  ]);
 });
 
 it('the suggested day keeps the weekdays, and a copy needs a day that keeps its dates valid', async () => {

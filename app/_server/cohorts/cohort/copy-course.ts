@@ -2,12 +2,13 @@
 import { isFirstOfKata, rowsOf, type StoredCourse } from '#content/course/course.ts';
 import { claimKeySchema } from '#content/course/own-incident-fields.ts';
 import { termColumns, storedTerms } from '#content/course/stored-assignment.ts';
-import { defaultTerms, fieldOf, termNames, termsFrom, type Terms } from '#content/course/terms.ts';
+import { fieldOf, termNames, termsFrom, type Terms } from '#content/course/terms.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
-import { wallSchema } from '#contract/teaching/wall-schema.ts';
+import { daysLater, wallSchema } from '#contract/teaching/wall-schema.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
+import { newRoomCode } from '#domain/cohort/room-code.ts';
 import { copyOwnKatas } from '#domain/kata/copy-katas.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { Cohort, OwnIncident, Prisma } from '#prisma/generated/client.ts';
@@ -39,11 +40,7 @@ const wallsOf = (terms: Terms): string[] =>
 
 const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / dayMs;
 
-/** It counts in UTC, whose clocks never change, so the time of day stays. */
-const shifted = (wall: string, days: number): string =>
-  new Date(Date.parse(`${wall}Z`) + days * dayMs).toISOString().slice(0, 16);
-
-/** The rows of a copy, under today's rules and without secrets. */
+/** The rows of a copy, under today's rules and with nothing released. Last term's learners know the old room codes. */
 const copiedRows = (stored: StoredCourse, days: number) =>
   rowsOf(stored).flatMap((row) => {
     const { kata, number, isSet } = row;
@@ -52,9 +49,8 @@ const copiedRows = (stored: StoredCourse, days: number) =>
     if (!isSet)
       return isFirstOfKata(row) && publicKatas.find(kata)?.required ? { kata, number, isSet, title: terms.title } : [];
     const copied = termsFrom((name) => {
-      const { input, secret } = fieldOf(name);
-      if (secret) return defaultTerms[name];
-      return input === 'date' && terms[name] ? shifted(String(terms[name]), days) : terms[name];
+      if (name === 'roomCode') return terms.roomCode && newRoomCode();
+      return fieldOf(name).input === 'date' && terms[name] ? daysLater(String(terms[name]), days) : terms[name];
     });
     return { kata, number, isSet, ...termColumns(copied) };
   });
@@ -83,7 +79,7 @@ export async function copyCohort(
   const dates = daysOf(course);
   if (dates.length > 0 && firstDay === undefined) return refused('Choose the day of the course’s first date.');
   const days = dates.length > 0 ? daysBetween(dates[0]!, firstDay!) : 0;
-  if (!dates.every((day) => wallSchema.safeParse(shifted(`${day}T00:00`, days)).success))
+  if (!dates.every((day) => wallSchema.safeParse(daysLater(`${day}T00:00`, days)).success))
     return refused('Choose a day that keeps all the dates between 2000 and 2099.');
 
   const { timeZone, closedUntilPass, personalIncidents, linkSecret } = from;
@@ -141,6 +137,6 @@ export async function listCopySources(ids: string[]): Promise<CopySource[]> {
     if (dates[0] === undefined) return { id, name, dates: null };
     const days = daysBetween(dates[0], dates.at(-1)!);
     const weeks = Math.floor(Math.max(days, daysBetween(dates[0], today)) / 7) + 1;
-    return { id, name, dates: { suggested: shifted(`${dates[0]}T00:00`, weeks * 7).slice(0, 10), days } };
+    return { id, name, dates: { suggested: daysLater(`${dates[0]}T00:00`, weeks * 7).slice(0, 10), days } };
   });
 }

@@ -5,10 +5,8 @@ import { z } from 'zod';
 import { emailSchema, nameSchema, proofSchema } from '#contract/account/fields.ts';
 import type { FormAction } from '#contract/site/form-state.ts';
 import { answerSharing } from '#server/cohorts/cohort/agreement.ts';
-import { makeCohort } from '#server/cohorts/cohort/cohorts.ts';
-import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
 import { enrol } from '#server/cohorts/cohort/members.ts';
-import { newCohortSchema } from '#server/cohorts/cohort/new-cohort.ts';
+import { foundCohort, newCohortSchema } from '#server/cohorts/cohort/new-cohort.ts';
 import { database } from '#server/database.ts';
 import { refusalOfProof } from '#server/people/account/proof.ts';
 import { insertLinkedAccount, isLinked, linkAccount } from '#server/people/sign-on/identities.ts';
@@ -72,12 +70,9 @@ export const linkAccountByLaunch = stepAction('link-account', linkSchema, async 
 export const joinByLaunch = stepAction('join', about, (launch, _input, { actor }) => enrolLearner(launch, actor.id));
 
 export const makeCohortByLaunch = stepAction('link-course', makeSchema, async (launch, given, { actor }) => {
-  const { name, source, firstDay, timeZone } = given;
-  if (launch.message.link.key && !(await listChoices(launch, actor)).sources.some(({ id }) => id === source))
+  if (launch.message.link.key && !(await listChoices(launch, actor)).sources.some(({ id }) => id === given.source))
     return refused('Choose a copy, or the course’s links won’t work.');
-  const made = source
-    ? await copyCohort(actor, { source, name, firstDay })
-    : await makeCohort({ ...actor, teachesOnPlatform: true }, name, timeZone);
+  const made = await foundCohort({ ...actor, teachesOnPlatform: true }, given);
   return made.kind === 'done' ? linkCourse(launch, actor, made.id) : made;
 });
 

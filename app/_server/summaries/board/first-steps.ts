@@ -1,11 +1,8 @@
 /**
  * What a new cohort still needs before its first day. It is computed from the database, so nobody ticks anything off.
  */
-import { isDeepStrictEqual } from 'node:util';
-import type { Assignment, Course } from '#content/course/course.ts';
-import { defaultTerms } from '#content/course/terms.ts';
-import { requiredKatas } from '#content/standing/required-katas.ts';
 import { hasStaffTried } from '#domain/work/summary/board.ts';
+import { isStandardCourse } from '#server/cohorts/assignment/twelve-weeks.ts';
 import { countInvitations } from '#server/cohorts/roster/queries.ts';
 import { asCohort } from '#server/readers.ts';
 import { readCohortCourse } from './select-board.ts';
@@ -32,16 +29,8 @@ export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
   const dated = assignments.filter(({ opens, due, closes }) => (opens ?? due ?? closes) !== null).length;
   return {
     timeZone: zone,
-    course: isUntouched(course) ? null : { assignments: assignments.length, dated },
+    course: course.incidents === null && isStandardCourse(course) ? null : { assignments: assignments.length, dated },
     ...invitations,
     tried,
   };
-}
-
-const isUntouched = ({ assignments, incidents }: Course): boolean =>
-  incidents === null && assignments.length === requiredKatas.length && assignments.every(isAsCreated);
-
-function isAsCreated(assignment: Assignment): boolean {
-  const { roomCode: _, ...usual } = { ...defaultTerms, title: assignment.definition.title };
-  return requiredKatas.includes(assignment.id) && isDeepStrictEqual(assignment, { ...assignment, ...usual });
 }

@@ -1,8 +1,11 @@
 /** A cohort's course: its assignments, its own katas and its settings. */
 import { notFound } from 'next/navigation';
+import { readCourse } from '#domain/course/read-course.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
+import { takesTwelveWeeks } from '#server/cohorts/assignment/twelve-weeks.ts';
 import { listOwnKatas } from '#server/cohorts/kata/select-managed.ts';
+import { database } from '#server/database.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { listCopyableKatas } from '#server/work/solution/copyable-katas.ts';
 import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
@@ -31,6 +34,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
   const katas = [...publicKatas.all, ...own.flatMap(({ definition }) => definition ?? [])];
   const editable = cohort.leads && !cohort.archived;
   const copyable = editable ? await listCopyableKatas(actor) : [];
+  const isUntouched = editable && takesTwelveWeeks(await readCourse(database(), cohort.id), entries);
   const links = (cohort.archived ? [] : entries)
     .filter(({ isSet }) => isSet)
     .map((entry) => [entry.id, <AssignmentLinks key={entry.id} cohort={cohort.id} entry={entry} />] as const);
@@ -49,6 +53,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
         katas={katas.map(listedKata)}
         links={Object.fromEntries(links)}
         editable={editable}
+        isUntouched={isUntouched}
         edit={String(edit)}
         toSet={String(set)}
       />

@@ -12,6 +12,7 @@ import { Told } from '#ui/controls/told.tsx';
 import { AssignmentDialog } from './assignment-dialog.tsx';
 import { AssignmentRow } from './assignment-row.tsx';
 import type { ListedKata } from './listed-kata.ts';
+import { TwelveWeeksDialog } from './twelve-weeks-dialog.tsx';
 import { useSaving } from './use-saving.ts';
 
 interface AssignmentsProps {
@@ -20,6 +21,8 @@ interface AssignmentsProps {
   /** By assignment. */
   links: Readonly<Record<string, ReactNode>>;
   editable: boolean;
+  /** Whether the reader may replace it with the twelve-week course. */
+  isUntouched: boolean;
   /** The id of the assignment whose form is open at first. */
   edit: string;
   /** The slug of the kata for which a new assignment's form is open at first. */
@@ -29,13 +32,14 @@ interface AssignmentsProps {
 /** As on the board, one that is never due comes last. */
 const dateOf = ({ terms: { due, closes } }: Entry): string => due ?? closes ?? '9999';
 
-export function Assignments({ course, katas, links, editable, edit, toSet }: AssignmentsProps) {
+export function Assignments({ course, katas, links, editable, isUntouched, edit, toSet }: AssignmentsProps) {
   const set = course.entries.filter(({ isSet }) => isSet).toSorted((a, b) => dateOf(a).localeCompare(dateOf(b)));
   const removed = course.entries.filter(({ isSet }) => !isSet);
   const [open, setOpen] = useState<{ id?: string; kata?: string } | null>(() => {
     if (editable && set.some(({ id }) => id === edit)) return { id: edit };
     return editable && katas.some(({ slug, withdrawn }) => !withdrawn && slug === toSet) ? { kata: toSet } : null;
   });
+  const [isPlanning, setPlanning] = useState(false);
   const [told, setTold] = useState<{ message: string } | null>(null);
   const restoring = useSaving(setTold);
   const show = (id?: string) => {
@@ -44,6 +48,7 @@ export function Assignments({ course, katas, links, editable, edit, toSet }: Ass
   };
   const close = (outcome?: { message: string }) => {
     setOpen(null);
+    setPlanning(false);
     setTold(outcome ?? null);
     // Otherwise a reload would open the form again.
     if (location.search) history.replaceState(null, '', location.pathname);
@@ -74,6 +79,14 @@ export function Assignments({ course, katas, links, editable, edit, toSet }: Ass
           <Told outcome={told} />
         </div>
       )}
+      {isUntouched && (
+        <p className="note mt-3 flex-wrap items-center">
+          <span className="grow">Teaching a whole term? Start from weekly homework and two exams.</span>
+          <Button aria-haspopup="dialog" onClick={() => setPlanning(true)}>
+            Use the twelve-week course
+          </Button>
+        </p>
+      )}
       <ul aria-label="Assignments">
         {set.map((entry) => (
           <AssignmentRow key={entry.id} {...rowOf(entry)}>
@@ -101,6 +114,7 @@ export function Assignments({ course, katas, links, editable, edit, toSet }: Ass
         </Fold>
       )}
       {restoring.previewDialog}
+      {isPlanning && <TwelveWeeksDialog cohort={course.cohort.id} onClose={close} />}
       {open && (
         <AssignmentDialog
           course={course}
