@@ -49,8 +49,8 @@ test('a learner fails and then passes a timed kata, and their instructor sees bo
     const title = (await findShippedRule('logical-clocks', wrong.killedBy))!.title.replaceAll('`', '');
     await expect(await workbench.judge(wrong.source, 'failed')).toContainText(title);
     await expect(stuck).toBeVisible();
-    await instructor.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();
-    await instructor.getByRole('dialog').getByRole('button', { name: 'Grant minutes' }).click();
+    await instructor.getByRole('button', { name: 'More time for Ada Learner' }).click();
+    await instructor.getByRole('dialog').getByRole('button', { name: 'Add minutes' }).click();
     await expect(bar).toContainText('10 min added by Ada Learner');
   });
 

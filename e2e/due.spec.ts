@@ -190,12 +190,12 @@ test('extra time granted in advance shows before the start, and on the clock', a
 }) => {
   const cohort = await makeCohort(database, account, other);
   await page.goto(`/cohorts/${cohort}/learners/${other.id}`);
-  await page.getByRole('button', { name: 'Extra time' }).click();
+  await page.getByRole('button', { name: 'More time' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByLabel('Percent of the limit')).toBeFocused();
   await dialog.getByLabel('Percent of the limit').fill('25');
   await dialog.getByLabel('Minutes').fill('5');
-  await expect(dialog.getByRole('listitem').filter({ hasText: 'Outage postmortem' })).toContainText('80min');
+  await expect(dialog).toContainText('lasts 80 minutes');
   await takeScreenshots(page, 'extra-time', expectAccessible);
   await page.keyboard.press('Enter');
   await expect(page.getByText('Timed attempts are extended by 25% and 5 minutes.')).toBeVisible();

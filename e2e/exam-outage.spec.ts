@@ -6,6 +6,7 @@ import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobAddresses } from '#contract/job/submit.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { createPrisma } from '#prisma/client.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeAccount, signIn, type TestAccount } from './harness/data/account.ts';
 import { makeCohort } from './harness/data/cohort.ts';
 import { exportedPoints, inMinutes, kata, solution } from './harness/data/exam.ts';
@@ -107,9 +108,10 @@ test('killing the site, the worker and PostgreSQL across an exam’s end loses n
 
   await test.step('the instructor reopens the attempts, and the text from the outage is there', async () => {
     await room.goto(`/cohorts/${cohortId}/exams/${kata}`);
-    await room.getByRole('button', { name: 'Reopen after an outage' }).click();
-    await room.getByLabel('Minutes from now').fill('10');
-    await room.getByRole('button', { name: /^Reopen \d attempts?$/ }).click();
+    await room.getByRole('button', { name: 'More time for all' }).click();
+    await room.getByLabel('Minutes', { exact: true }).fill('10');
+    await takeScreenshots(room, 'more-time-for-all', expectAccessible);
+    await room.getByRole('button', { name: /^Give time to [1-9] learners?$/ }).click();
     await expect(typist.page.getByRole('timer')).toContainText(/[89]:\d\d/, patiently);
     await typist.desk.untilReady();
     await typist.desk.submit();

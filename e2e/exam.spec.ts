@@ -182,9 +182,9 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await laptop.expectSaved('saved');
 
     await expect(room.getByRole('region', { name: 'Writing 1' })).toContainText('Ben');
-    await press(room, 'Grant minutes to all');
-    await room.getByLabel('Minutes to add').fill('5');
-    await press(room, 'Grant minutes');
+    await press(room, 'More time for all');
+    await room.getByLabel('Minutes', { exact: true }).fill('5');
+    await press(room, 'Give time to 1 learner');
     await expect(page.getByRole('timer')).toContainText(/6[234]:\d\d/);
     await expect(page.locator('[data-said=grant]')).toContainText('5 minutes added to your time');
     await press(room, /notice/i);

@@ -11,6 +11,6 @@ export function ranOutWords({ ranOut, reopenable }: { ranOut: number; reopenable
   if (ranOut === 0) return null;
   const whom = reopenable === ranOut ? 'them' : `${reopenable} of them`;
   const remedy =
-    reopenable > 0 ? `To give ${whom} more, use Reopen in the exam room.` : 'Only a resit lets them sit again.';
+    reopenable > 0 ? `To give ${whom} more, use More time in the exam room.` : 'Only a resit lets them sit again.';
   return `${counted(ranOut, 'learner has', 'learners have')} already run out of time. ${remedy}`;
 }

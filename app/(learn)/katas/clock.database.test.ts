@@ -6,7 +6,7 @@ import { addMinutes } from '#domain/work/attempt/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { reopen } from '#server/summaries/room/more-time.ts';
+import { giveTime } from '#server/summaries/room/more-time.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
@@ -105,7 +105,7 @@ it('a reopened exam keeps its new deadline, even if its first page comes only th
   const { id, examCohortId: cohort } = await attemptOf(ada);
   const operator = { ...(await someActor()), operator: true };
   await withClock(examMinute(35), () =>
-    reopen(operator, { cohort, assignment: examKata, attempts: [id], minutes: 10 }),
+    giveTime(operator, { cohort, assignment: examKata, ended: [id], minutes: 10, key: id }),
   );
   await openAt(36, ada);
   expect(await attemptOf(ada)).toMatchObject(times(0, 45));

@@ -86,8 +86,8 @@ it('an instructor sees who needs them, whose time ends first, and which rule to 
     'At most one leader per term2 of 3 still break it,2 tries to fix',
     'Ben3 min agoRaft: “Why?”',
     'Cy5 min agoRaft leader election: each of the last 4 tries broke “At most one leader per term”.',
-    'CyRaft leader election, timed, 7 min added15:00 left Grant minutes',
-    'BenRaft leader election, timed25:00 left Grant minutes',
+    'CyRaft leader election, timed, 7 min added15:00 left More time',
+    'BenRaft leader election, timed25:00 left More time',
   ]);
   expect(board.targetsOf('At most one leader per term')).toEqual([`${home}/rules/${raft}/${oneLeader}`]);
 });

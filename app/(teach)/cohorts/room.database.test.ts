@@ -6,8 +6,10 @@ import { readStages } from '#content/kata-files/read-stages.ts';
 import { withClock } from '#domain/clock.ts';
 import { checkNumber } from '#domain/work/exam/seats.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
+import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
 import { finished, report, someHall } from '#server/summaries/room/testing/hall.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -15,6 +17,7 @@ import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/t
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
 import RoomPage, { generateMetadata } from './[id]/exams/[assignment]/page.tsx';
+import { clocksOn } from './[id]/learners/[account]/_learner/clocks.ts';
 import CohortPage from './[id]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -61,12 +64,12 @@ it('the room lists everybody, with those who need the instructor first', async (
   expect(lines.slice(0, 6)).toEqual(['1 Waiting', '1 Silent', '1 Writing', '2 Not started', '0 Absent', '2 Done']);
   expect(lines.slice(6)).toEqual([
     `Check number ${checkNumber(spare)} Ben Unknown browser First browser silent since 10:12 Admit`,
-    'Ben Silent since 10:12 · No stage judged yet 10:00 left Grant minutes',
-    `Ada Stage 2 of ${stages.length}: ${stages[1]!.title} 10:00 left Grant minutes`,
+    'Ben Silent since 10:12 · No stage judged yet 10:00 left More time',
+    `Ada Stage 2 of ${stages.length}: ${stages[1]!.title} 10:00 left More time`,
     'Ed Joined during the window (10:03) · 15 min of extra time Other dates',
     'Flo Window: Mon 2 Mar, 09:00 to 10:00 Other dates',
-    'Di Rejoined during the window (10:00) · Finished 10:05 Being judged Reopen Allow a resit',
-    'Cy Left the cohort · Finished 10:05 40 of 40 points Reopen',
+    'Di Rejoined during the window (10:00) · Finished 10:05 Being judged More time Allow a resit',
+    'Cy Left the cohort · Finished 10:05 40 of 40 points More time',
   ]);
   expect(page.text).toMatch(/1 person on the roster must join, or be matched to a learner above: .Hal/);
   expect(page.targetsOf('Try it')).toEqual([`/katas/${kata}?exam=${hall.cohort}&assignment=${kata}`]);
@@ -76,9 +79,9 @@ it('a learner is absent once their own window closes, and done even if no worker
   expect((await readAt(74)).each('h2')).toEqual(['Not started 2', 'Done 4']);
   const page = await readAt(75);
   expect(page.each('h2')).toEqual(['Not started 1', 'Absent 1', 'Done 4']);
-  expect(page.each('li')).toContain('Ada Time ran out 10:30 Being judged Reopen Allow a resit');
+  expect(page.each('li')).toContain('Ada Time ran out 10:30 Being judged More time Allow a resit');
   expect(page.targetsOf('Mark')).toEqual([page.targetsOf('Ada')[0]]);
-  expect((await readAt(24 * 60)).text).not.toContain('Reopen');
+  expect((await readAt(24 * 60)).text).not.toContain('More time');
 });
 
 it('the cohort’s page leads to the room, and says that somebody waits', async () => {
@@ -92,7 +95,23 @@ it('another cohort’s page offers no minutes for the exam', async () => {
   await storeSitting(await join('Ada'), (await someHall()).cohort);
   const page = await withClock(examMinute(20), () => readPage(CohortPage, instructor, { params: { id: cohort } }));
   expect(page.text).toContain('another cohort’s exam');
-  expect(page.each('button')).not.toContain('Grant minutes');
+  expect(page.each('button')).not.toContain('More time');
+});
+
+it('a learner’s page offers more time for their running exam, and for 12 hours after its end', async () => {
+  const { cohort, instructor, seat } = await someHall();
+  const ada = await seat('Ada');
+  const ben = await seat('Ben', finished);
+  const clocksAt = (minute: number, account: string) =>
+    withClock(examMinute(minute), async () => {
+      const sheet = await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort, account))!);
+      return clocksOn(sheet, examMinute(minute).getTime());
+    });
+  expect(await clocksAt(10, ada.accountId)).toMatchObject([{ kind: 'running', attempt: ada.id }]);
+  expect(await clocksAt(10, ben.accountId)).toMatchObject([
+    { kind: 'ended', attempt: ben.id, exam: kata, leftMs: 1_500_000 },
+  ]);
+  expect(await clocksAt(13 * 60, ben.accountId)).toEqual([]);
 });
 
 it('only an exam has a room, and only for its cohort’s managers', async () => {

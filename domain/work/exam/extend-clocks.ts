@@ -1,15 +1,17 @@
 /**
- * Recomputes the running clocks of an exam that has got more minutes or a later close, so that a correction treats
- * everybody alike, whenever they started. No clock gets shorter.
+ * Recomputes running clocks after an exam has got more minutes or a later close, or a learner more extra time, so that a
+ * correction treats everybody alike, whenever they started. No clock gets shorter.
  */
 import { randomUUID } from 'node:crypto';
 import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { examDeadlineMs, examOf } from '#content/course/exam.ts';
-import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
+import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { uuids } from '#domain/bulk-sql.ts';
+import { now } from '#domain/clock.ts';
+import { readKata } from '#domain/kata/own-rows.ts';
 import { tellAll } from '#domain/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { readEnrolments } from '../access/enrolments.ts';
@@ -29,6 +31,10 @@ const include = {
 } as const satisfies Prisma.AttemptInclude;
 
 type Sitting = Prisma.AttemptGetPayload<{ include: typeof include }>;
+
+/** Extra time is a grant that is dated at the start. */
+const extraIn = ({ grants, startedAt }: Pick<Sitting, 'grants' | 'startedAt'>) =>
+  grants.find(({ grantedAt }) => grantedAt.getTime() === startedAt.getTime());
 
 /** What decides a learner's clock. */
 interface Rules {
@@ -58,7 +64,13 @@ export async function extendClocks(
   const reopened = await transaction.$queryRaw<{ id: string }[]>`
     select detail->>'attempt' as id from "Change" where "cohortId" = ${change.cohort}::uuid and kind = 'exam-reopened'`;
   const reopenedIds = new Set(reopened.map(({ id }) => id));
-  const clocks = sittings.map((one) => correctedClock(one, corrections.get(one.id)!, reopenedIds.has(one.id)));
+  // A resit may ask another kata than the exam's.
+  const limits = new Map<string, number>();
+  for (const kata of new Set(sittings.map((one) => one.kata)))
+    limits.set(kata, (await readKata(transaction, { kata }))!.limitMinutes);
+  const clocks = sittings.map((one) =>
+    correctedClock(one, corrections.get(one.id)!, reopenedIds.has(one.id), limits.get(one.kata)!),
+  );
 
   await transaction.$executeRaw`
     with clock as (
@@ -81,7 +93,7 @@ export async function extendClocks(
   const cut = clocks.filter(({ isCut }) => isCut).length;
   const sentences = [
     moved > 0 && `${counted(moved, 'running clock was', 'running clocks were')} extended.`,
-    cut > 0 && `The close still cuts ${counted(cut, 'learner')} short. Move it later, or grant minutes in the room.`,
+    cut > 0 && `The close still cuts ${counted(cut, 'learner')} short. Move it later, or use More time in the room.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }
@@ -108,17 +120,18 @@ async function readCorrections(
 }
 
 /** The times that `openExam` would give the sitting today, with the minutes that were granted live. */
-function correctedClock(sitting: Sitting, { from, to }: Correction, isReopened: boolean) {
+function correctedClock(sitting: Sitting, { from, to }: Correction, isReopened: boolean, limitMinutes: number) {
   const startMs = sitting.startedAt.getTime();
   const oldMs = sitting.deadlineAt!.getTime();
-  // Extra time is a grant that is dated at the start.
-  const extra = sitting.grants.find(({ grantedAt }) => grantedAt.getTime() === startMs);
+  const extra = extraIn(sitting);
   const liveMs = sitting.grants.reduce((sum, one) => sum + (one === extra ? 0 : one.minutes * minuteMs), 0);
 
   const under = ({ assignment, learner }: Rules) => {
     const examMinutes = Math.max(assignment.examMinutes!, sitting.limitSeconds! / 60);
     const own = examOf({ ...assignment, examMinutes }, learner, startMs);
-    return { ...own, extraMinutes: Math.max(own.extraMinutes, extra?.minutes ?? 0) };
+    // The sitting keeps extra time that has since been lowered, also at its close.
+    const kept = Math.max(0, (extra?.minutes ?? 0) - own.extraMinutes);
+    return { ...own, extraMinutes: own.extraMinutes + kept, closesMs: own.closesMs + kept * minuteMs };
   };
   const exam = under(to);
   const { minutes, extraMinutes } = exam;
@@ -127,9 +140,10 @@ function correctedClock(sitting: Sitting, { from, to }: Correction, isReopened: 
   const deadlineMs = Math.max(oldMs, examDeadlineMs(exam, startMs) + givenMs);
   const leewayMs = Math.max(0, Math.min(exam.closesMs + liveMs - deadlineMs, deadlineMs - startMs));
 
-  // If the standard's clock ends before the exam's, the kata's own limit or a reopening has stopped it.
+  // The kata's own limit or a reopening may have stopped the standard's clock before the exam's, and it stays stopped.
   const standardMs = sitting.standardDeadlineAt!.getTime();
-  const usualMs = standardMs < oldMs ? standardMs : startMs + usualMinutes(sitting, to.assignment) * minuteMs + liveMs;
+  const isStopped = standardMs < (isReopened ? oldMs : Math.min(oldMs, now().getTime()));
+  const usualMs = isStopped ? standardMs : startMs + usualMinutes(sitting, limitMinutes) * minuteMs + liveMs;
   return {
     id: sitting.id,
     limitSeconds: minutes * 60,
@@ -144,10 +158,33 @@ function correctedClock(sitting: Sitting, { from, to }: Correction, isReopened: 
 }
 
 /** How long an ordinary attempt would last, with the largest extra time among the learner's cohorts. */
-function usualMinutes({ account }: Sitting, { definition }: Assignment): number {
-  const { limitMinutes } = definition;
+function usualMinutes({ account }: Sitting, limitMinutes: number): number {
   const extras = account.memberships.map(({ extraPercent: percent, extraMinutes: minutes }) =>
     extraMinutesOf({ percent, minutes }, limitMinutes),
   );
   return limitMinutes + Math.max(0, ...extras);
+}
+
+/** Raises the extra time of a learner's open attempts outside exams to `extra`, unless they have as much already. */
+export async function extendAttempts(
+  transaction: Prisma.TransactionClient,
+  accountId: string,
+  extra: ExtraTime,
+  by: string,
+): Promise<void> {
+  const locked = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" where "accountId" = ${accountId}::uuid and "endedAt" is null
+      and "limitSeconds" is not null and "examCohortId" is null
+    order by id for no key update`;
+  for (const { id } of locked) {
+    const attempt = await transaction.attempt.findUniqueOrThrow({ where: { id }, include: { grants: true } });
+    const had = extraIn(attempt);
+    const minutes = extraMinutesOf(extra, attempt.limitSeconds! / 60);
+    if (minutes <= (had?.minutes ?? 0)) continue;
+    const data = { minutes, grantedById: by, grantedAt: attempt.startedAt };
+    const grants = had ? { update: { where: { id: had.id }, data } } : { create: data };
+    const deadlineAt = new Date(attempt.deadlineAt!.getTime() + (minutes - (had?.minutes ?? 0)) * minuteMs);
+    await transaction.attempt.update({ where: { id }, data: { deadlineAt, grants } });
+    await tellAll(transaction, [{ kind: 'attempt', id }]);
+  }
 }

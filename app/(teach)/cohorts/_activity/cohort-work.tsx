@@ -17,7 +17,7 @@ interface CohortWorkProps {
 
 export function CohortWork({ cohort, board, side, nowMs }: CohortWorkProps) {
   const { atWork, requests, unjoined, titles, katas } = side;
-  const entries = atWork.map(({ accountId: _, kata, incident, deadlineAt, ...attempt }) => ({
+  const entries = atWork.map(({ kata, incident, deadlineAt, ...attempt }) => ({
     ...attempt,
     title: incident === null ? katas.titleOf(kata) : incidentName(incident, titles),
     deadlineMs: deadlineAt?.getTime() ?? null,
@@ -30,7 +30,7 @@ export function CohortWork({ cohort, board, side, nowMs }: CohortWorkProps) {
         <NeedsYou cohort={cohort} needs={needs} unjoined={board.begun ? unjoined : 0} nowMs={nowMs} />
       </Panel>
       <Panel title="Open attempts" note="live">
-        <AtWork entries={entries} serverMs={nowMs} />
+        <AtWork cohort={cohort} entries={entries} nowMs={nowMs} />
       </Panel>
     </>
   );

@@ -5,7 +5,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { reopen } from '#server/summaries/room/more-time.ts';
+import { giveTime } from '#server/summaries/room/more-time.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, inBrowser, storeSitting } from '#server/testing/exam.ts';
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
@@ -101,10 +101,12 @@ it('more minutes keep what a reopening gave, and the answer counts those whose t
   const { id } = await storeSitting(await enrol(), cohort, ranOut);
   await storeSitting(await enrol(), cohort, ranOut);
   await storeSitting(await enrol(), cohort, ended);
-  await withClock(examMinute(30), () => reopen(instructor, { cohort, assignment: kata, attempts: [id], minutes: 15 }));
+  await withClock(examMinute(30), () =>
+    giveTime(instructor, { cohort, assignment: kata, ended: [id], minutes: 15, key: id }),
+  );
   const saveAt = (minute: number, edits: Partial<Terms>) => withClock(examMinute(minute), () => save(edits));
   expect(await saveAt(35, { examMinutes: 60 })).toBe(
-    'Saved. 1 running clock was extended. 1 learner has already run out of time. To give them more, use Reopen in the exam room.',
+    'Saved. 1 running clock was extended. 1 learner has already run out of time. To give them more, use More time in the exam room.',
   );
   expect(await saveAt(36, { closes: '2026-03-01T12:00' })).toBe('Saved.');
   expect(await database().attempt.findUnique({ where: { id } })).toMatchObject({

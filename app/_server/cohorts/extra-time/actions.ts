@@ -1,8 +1,8 @@
 'use server';
-/** The form that sets a learner's extra time. */
-import { formAction } from '#server/requests/request/form-action.ts';
-import { requireActor } from '#server/requests/session/session.ts';
-import { extraTimeSchema, setExtraTime } from './extra-time.ts';
+/** Reads and sets a learner's extra time. Both check that the actor manages the cohort. */
+import { scriptAction } from '#server/requests/request/script-action.ts';
+import { extraTimeSchema, learnerSchema, selectExtraTime, setExtraTime } from './extra-time.ts';
 
-/** `setExtraTime` checks that the actor manages the cohort. */
-export const setExtraTimeByForm = formAction({ schema: extraTimeSchema, who: requireActor, act: setExtraTime });
+export const loadExtraTime = scriptAction({ schema: learnerSchema, act: selectExtraTime });
+
+export const saveExtraTime = scriptAction({ schema: extraTimeSchema, act: setExtraTime });

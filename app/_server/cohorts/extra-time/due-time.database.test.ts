@@ -7,6 +7,7 @@ import { raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { grant } from '#server/work/attempt/grant.ts';
+import { setExtraTime } from './extra-time.ts';
 
 withServerDatabase();
 
@@ -25,4 +26,12 @@ test('an instructor’s minutes move their own cohort’s due time, and an opera
   });
   const movedIn = async (id: string) => (await readGrades(asCohort(id))).learners.get(ada.id)!.grades[0]!.movedMinutes;
   expect([await movedIn(ours.cohortId), await movedIn(theirs.cohortId)]).toEqual([11, 21]);
+});
+
+test('extra time that reaches a running clock moves the due time once', async () => {
+  const { cohortId: cohort, instructor, member } = await someTerm();
+  const ada = await member('Ada');
+  await started(ada, 'timed', new Date('2020-10-25T22:30Z'), { kata: raft });
+  for (const percent of [25, 25]) await setExtraTime(instructor, { cohort, account: ada.id, percent, minutes: 0 });
+  expect((await readGrades(asCohort(cohort))).learners.get(ada.id)!.grades[0]!.movedMinutes).toBe(15);
 });

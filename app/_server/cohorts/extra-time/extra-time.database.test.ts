@@ -2,17 +2,14 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
-import { readCourse } from '#domain/course/read-course.ts';
 import { selectOpenAttempt } from '#domain/work/attempt/detail.ts';
 import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { storeExam } from '#server/testing/exam.ts';
 import { grant } from '#server/work/attempt/grant.ts';
-import { selectOptionalPlace } from '../cohort/learner-place.ts';
-import { extraTimeSchema, listTimeLimits, setExtraTime } from './extra-time.ts';
+import { extraTimeSchema, selectExtraTime, setExtraTime } from './extra-time.ts';
 
 withServerDatabase();
 
@@ -44,7 +41,7 @@ describe('extra time in advance', () => {
     const { instructor, give } = await someCohort(learner);
     expect(await give(25, 3)).toEqual({
       kind: 'done',
-      message: 'Their due times and future attempts get an extra 25% and 3 minutes.',
+      message: 'Their due times and attempts get an extra 25% and 3 minutes.',
     });
     const { id: attempt } = await started(learner, 'timed');
     expect(await clockOf(learner)).toEqual({ deadlineAt: after(deadlineAt, 8 * minuteMs), granted: [8] });
@@ -52,12 +49,24 @@ describe('extra time in advance', () => {
     expect(await clockOf(learner)).toMatchObject({ deadlineAt: after(deadlineAt, 13 * minuteMs) });
   });
 
-  it('new extra time does not change an open attempt', async () => {
+  it('extra time reaches a running clock once, and never shortens it', async () => {
+    const learner = await someActor();
+    const { instructor, give } = await someCohort(learner);
+    const { id: attempt } = await started(learner, 'timed');
+    await withClock(after(startedAt, minuteMs), () => grant(instructor, { attempt, minutes: 3 }));
+    await give(25, 0);
+    expect(await clockOf(learner)).toEqual({ deadlineAt: after(deadlineAt, 8 * minuteMs), granted: [5, 3] });
+    await Promise.all([give(50, 0), give(50, 0), (await someCohort(learner)).give(0, 7)]);
+    for (const percent of [0, 25, 50]) await give(percent, 0);
+    expect(await clockOf(learner)).toEqual({ deadlineAt: after(deadlineAt, 13 * minuteMs), granted: [10, 3] });
+  });
+
+  it('extra time gives practice no clock', async () => {
     const learner = await someActor();
     const { give } = await someCohort(learner);
-    await started(learner, 'timed');
-    await give(100, 0);
-    expect(await clockOf(learner)).toEqual({ deadlineAt, granted: [] });
+    await started(learner, 'practice');
+    await give(100, 5);
+    expect(await clockOf(learner)).toEqual({ deadlineAt: null, granted: [] });
   });
 
   it('a learner gets the largest extra time of their open cohorts, never the sum', async () => {
@@ -74,19 +83,6 @@ describe('extra time in advance', () => {
     await database().membership.updateMany({ where: { cohortId: left.id }, data: { leftAt: new Date() } });
     await started(learner, 'timed');
     expect(await clockOf(learner)).toMatchObject({ granted: [10] });
-  });
-
-  it('the dialog lists an exam with its own minutes, and homework with another cohort’s extra time', async () => {
-    const learner = await someActor();
-    const { id, instructor } = await someCohort(learner);
-    await (await someCohort(learner)).give(50, 0);
-    await storeExam(id, { kata, number: 2, title: 'Final', examMinutes: 60 });
-    const place = (await selectOptionalPlace(instructor, id, learner.id))!;
-    const limits = await listTimeLimits(place, await readCourse(database(), id));
-    expect(limits.filter((one) => one.id.startsWith(kata))).toMatchObject([
-      { minutes: 20, elsewhere: 10 },
-      { title: 'Final', minutes: 60, elsewhere: 0 },
-    ]);
   });
 
   it('extra time stays after the account that set it is deleted', async () => {
@@ -107,6 +103,9 @@ describe('extra time in advance', () => {
     expect(await setExtraTime(instructor, own)).toMatchObject({ kind: 'refused' });
     expect(await database().change.count({ where: { cohortId: id } })).toBe(0);
     await give(25, 0);
+    const whose = { cohort: id, account: learner.id };
+    expect(await selectExtraTime(instructor, whose)).toEqual({ kind: 'found', extra: { percent: 25, minutes: 0 } });
+    expect(await selectExtraTime(await someActor(), whose)).toMatchObject({ kind: 'refused' });
     expect(await database().change.findMany({ where: { cohortId: id } })).toMatchObject([
       { kind: 'extra-time-set', detail: { percent: 25, minutes: 0 }, byId: instructor.id, aboutId: learner.id },
     ]);
@@ -114,16 +113,15 @@ describe('extra time in advance', () => {
 });
 
 it.each([
-  ['-1', '0'],
-  ['201', '0'],
-  ['12.5', '0'],
-  ['a lot', '0'],
-  ['0', '241'],
-  ['0', 'Infinity'],
-])('the extra time form refuses %s percent and %s minutes', (percent, minutes) => {
+  [-1, 0],
+  [201, 0],
+  [12.5, 0],
+  ['a lot', 0],
+  [0, 241],
+  [0, Infinity],
+])('the site refuses %s percent and %s minutes of extra time', (percent, minutes) => {
   const ids = { cohort: randomUUID(), account: randomUUID() };
   expect(extraTimeSchema.safeParse({ ...ids, percent, minutes }).error?.issues[0]?.message).toMatch(
     /^(Percent|Minutes) must be a whole number from 0 to/,
   );
-  expect(extraTimeSchema.parse({ ...ids, percent: '', minutes: '' })).toMatchObject({ percent: 0, minutes: 0 });
 });

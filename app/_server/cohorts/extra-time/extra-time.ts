@@ -1,18 +1,21 @@
 /**
- * Extra time that instructors set in advance. Each attempt receives it at its start (`openAttempt`), in addition to any
- * minutes granted live.
+ * A learner's standing extra time. Each attempt receives it at its start (`openAttempt`), or else when it is set, in
+ * addition to any minutes granted live.
  */
 import { z } from 'zod';
-import type { Course } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { extraMinutesOf, extraWords, minutesMax, percentMax, type ExtraTime } from '#contract/teaching/extra-time.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
+import { readCourse } from '#domain/course/read-course.ts';
+import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import { ownExtraTimes } from '#domain/work/attempt/open.ts';
+import { extendAttempts, extendClocks } from '#domain/work/exam/extend-clocks.ts';
+import { asCohort } from '#server/readers.ts';
 import { refused, missing } from '#server/refusal.ts';
-import type { Outcome } from '#server/requests/request/form-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { done, type Saved } from '../assignment/change-course.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
-import type { LearnerPlace } from '../cohort/learner-place.ts';
+import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectKatas } from '../kata/select-katas.ts';
@@ -35,60 +38,42 @@ export async function selectOwnKatas(learner: Actor): Promise<readonly Kata[]> {
   }));
 }
 
-export interface TimeLimit {
-  /** The assignment's, as is the title. */
-  id: string;
-  title: string;
-  /** Without extra time. */
-  minutes: number;
-  /** The extra minutes that the learner's other cohorts give. An exam takes only its own cohort's. */
-  elsewhere: number;
+export const learnerSchema = z.object({ cohort: z.uuid(missing.cohort), account: z.uuid('Learner not found.') });
+
+const noLearner = refused('They’re no longer a learner in this cohort.');
+
+export async function selectExtraTime(actor: Actor, { cohort, account }: z.infer<typeof learnerSchema>) {
+  if ((await selectManagedCohort(actor, cohort)) === null) return refused(missing.cohort);
+  const place = await selectOptionalPlace(actor, cohort, account);
+  return place?.leftAt === null ? ({ kind: 'found', extra: place.extra } as const) : noLearner;
 }
 
-/** One per assignment of the place's course. Only for its instructors, because it lists every exam. */
-export async function listTimeLimits({ id: account, cohort }: LearnerPlace, course: Course): Promise<TimeLimit[]> {
-  const memberships = await listOwnMemberships(account);
-  const others = ownExtraTimes(memberships.filter(({ id }) => id !== cohort.id));
-  return course.assignments.map(({ id, title, definition, examMinutes }) => {
-    if (examMinutes !== null) return { id, title, minutes: examMinutes, elsewhere: 0 };
-    const minutes = definition.limitMinutes;
-    return { id, title, minutes, elsewhere: mostMinutes(others, minutes) };
-  });
-}
+const upTo = (most: number, message: string) => z.int(message).min(0, message).max(most, message);
 
-/** An empty field is 0. */
-const upTo = (most: number, message: string) =>
-  z.coerce.number(message).int(message).min(0, message).max(most, message);
-
-export const extraTimeSchema = z.object({
-  cohort: z.uuid(missing.cohort),
-  account: z.uuid('Learner not found.'),
+export const extraTimeSchema = learnerSchema.extend({
   percent: upTo(percentMax, `Percent must be a whole number from 0 to ${percentMax}.`),
   minutes: upTo(minutesMax, `Minutes must be a whole number from 0 to ${minutesMax}.`),
 });
 
-/**
- * Replaces a learner's extra time and logs the change. Refuses unless the actor manages the cohort and the learner is
- * still in it.
- */
-export async function setExtraTime(actor: Actor, given: z.infer<typeof extraTimeSchema>): Promise<Outcome> {
-  const { cohort: cohortId, account: accountId, percent, minutes } = given;
-  if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort);
-  return holdCohort(cohortId, 'member', async (transaction) => {
+/** Replaces a learner's extra time, and logs the change. The cohort's lock keeps an exam from starting meanwhile. */
+export async function setExtraTime(actor: Actor, given: z.infer<typeof extraTimeSchema>): Promise<Saved> {
+  const { cohort, account, percent, minutes } = given;
+  if ((await selectManagedCohort(actor, cohort)) === null) return refused(missing.cohort);
+  return holdCohort(cohort, 'grades', async (transaction, isOpen) => {
+    const course = await readCourse(transaction, cohort);
+    const former = await readEnrolments(asCohort(cohort, transaction), course.zone, [account]);
     const { count } = await transaction.membership.updateMany({
-      where: { cohortId, accountId, role: 'learner', leftAt: null },
+      where: { cohortId: cohort, accountId: account, role: 'learner', leftAt: null },
       data: { extraPercent: percent, extraMinutes: minutes, extraById: actor.id },
     });
-    if (count === 0) return refused('They’re no longer a learner in this cohort.');
+    if (count === 0) return noLearner;
     const detail = { percent, minutes };
-    await keepChange(transaction, { kind: 'extra-time-set', detail, by: actor.id, cohort: cohortId, about: accountId });
+    await keepChange(transaction, { kind: 'extra-time-set', detail, by: actor.id, cohort, about: account });
+    if (isOpen) await extendAttempts(transaction, account, detail, actor.id);
+    const extended = await extendClocks(transaction, { cohort, before: course, after: course, former }, actor.id);
     const words = extraWords(detail);
-    return {
-      kind: 'done',
-      message:
-        words === null
-          ? 'Their due times and future attempts get no extra time.'
-          : `Their due times and future attempts get an extra ${words}.`,
-    };
+    return done(
+      `Their due times and attempts get ${words ? `an extra ${words}` : 'no extra time'}. ${extended}`.trim(),
+    );
   });
 }

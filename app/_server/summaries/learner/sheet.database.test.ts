@@ -101,7 +101,7 @@ describe('a learner’s page', () => {
 
   it('a learner sees the same page about themselves as their instructor', async () => {
     const own = await sheetFor(learner);
-    expect(own).toMatchObject({ attempts: [{}, {}], writings: [{}], work: { trouble: { rule } }, limits: null });
+    expect(own).toMatchObject({ attempts: [{}, {}], writings: [{}], work: { trouble: { rule } } });
   });
 
   it('other users cannot open a learner’s page', async () => {

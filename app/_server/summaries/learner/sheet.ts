@@ -26,7 +26,6 @@ import { readSharedWork, type ExamAttempt } from '#domain/work/standing/learner-
 import { readItemTries } from '#domain/work/standing/tries.ts';
 import { readAttemptContexts, type AttemptContext } from '#domain/work/summary/board.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
-import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/extra-time.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { database } from '#server/database.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
@@ -77,8 +76,6 @@ export interface LearnerSheet {
   kept: readonly SubmissionItem[] | null;
   /** Null for a member who shares nothing, and has sat no exam. */
   course: LearnerGrades | null;
-  /** Null unless the reader may give extra time. */
-  limits: readonly TimeLimit[] | null;
   /** When each assignment is usually due, or else closes. By its title, which is all that a secret exam shows. */
   endsMs: ReadonlyMap<string, number | null>;
   absences: readonly Absence[];
@@ -118,7 +115,6 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     absences,
     sittings,
     hidings: hidings.filter((hiding) => showsWorkOn(katas, hiding)),
-    limits: place.own || leftAt ? null : await listTimeLimits(place, whole),
     endsMs: new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs])),
     course: course && withoutReasons(course, hidings),
     writings: writings.toReversed(),

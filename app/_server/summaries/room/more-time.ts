@@ -1,4 +1,4 @@
-/** Requests to grant minutes and to reopen. Both name their attempts, so they reach only those that the page showed. */
+/** More time in an exam. A request names its attempts and their states, so it does only what the page offered. */
 import { z } from 'zod';
 import { isolated } from '#content/words/visible-text.ts';
 import { assignmentKeySchema } from '#contract/teaching/assignment-key.ts';
@@ -21,37 +21,51 @@ import { minutesSchema } from '#server/work/attempt/grant.ts';
 /** About as many as fit in a request (contract/access/body-limits.ts). */
 const attemptsMax = 20_000;
 
-const moreTimeSchema = assignmentKeySchema.extend({
-  attempts: z
-    .array(z.uuid(missing.attempt))
-    .min(1, 'Choose at least one learner.')
-    .max(attemptsMax, `One request can reach up to ${grouped(attemptsMax)} learners. Take one section at a time.`),
-  minutes: minutesSchema,
-});
-export type MoreTime = z.infer<typeof moreTimeSchema>;
+const attemptsSchema = z
+  .array(z.uuid(missing.attempt))
+  .max(attemptsMax, `One request can reach up to ${grouped(attemptsMax)} learners. Take one section at a time.`)
+  .default([]);
+
+/** A request that repeats its `key` grants nothing more. */
+const moreTimeSchema = assignmentKeySchema
+  .extend({ running: attemptsSchema, ended: attemptsSchema, minutes: minutesSchema, key: z.uuid() })
+  .refine(({ running, ended }) => running.length + ended.length > 0, 'Choose at least one learner.');
+export type MoreTime = z.input<typeof moreTimeSchema>;
+type Asked = z.output<typeof moreTimeSchema>;
 
 export type TimeGiven = { kind: 'done'; message: string } | Refused;
 
-const findCohort = {
-  subject: (actor: Actor, { cohort }: MoreTime): Promise<ManagedCohort | null> => selectManagedCohort(actor, cohort),
+const find = {
+  subject: (actor: Actor, { cohort }: Asked) => selectManagedCohort(actor, cohort),
   orSay: missing.cohort,
 };
 
 const archivedWords = 'This cohort is archived.';
 
-/** A request that repeats its `key` grants nothing more. */
-const examGrantSchema = moreTimeSchema.extend({ key: z.uuid() });
-export type ExamGrant = z.infer<typeof examGrantSchema>;
+export const giveTime = (caller: Caller, given: unknown): Promise<TimeGiven> =>
+  answerJson({ schema: moreTimeSchema, find, limit: 'grants', act: giveNow }, caller, given);
 
-export const grantToMany = (caller: Caller, given: unknown): Promise<TimeGiven> =>
-  answerJson({ schema: examGrantSchema, find: findCohort, limit: 'grants', act: grantNow }, caller, given);
-
-async function grantNow(actor: Actor, given: ExamGrant, { archived }: ManagedCohort): Promise<TimeGiven> {
+/** The running clocks come first, because they may be about to run out. */
+async function giveNow(actor: Actor, given: Asked, { archived }: ManagedCohort): Promise<TimeGiven> {
   if (archived) return refused(archivedWords);
-  const { cohort, attempts, minutes, key } = given;
+  const answers: TimeGiven[] = [];
+  if (given.running.length > 0) answers.push(await grantToRunning(actor, given));
+  if (given.ended.length > 0) answers.push(await reopenEach(actor, given));
+  const message = answers.map((answer) => answer.message).join(' ');
+  return answers.some(({ kind }) => kind === 'refused') ? refused(message) : { kind: 'done', message };
+}
+
+const againWords = 'To reopen their exam, press More time again.';
+
+async function grantToRunning(actor: Actor, given: Asked): Promise<TimeGiven> {
+  const { cohort, assignment, running: attempts, minutes, key } = given;
   const addition = { minutes, by: actor.id, at: now(), cohort, key };
-  const { added, granted, busy, overtaken } = await grantToSittings(asCohort(cohort), given, addition);
-  if (granted + busy.length === 0) return refused('They’re no longer writing. To give them more time, choose Reopen.');
+  const { added, granted, busy, overtaken } = await grantToSittings(
+    asCohort(cohort),
+    { assignment, attempts },
+    addition,
+  );
+  if (granted + busy.length === 0) return refused(`They’re no longer writing. ${againWords}`);
   if (added + busy.length + overtaken.length === 0)
     return { kind: 'done', message: 'Your first request had already granted the minutes.' };
 
@@ -59,8 +73,7 @@ async function grantNow(actor: Actor, given: ExamGrant, { archived }: ManagedCoh
   const sentences = [
     granted > 0 && `Granted ${counted(minutes, 'minute')} to ${counted(granted, 'learner')}.`,
     ended > 0 && `${counted(ended, 'attempt')} had already ended.`,
-    overtaken.length > 0 &&
-      `The exam ended for ${named(overtaken)} just before. To give them more time, choose Reopen.`,
+    overtaken.length > 0 && `The exam ended for ${named(overtaken)} just before. ${againWords}`,
     busy.length > 0 && `The minutes haven’t reached ${named(busy)}. Try again in this dialog: nobody gets them twice.`,
   ];
   const message = sentences.filter(Boolean).join(' ');
@@ -78,19 +91,16 @@ function named(names: readonly string[]): string {
 const reasonsMax = 3;
 const busyWords = 'Their attempt is busy. Try again in a moment.';
 
-export const reopen = (caller: Caller, given: unknown): Promise<TimeGiven> =>
-  answerJson({ schema: moreTimeSchema, find: findCohort, limit: 'grants', act: reopenEach }, caller, given);
-
 /** Each learner gets a transaction and a full clock of their own. Repeating an interrupted request does the rest. */
-async function reopenEach(actor: Actor, input: MoreTime): Promise<TimeGiven> {
-  const { cohort, assignment, attempts, minutes } = input;
+async function reopenEach(actor: Actor, given: Asked): Promise<TimeGiven> {
+  const { cohort, assignment, ended: attempts, minutes } = given;
   const sittings = await listSittings(asCohort(cohort), { assignment, attempts });
   if (sittings.length === 0) return refused(missing.attempt);
   const inOrder = sittings.toSorted((one, other) => one.id.localeCompare(other.id));
   const denials: { name: string; message: string }[] = [];
   const busy = await eachWhenFree(inOrder, async (sitting) => {
     const decision = await tryHoldingCohort(cohort, 'course', async (transaction, isOpen) =>
-      isOpen ? reopenSitting(transaction, actor.id, sitting, input) : denied(archivedWords),
+      isOpen ? reopenSitting(transaction, actor.id, sitting, { ...given, attempts }) : denied(archivedWords),
     );
     if (decision?.kind !== 'allowed')
       denials.push({ name: sitting.name, message: decision?.message ?? missing.attempt });

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { decodeText } from '#contract/text/codec.ts';
@@ -73,6 +74,20 @@ it('many reopen at once, even if no worker has ended them, but a finished one on
   expect(message).toMatch(/^Reopened 2 attempts for 10 minutes\. Skipped 1\. .Cy.: They chose to finish/);
   await hall.reopenAt(41, [cy]);
   expect(await reread(cy)).toMatchObject({ end: null, deadlineAt: examMinute(51), standardDeadlineAt: examMinute(5) });
+});
+
+it('one request after an outage extends the clocks that run and reopens the others, and its repeat adds nothing', async () => {
+  const hall = await someHall();
+  const ada = await hall.seat('Ada', { deadlineAt: examMinute(40) });
+  const ben = await hall.seat('Ben', ranOut);
+  const key = randomUUID();
+  const press = () => hall.giveAt(35, { running: [ada], ended: [ben] }, hall.instructor, key);
+  expect((await press()).message).toBe('Granted 10 minutes to 1 learner. Reopened 1 attempt for 10 minutes.');
+  await press();
+  expect([await reread(ada), await reread(ben)]).toMatchObject(
+    [50, 45].map((end) => ({ deadlineAt: examMinute(end) })),
+  );
+  expect(await hall.giveAt(35, {})).toEqual(refused('Choose at least one learner.'));
 });
 
 it('a later attempt ends with its work submitted, and the sitting receives new work again', async () => {

@@ -45,13 +45,9 @@ export const examCalls = {
     await database().otherWindow.createMany({ data, skipDuplicates: true });
     return windows.removeOtherWindow({ ...(await someExam(scene)), for: { account: scene.owner } });
   },
-  async 'room/grantExamMinutes'(scene) {
-    const attempts = [await someSitting(scene)];
-    return room.grantExamMinutes({ ...(await someExam(scene)), attempts, minutes: 5, key: randomUUID() });
-  },
-  async 'room/reopenExams'(scene) {
-    const { id } = await endSitting(await someSitting(scene));
-    return room.reopenExams({ ...(await someExam(scene)), attempts: [id], minutes: 5 });
+  async 'room/giveExamTime'(scene) {
+    const chosen = { running: [await someSitting(scene)], ended: [(await endSitting(await someSitting(scene))).id] };
+    return room.giveExamTime({ ...(await someExam(scene)), ...chosen, minutes: 5, key: randomUUID() });
   },
   async 'seat/admitBrowser'(scene) {
     const { attemptId, sessionId } = await database().examBrowser.create({

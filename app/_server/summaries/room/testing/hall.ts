@@ -6,10 +6,12 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { examKata as assignment, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { someClass } from '#server/work/announcement/testing/class.ts';
-import { grantToMany, reopen } from '../more-time.ts';
+import { giveTime } from '../more-time.ts';
 
 export const ranOut = { endedAt: examMinute(30), end: 'expired' } as const;
 export const finished = { endedAt: examMinute(5), end: 'handed_in' } as const;
+
+type Chosen = Partial<Record<'running' | 'ended', Attempt[]>>;
 
 export async function someHall() {
   const { cohort, instructor, admit, archive } = await someClass();
@@ -20,12 +22,10 @@ export async function someHall() {
     await database().account.update({ where: { id: learner.id }, data: { name } });
     return learner;
   };
-  const tenMinutes = (sittings: Attempt[]) => ({
-    cohort,
-    assignment,
-    attempts: sittings.map(({ id }) => id),
-    minutes: 10,
-  });
+  const giveAt = (minute: number, chosen: Chosen, by = instructor, key = randomUUID()) => {
+    const [running, ended] = [chosen.running, chosen.ended].map((sittings) => sittings?.map(({ id }) => id));
+    return withClock(examMinute(minute), () => giveTime(by, { cohort, assignment, running, ended, minutes: 10, key }));
+  };
   return {
     cohort,
     instructor,
@@ -36,10 +36,10 @@ export async function someHall() {
       const learner = await join(name);
       return { ...(await storeSitting(learner, cohort, over)), learner };
     },
-    grantAt: (minute: number, sittings: Attempt[], by = instructor, key = randomUUID()) =>
-      withClock(examMinute(minute), () => grantToMany(by, { ...tenMinutes(sittings), key })),
-    reopenAt: (minute: number, sittings: Attempt[], by = instructor) =>
-      withClock(examMinute(minute), () => reopen(by, tenMinutes(sittings))),
+    giveAt,
+    grantAt: (minute: number, running: Attempt[], by = instructor, key = randomUUID()) =>
+      giveAt(minute, { running }, by, key),
+    reopenAt: (minute: number, ended: Attempt[], by = instructor) => giveAt(minute, { ended }, by),
     logged: () => database().change.findMany({ where: { cohortId: cohort } }),
   };
 }

@@ -59,8 +59,8 @@ it('the form says when the close still cuts a longer exam short, and whom a chan
 });
 
 it.each([
-  [2, 'To give them more, use Reopen in the exam room.'],
-  [1, 'To give 1 of them more, use Reopen in the exam room.'],
+  [2, 'To give them more, use More time in the exam room.'],
+  [1, 'To give 1 of them more, use More time in the exam room.'],
   [0, 'Only a resit lets them sit again.'],
 ])(
   'if more minutes come too late for two learners and %i can be reopened, the form says “%s”',

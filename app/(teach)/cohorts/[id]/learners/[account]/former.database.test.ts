@@ -94,7 +94,7 @@ it('a former learner’s page has their points, and links only to the kept work'
     ...kept.toReversed().map((id) => `/submissions/${id}`),
     `/writings/${texts[1]}`,
   ]);
-  expect(page.text).not.toMatch(/clocks|Extra time|Hints|Not shared/i);
+  expect(page.text).not.toMatch(/clocks|More time|Hints|Not shared/i);
 });
 
 it('a kept submission leads neither to its attempt nor to the other submissions in it', async () => {

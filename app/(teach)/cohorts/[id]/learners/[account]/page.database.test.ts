@@ -15,11 +15,9 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import type { PageText } from '#server/testing/page-text.ts';
 import { keepWin } from '#server/work/level/wins.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
-import { ExtraTime } from './_learner/extra-time.tsx';
 import LearnerPage from './page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
-vi.mock('./_learner/extra-time.tsx', { spy: true });
 withServerDatabase();
 
 let term: Awaited<ReturnType<typeof someTerm>>;
@@ -54,7 +52,7 @@ it('a learner’s page gives their roster entry and extra time, and says what is
   const page = await read(cy);
   expect(page.text).toContain('Student ID: 1234. Section: A. The learner can also see this page.');
   expect(page.text).toContain('Timed attempts are extended by 25');
-  expect(page.each('button')).toContain('Extra time');
+  expect(page.each('button')).toContain('More time');
   expect(page.each('h2')).toEqual([
     'Attempts',
     'Course',
@@ -95,7 +93,7 @@ it('an instructor sees a learner’s own dates, and why their pass does not coun
   );
 });
 
-it('a learner’s own dates do not reorder the course or the Extra time dialog', async () => {
+it('a learner’s own dates do not reorder the course', async () => {
   const cohortId = term.cohortId;
   const second = { cohortId, number: 2, opens: '2020-09-01T09:00' };
   await database().assignment.createMany({
@@ -113,7 +111,6 @@ it('a learner’s own dates do not reorder the course or the Extra time dialog',
 
   const inOrder = new RegExp(titles.join('.*'));
   expect(section(await read(ben), 'Course')).toMatch(inOrder);
-  expect(vi.mocked(ExtraTime).mock.lastCall![0].limits.map(({ title }) => title)).toEqual(titles);
   expect(section(await readThen(SharedPage, ben, { params: { cohort: cohortId } }), 'Course')).toMatch(inOrder);
 });
 
@@ -205,7 +202,7 @@ it('an instructor sees where a learner is stuck, their question, and the help th
   await database().hintUse.create({ data: { attemptId, hint: 1, openedAt: minutesAgo(8) } });
   const page = await read(ben);
   expect(section(page, 'Working on')).toBe(
-    'Working on Raft leader election timed, first attempt, started nothing saved yet7 min added by Somebody15:00 left Grant minutes',
+    'Working on Raft leader election timed, first attempt, started nothing saved yet7 min added by Somebody15:00 left',
   );
   expect(section(page, 'Stuck on')).toMatch(/broken in all 4 submissions .*The code broke the rule at line 2/);
   expect(page.targetsOf('“At most one leader per term”')).toEqual([
@@ -224,7 +221,7 @@ it('an instructor sees only the texts and open attempt of a learner who does not
   const page = await read(ed);
   expect(page.text).toContain('Not shared. Ed joined when');
   expect(page.each('h2')).toEqual(['Written work and reviews']);
-  expect(section(page, 'Working on')).toBe('Working on Raft leader election timed 15:00 left Grant minutes');
+  expect(section(page, 'Working on')).toBe('Working on Raft leader election timed 15:00 left');
 });
 
 it('an instructor pages through one kata’s attempts, and keeps the filter both ways', async () => {

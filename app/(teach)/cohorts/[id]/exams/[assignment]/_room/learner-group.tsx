@@ -47,8 +47,8 @@ function LearnerLine({ row, room, address, clock, onAsk }: Setting & { row: Room
   const name = <LearnerName row={row} />;
   const caution = cautionWords(row, clock);
   const state = stateWords(row, room.stages, clock);
-  const offer = (label: string, preposition: string, asked: Asked) => (
-    <Button look="ghost" aria-label={`${label} ${preposition} ${nameOf(row)}`} onClick={() => onAsk(asked)}>
+  const offer = (label: string, asked: Asked) => (
+    <Button look="ghost" aria-label={`${label} for ${nameOf(row)}`} onClick={() => onAsk(asked)}>
       {label}
     </Button>
   );
@@ -68,11 +68,8 @@ function LearnerLine({ row, room, address, clock, onAsk }: Setting & { row: Room
         {isWriting(row) ? <TimeLeft deadlineMs={row.place.deadlineMs} saysLeft /> : resultWords(row, room.exam.points)}
       </p>
       <p className="room-offers">
-        {isWriting(row) && offer('Grant minutes', 'to', { kind: 'grant', rows: [row] })}
-        {canReopen(row) && offer('Reopen', 'for', { kind: 'reopen', row })}
-        {!isWriting(row) &&
-          !row.hasLeft &&
-          offer(row.place.kind === 'done' ? 'Allow a resit' : 'Other dates', 'for', window)}
+        {(isWriting(row) || canReopen(row)) && offer('More time', { kind: 'time', row })}
+        {!isWriting(row) && !row.hasLeft && offer(row.place.kind === 'done' ? 'Allow a resit' : 'Other dates', window)}
       </p>
     </li>
   );

@@ -31,11 +31,8 @@ export function RoomTools({ room, notice, filter, onFilter, onAsk }: RoomToolsPr
     <div className="room-tools">
       <div className="room-buttons">
         <NoticeButton cohort={room.cohort.id} saved={notice} />
-        {writing.length > 0 && (
-          <Button onClick={() => onAsk({ kind: 'grant', rows: writing, section })}>Grant minutes to all</Button>
-        )}
-        {ranOut.length > 0 && (
-          <Button onClick={() => onAsk({ kind: 'reopen-many', rows: ranOut, section })}>Reopen after an outage</Button>
+        {writing.length + ranOut.length > 0 && (
+          <Button onClick={() => onAsk({ kind: 'time-for-all', writing, ranOut, section })}>More time for all</Button>
         )}
       </div>
       <div className="flex gap-2">

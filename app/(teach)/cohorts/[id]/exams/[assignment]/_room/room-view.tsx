@@ -36,7 +36,7 @@ export function RoomView({ room, address, notice }: { room: Room; address: strin
     setTold(message);
     refresh();
   };
-  const finish = ({ message }: { message: string }) => {
+  const finish = ({ message = '' }: { message?: string }) => {
     // A slow answer must not close a later dialog.
     setAsked((open) => (open === asked ? null : open));
     tell(message);

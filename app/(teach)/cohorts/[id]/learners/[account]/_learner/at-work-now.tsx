@@ -1,5 +1,4 @@
-/** The learner's open attempts: time left, last save, and a button to grant minutes. */
-import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
+/** The learner's open attempts: their time left and their last save. */
 import { ServerTime, TimeLeft } from '#app/(teach)/cohorts/_activity/time-left.tsx';
 import { isAtWork } from '#domain/attempt/state.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -44,12 +43,9 @@ export function AtWorkNow({ place, sheet, now }: { place: LearnerPlace; sheet: L
           {deadlineAt === null ? (
             <span className="text-13 text-ink-3">untimed</span>
           ) : (
-            <>
-              <ServerTime serverMs={now.getTime()}>
-                <TimeLeft deadlineMs={deadlineAt.getTime()} saysLeft />
-              </ServerTime>
-              {!place.own && <GrantMinutes attempt={id} name={place.name} />}
-            </>
+            <ServerTime serverMs={now.getTime()}>
+              <TimeLeft deadlineMs={deadlineAt.getTime()} saysLeft />
+            </ServerTime>
           )}
         </div>
       ))}

@@ -1,6 +1,7 @@
 /** Everything about one learner. The printed page has their standing, attempts and texts. */
 import type { ReactNode } from 'react';
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
+import { MoreTime } from '#app/(teach)/cohorts/_time/more-time.tsx';
 import { now } from '#domain/clock.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import type { LearnerSheet } from '#server/summaries/learner/sheet.ts';
@@ -10,10 +11,10 @@ import { AtWorkNow } from './at-work-now.tsx';
 import { AttemptsSection } from './attempts/attempts-section.tsx';
 import type { SheetQuery } from './attempts/sheet-address.ts';
 import { lineOf } from './attempts/sheet-lines.ts';
+import { clocksOn } from './clocks.ts';
 import { ConversationsPanel } from './conversations-panel.tsx';
 import { CoursePanel } from './course/course-panel.tsx';
 import { ElsewherePanel } from './elsewhere-panel.tsx';
-import { ExtraTime } from './extra-time.tsx';
 import { HelpPanel } from './help-panel.tsx';
 import { KeptSubmissions } from './kept-submissions.tsx';
 import { LearnerHead } from './learner-head.tsx';
@@ -39,8 +40,9 @@ interface LearnerViewProps {
 }
 
 export function LearnerView({ place, sheet, query, base, cohortHref, pager }: LearnerViewProps) {
-  const { attempts, writings, work, kept, course, limits, hidings, titles, katas } = sheet;
+  const { attempts, writings, work, kept, course, hidings, titles, katas } = sheet;
   const time = now();
+  const learner = { id: place.id, name: place.name };
   const submitted = attempts.flatMap(({ submissions }) => submissions);
   const coursePanel = course && (
     <CoursePanel
@@ -59,10 +61,10 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
         <LearnerHead place={place} sheet={sheet} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
         <div className="flex flex-none flex-wrap items-center gap-2 max-wide:items-end print:hidden">
           {pager}
-          {!place.own && course && (
-            <AdjustButton key={place.id} cohort={place.cohort.id} learner={{ id: place.id, name: place.name }} />
+          {!place.own && course && <AdjustButton key={place.id} cohort={place.cohort.id} learner={learner} />}
+          {!place.own && !place.leftAt && (
+            <MoreTime cohort={place.cohort.id} learner={learner} clocks={clocksOn(sheet, time.getTime())} />
           )}
-          {limits && <ExtraTime place={place} limits={inDateOrder(limits, sheet)} />}
           <PrintButton />
         </div>
       </header>
