@@ -135,6 +135,7 @@ export const serverActions = {
   'assignment/saveAssignment': doneBy(leaders),
   'assignment/setAssignmentInCourse': doneBy(leaders),
   'assignment/saveCourseSettings': doneBy(leaders),
+  'assignment/saveTwelveWeeks': doneBy(leaders),
   'incident/chooseIncidents': doneBy(leaders),
   'incident/saveOwnIncident': doneBy(leaders),
   'incident/withdrawIncidentByForm': formOf(leaders),
@@ -147,7 +148,8 @@ export const serverActions = {
   'sent-grades/unlinkCourseByForm': formOf(leaders),
 
   // Learners' time and grades: mayManageCohort (cohort/policy.ts).
-  'extra-time/setExtraTimeByForm': formOf(managers),
+  'extra-time/loadExtraTime': doneBy(managers),
+  'extra-time/saveExtraTime': doneBy(managers),
   'adjustment/loadChoices': doneBy(managers),
   // A learner who shares no work has no points to adjust.
   'adjustment/adjustGrades': doneBy(managers.filter((role) => role !== 'unagreed')),
@@ -164,8 +166,7 @@ export const serverActions = {
   'other-window/loadWindows': doneBy(managers),
   'other-window/setOtherWindow': doneBy(managers),
   'other-window/removeOtherWindow': doneBy(managers),
-  'room/grantExamMinutes': doneBy(managers),
-  'room/reopenExams': doneBy(managers),
+  'room/giveExamTime': doneBy(managers),
   'seat/admitBrowser': doneBy(managers),
 
   // What instructors tell a whole cohort: mayManageCohort (cohort/policy.ts).

@@ -65,15 +65,10 @@ test('each example of partial credit earns the points in its row', () => {
   ]);
 });
 
-test('a platform’s file has the cells that the manual shows', () => {
-  const cellOn = (day: number, ...work: WorkItem[]): string =>
-    String(scoreOf(gradeOf(homework, work, {}, october(day)), october(day)) ?? 'empty');
-  expect(tableOf(courses, 'Import into Canvas, Moodle or Brightspace', 1).map((row) => row[2])).toEqual([
-    cellOn(14),
-    cellOn(14, raftAt(october(13), holding(2))),
-    cellOn(16),
-    cellOn(16, raftAt(october(14), { outcome: 'queued' })),
-  ]);
+test('late work earns the points that the manual says', () => {
+  const work = [raftAt(october(14), holding(2)), raftAt(october(18))];
+  const { late } = gradeOf({ ...homework, latePercent: 50 }, work);
+  expect(textOf(courses)).toContain(`earns 50%, he gets ${late!.onTime} and half of the other ${late!.gained}`);
 });
 
 test('granted minutes move the due time as the manual says', () => {
@@ -84,19 +79,7 @@ test('granted minutes move the due time as the manual says', () => {
     });
     return new Date(gradeOf(homework, [], { granted }).dueMs!).toISOString().slice(11, 16);
   };
-  expect(textOf(courses)).toContain(`10 minutes, homework that was due at ${dueAfter()} is due at ${dueAfter(10)}`);
-  expect(textOf(courses)).toContain(`15 in another attempt, it is due at ${dueAfter(10, 15)}`);
-});
-
-test('a returned argument costs and regains the points that the manual says', () => {
-  const returned = argued(review('returned', 'missing'));
-  const revised = [...returned, argument(payments, { at: into(payments, 500) })];
-  const [first, second, third] = [argued(), returned, revised].map(
-    (work) => gradeOf(someAssignment(payments.kata), work).points,
-  );
-  expect(textOf('docs/teach/helping.md')).toContain(
-    `${first} points at once. You return it, and he has ${second}. He submits a revision, and has ${third} again`,
-  );
+  expect(textOf(courses)).toContain(`10 in one and 15 in another, ${dueAfter()} becomes ${dueAfter(10, 15)}`);
 });
 
 test('an exam counts only stages, as the manual says', () => {

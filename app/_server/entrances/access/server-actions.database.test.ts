@@ -53,6 +53,7 @@ const changesNobodyElse: readonly string[] = [
   'adjustment/loadChoices',
   'cohort/findAppointeeByEmail',
   'cohort/joinCohortByForm',
+  'extra-time/loadExtraTime',
   'gradebook/checkArchiving',
   'gradebook/checkGradebook',
   'kata/startKataRegrade',
@@ -64,6 +65,9 @@ const changesNobodyElse: readonly string[] = [
   'roster/readRoster',
   'roster/joinByLink',
 ];
+
+/** These log an entry per assignment, or per sitting. */
+const entriesBy: Record<string, number> = { 'assignment/saveTwelveWeeks': 14, 'room/giveExamTime': 2 };
 
 // access.test.ts checks that `names` lists every action.
 it.each(names)('%s treats each role as the access table says, and logs what staff change', async (name) => {
@@ -77,7 +81,7 @@ it.each(names)('%s treats each role as the access table says, and logs what staf
     vi.mocked(runSteps).mockClear();
     const effect = await effectOf(calls[name](scene));
     if (role === 'owner') expect(runSteps).toHaveBeenCalledOnce();
-    if (logged !== null) expect(await database().change.count()).toBe(logged + 1);
+    if (logged !== null) expect(await database().change.count()).toBe(logged + (entriesBy[name] ?? 1));
     found.push(`${role}: ${effect}`);
     unchanged = effect === 'done' ? undefined : scene;
   }

@@ -253,6 +253,11 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     assignment.setAssignmentInCourse({ cohort, assignment: 'idempotent-payments', isSet: false }),
   'assignment/saveCourseSettings': ({ cohort }) =>
     assignment.saveCourseSettings({ cohort, zone: { from: 'UTC', to: 'Asia/Taipei' } }),
+  async 'assignment/saveTwelveWeeks'({ cohort: id }) {
+    // Only an untouched course offers it.
+    await database().assignment.deleteMany({ where: { cohortId: id } });
+    return assignment.saveTwelveWeeks({ cohort: id, firstDay: '2087-09-01' });
+  },
   'announcement/setNotice': ({ cohort: id }) => announcement.setNotice({ cohort: id, text: 'Ten minutes left.' }),
   'announcement/setRuleNote': ({ cohort: id }) =>
     announcement.setRuleNote({ cohort: id, kata: 'logical-clocks', rule: 'merge-takes-maximum', text: 'See slide 4.' }),
@@ -270,8 +275,9 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'kata/withdrawKataByForm': async (scene) =>
     post(katas.withdrawKataByForm, { ...(await someOwnKata(scene)), withdrawn: 'yes' }),
   'kata/deleteKataByForm': async (scene) => post(katas.deleteKataByForm, await someOwnKata(scene)),
-  'extra-time/setExtraTimeByForm': ({ cohort: id, owner }) =>
-    post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
+  'extra-time/loadExtraTime': ({ cohort: id, owner }) => extraTime.loadExtraTime({ cohort: id, account: owner }),
+  'extra-time/saveExtraTime': ({ cohort: id, owner }) =>
+    extraTime.saveExtraTime({ cohort: id, account: owner, percent: 25, minutes: 0 }),
   'adjustment/loadChoices': ({ cohort: id, owner }) => adjustment.loadChoices({ cohort: id, account: owner }),
   'adjustment/adjustGrades': async ({ cohort: id, owner }) =>
     adjustment.adjustGrades(await typedFor(id, [{ id: owner }], { points: '1' })),
