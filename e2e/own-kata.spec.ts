@@ -220,11 +220,38 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
     expect(await exportedPoints(desk.request, cohort, 'zebra-census')).toEqual({ [learner.email]: '40' });
   });
 
-  await test.step('it opens again after the last window', async () => {
+  await test.step('the instructor releases the verdicts, and then practice', async () => {
     const past = { opens: inMinutes(-120), due: inMinutes(-60) };
     await database.assignment.updateMany({ where: { cohortId: cohort, kata: slug }, data: past });
-    await page.reload();
+    await desk.goto(`/cohorts/${cohort}/exams/${slug}`);
+    await expect(desk.getByText('1 learner has sat this exam')).toBeVisible();
+    await takeScreenshots(desk, 'own-kata-room', expectAccessible);
+    const release = async (level: RegExp, shown: string) => {
+      await desk.getByRole('button', { name: 'Release', exact: true }).click();
+      await desk.getByRole('radio', { name: level }).check();
+      await desk.keyboard.press('Enter');
+      await expect(desk.getByRole('definition').getByText(shown, { exact: true })).toBeVisible();
+      await page.reload();
+    };
+    await release(/^Verdicts Also/, 'Verdicts');
+    await expect(page.getByText('Your verdicts are released.')).toBeVisible();
+    await takeScreenshots(page, 'own-kata-verdicts', expectAccessible);
+    await release(/^Verdicts and practice/, 'Verdicts and practice');
     await expect(page.getByRole('main')).toContainText('Rangers count zebras.');
+  });
+
+  await test.step('a resit warns of the released kata, and asks another', async () => {
+    await desk.getByRole('button', { name: /^Allow a resit for/ }).click();
+    const dialog = desk.getByRole('dialog');
+    await expect(dialog).toContainText('This kata is released');
+    await takeScreenshots(desk, 'own-kata-resit', expectAccessible);
+    await dialog.getByLabel('Kata').selectOption('quorum-register');
+    await dialog.getByRole('button', { name: 'Allow a resit' }).click();
+    await expect(dialog).toBeHidden();
+    await page.goto('/exam');
+    await page.getByRole('button', { name: /^Start the/ }).click();
+    await exam.untilReady();
+    await expect(page).toHaveURL(/\/katas\/quorum-register/);
   });
 });
 

@@ -39,6 +39,8 @@ export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
   /** What an instructor has released of an exam on an own kata. */
   verdictsReleased: boolean;
   practiceReleased: boolean;
+  /** In an exam: the own katas that the course asks anywhere, for its sittings on another kata. They are as secret as the id. */
+  ownKatas?: readonly Kata[] | undefined;
 }
 
 export interface Course {
@@ -57,7 +59,7 @@ export interface StoredCourse extends EarlierCohort {
   incidents: readonly string[];
   personalIncidents?: boolean;
   assignments: readonly StoredAssignment[];
-  /** At least those that its assignments name, in the order of their names. */
+  /** At least those that its assignments, windows and sittings name, in the order of their names. */
   ownKatas?: readonly OwnKataRow[] | null;
 }
 
@@ -78,6 +80,7 @@ export const definitionOf = ({ kata }: StoredAssignment, { ownKatas }: Pick<Stor
 
 /** `datesOf` turns wall-clock times in `zone` into instants. */
 export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: WallDates) => Dates): Course {
+  const ownKatas = stored.ownKatas?.map(ownKata);
   const assignments = rowsOf(stored)
     .filter(({ isSet }) => isSet)
     .map((row): Assignment => {
@@ -94,6 +97,7 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
         beforeReleases: isBeforeReleases(row),
         verdictsReleased: row.verdictsReleased ?? false,
         practiceReleased: row.practiceReleased ?? false,
+        ownKatas: terms.supervised ? ownKatas : undefined,
       };
     });
   return {

@@ -52,7 +52,7 @@ test('a pass counts until the grace ends, even if the learner had left', () => {
 });
 
 test.for(['logical-clocks', 'raft-election', 'idempotent-payments'])('one pass of %s needs no writing', (slug) => {
-  const sitting = sat(1, { assignment: slug });
+  const sitting = sat(1, { assignment: slug, kata: slug });
   expect(gradeOf([submission(attemptOf(sitting))], { set: { kata: slug }, sittings: [sitting] })).toMatchObject({
     points: 40,
     state: 'met',
@@ -61,7 +61,7 @@ test.for(['logical-clocks', 'raft-election', 'idempotent-payments'])('one pass o
 });
 
 test('clocks from memory earns all or nothing for its one stage', () => {
-  const sitting = sat(1, { assignment: 'logical-clocks' });
+  const sitting = sat(1, { assignment: 'logical-clocks', kata: 'logical-clocks' });
   const terms = { set: { kata: sitting.assignment }, sittings: [sitting] };
   const recalled = attemptOf(sitting, { mode: 'from-memory' });
   expect(gradeOf([submission(recalled, { part: 'process' })], terms)).toMatchObject({

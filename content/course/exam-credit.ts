@@ -4,7 +4,7 @@ import type { Kata } from '../kata-definition/kata.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import { fractionEarned, isUnjudged, pendingAmong, type Credit, type Pending } from './credit.ts';
 import { gradeAdjustments, isResitSince, type Enrolment, type Sitting } from './enrolment.ts';
-import type { ExamState, OwnExam } from './exam.ts';
+import { onKata, type ExamState, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
 import type { Shares } from './shares.ts';
 
@@ -24,6 +24,8 @@ export interface ExamBasis {
 /** One sitting's result so far. */
 interface Result {
   sitting: Sitting;
+  /** The one that this sitting asked. */
+  kata: Kata;
   best: SubmissionItem | undefined;
   /** Nothing beats a pass, so no other verdict is awaited beside one. */
   awaited: Pending | undefined;
@@ -36,12 +38,14 @@ export function examCreditOf(
   learner: Enrolment,
   nowMs: number,
 ): Credit & { exam: ExamBasis } {
-  const { id, definition: kata, points, partial } = assignment;
-  const results = learner.sittings.filter((one) => one.assignment === id).map((one) => resultOf(one, work, kata));
+  const { id, points, partial } = assignment;
+  const results = learner.sittings
+    .filter((one) => one.assignment === id)
+    .map((one) => resultOf(one, work, onKata(assignment, one.kata).definition));
   const counted = results.findLast(isJudged) ?? results[0];
   const best = counted?.best;
   const state = best?.outcome === 'passed' ? 'met' : 'open';
-  const shares = partial && best ? sharesIn(best, kata) : null;
+  const shares = partial && best ? sharesIn(best, counted.kata) : null;
   const exam = {
     state: kind,
     sitting: counted?.sitting.number ?? null,
@@ -88,7 +92,7 @@ function resultOf(sitting: Sitting, work: readonly WorkItem[], kata: Kata): Resu
   const [best] = timely
     .filter((one) => !isUnjudged(one))
     .toSorted((one, other) => heldIn(other, kata) - heldIn(one, kata) || one.at.getTime() - other.at.getTime());
-  return { sitting, best, awaited: best?.outcome === 'passed' ? undefined : pendingAmong(timely) };
+  return { sitting, kata, best, awaited: best?.outcome === 'passed' ? undefined : pendingAmong(timely) };
 }
 
 /** A kata's part is a single stage. */

@@ -1,6 +1,7 @@
 /** Where one learner stands with a supervised assignment. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { findKata } from '../catalogue.ts';
 import type { Assignment, Course } from './course.ts';
 import { isExempt, type Enrolment, type OtherWindow, type Sitting } from './enrolment.ts';
 import { windowOf } from './window.ts';
@@ -47,6 +48,19 @@ export function examOf(assignment: Assignment, learner: Enrolment, nowMs: number
   return { assignment, minutes, extraMinutes, opensMs, closesMs, state: stateNow() };
 }
 
+/** The exam with another kata in place of its own. It never names that kata beforehand, nor closes only its variants. */
+export function onKata(exam: Assignment, slug: string | null | undefined): Assignment {
+  if (!slug || slug === exam.kata) return exam;
+  const definition = findKata(slug) ?? exam.ownKatas?.find((one) => one.slug === slug);
+  return definition ? { ...exam, kata: slug, definition, examNamed: false, earlier: null } : exam;
+}
+
+/** The exam on the kata of the learner's sitting to come, or else of their latest. Pass it the course's own assignment. */
+export function askedOf(exam: Assignment, learner: Enrolment, nowMs: number): Assignment {
+  const { state } = examOf(exam, learner, nowMs);
+  return onKata(exam, 'sitting' in state ? state.sitting.kata : otherExamWindow(exam, learner)?.otherKata);
+}
+
 /** When an attempt that starts at `startMs` ends: after its duration, or at the close if that comes first. */
 export const examDeadlineMs = (exam: Pick<OwnExam, 'minutes' | 'extraMinutes' | 'closesMs'>, startMs: number): number =>
   Math.min(startMs + (exam.minutes + exam.extraMinutes) * minuteMs, exam.closesMs);
@@ -59,7 +73,7 @@ type Assigned = Pick<Course, 'assignments'>;
  */
 export function knowsKata(assignment: Assignment, course: Assigned, learner: Enrolment, nowMs: number): boolean {
   const { id, kata, definition, supervised, examNamed } = assignment;
-  if (supervised) return examNamed || learner.sittings.some((one) => one.assignment === id);
+  if (supervised) return examNamed || learner.sittings.some((one) => one.assignment === id && one.kata === kata);
   if (!definition.own) return true;
   const opensMs = windowOf(assignment, learner).opensMs ?? 0;
   const isAwaited = (exam: Assignment): boolean =>

@@ -86,13 +86,20 @@ export interface Ownership {
   withdrawn: boolean;
   showsSolutions: boolean;
   /**
-   * Set if it was looked up for a reader. `sat`: they have finished its exam, but others have not. `past`: no course of
+   * Set if it was looked up for a reader. `sat`: an exam keeps it closed, and `awaits` says why. `past`: no course of
    * theirs sets it any more, so they keep only their work.
    */
   access?: 'staff' | 'open' | 'sat' | 'past';
+  awaits?: Wait | undefined;
   /** Whether a new attempt would give the reader a newer version than the one that they have. */
   offersNewer?: boolean;
 }
+
+/**
+ * What an own kata waits for after an exam: the release of its `verdicts` or of `practice`, the last window of the
+ * `others`, or the exam in a `copy` of its cohort. Only the wait for `practice` lets a learner see their work.
+ */
+export type Wait = 'verdicts' | 'practice' | 'others' | 'copy';
 
 /** A limit on one function's length. The contract states it, the judge enforces it and the editor shows it. */
 export interface LineLimit {

@@ -20,6 +20,8 @@ export const newWindowSchema = windowKeySchema.extend({
   due: date,
   closes: date,
   resit: z.int().min(2).optional(),
+  /** The slug of the kata that an exam asks in this window. Without it, or with null, it asks its usual one. */
+  otherKata: z.string().max(100).nullish(),
 });
 
 export type WindowKey = z.output<typeof windowKeySchema>;

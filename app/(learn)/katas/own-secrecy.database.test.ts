@@ -130,9 +130,9 @@ it('homework that follows an exam stays secret from a learner who may still star
   expect(course.turn?.atMs).toBe(examMinute(120).getTime());
 });
 
-/** The learner finishes at minute 10, with a failed submission. */
+/** The learner finishes at minute 10, with a failed submission. The exam is from before releases, so its dates decide. */
 async function finished() {
-  const some = await ownClass();
+  const some = await ownClass({ beforeReleases: true });
   const { id } = await some.ada.sit(1);
   await some.ada.save(2, id, 0, '// stripes');
   const attempt = await database().attempt.findUniqueOrThrow({ where: { id } });
@@ -236,7 +236,7 @@ it('an own kata’s opening has an execution only if its check stored one, and s
 });
 
 it.each([true, false])('an own kata’s execution waits until its exam is over (named: %s)', async (examNamed) => {
-  const { learner, slug, ada } = await withExecution({ examNamed });
+  const { learner, slug, ada } = await withExecution({ examNamed, beforeReleases: true });
   // Learners may practise a named kata until its exam opens.
   expect(exampleWords.test(await openingsAt(-30, learner, slug))).toBe(examNamed);
   expect(await openingsAt(1, learner, slug)).not.toMatch(exampleWords);

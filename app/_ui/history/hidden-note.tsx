@@ -1,13 +1,14 @@
 /** Replaces earlier work while a from-memory attempt is open, or an exam closes its kata. */
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
+import type { Wait } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import { Link } from '../controls/link.tsx';
 import { smallIcon } from '../signs/icon.ts';
 
 /** `exam` is the title of the exam that hides `kata`. Without it, an attempt from memory does. */
-type Hiding = { kata: string; exam?: string; forOthers?: true };
+type Hiding = { kata: string; exam?: string; awaits?: Exclude<Wait, 'practice'> };
 
 interface HiddenNotesProps {
   hidings: readonly Hiding[];
@@ -16,9 +17,9 @@ interface HiddenNotesProps {
 
 /** One note per attempt or exam. */
 export function HiddenNotes({ hidings, titleOf }: HiddenNotesProps) {
-  const byCause = Map.groupBy(hidings, ({ kata, exam, forOthers }) => (exam === undefined || forOthers ? kata : exam));
+  const byCause = Map.groupBy(hidings, ({ kata, exam, awaits }) => (exam === undefined || awaits ? kata : exam));
   return [...byCause].map(([cause, all]) => {
-    const { kata, exam, forOthers } = all[0]!;
+    const { kata, exam, awaits } = all[0]!;
     const titles = withAnd(all.map((one) => titleOf(one.kata)));
     if (exam === undefined)
       return (
@@ -28,9 +29,14 @@ export function HiddenNotes({ hidings, titleOf }: HiddenNotesProps) {
         </Note>
       );
     const name = <bdi>{visibleText(exam)}</bdi>;
-    return forOthers ? (
+    const waits = {
+      verdicts: <>until your instructor releases the exam “{name}”</>,
+      others: <>until the exam “{name}” is over for everyone</>,
+      copy: 'while another cohort uses the kata',
+    };
+    return awaits ? (
       <Note key={cause} href={`/katas/${kata}`} way="See your points">
-        <b>Hidden until the exam “{name}” is over for everyone.</b> Your work on {titles} will reappear then.
+        <b>Hidden {waits[awaits]}.</b> Your work on {titles} will reappear afterwards.
       </Note>
     ) : (
       <Note key={cause} href="/exam" way="Go to the exam">

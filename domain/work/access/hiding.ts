@@ -1,4 +1,5 @@
 /** What an exam or an attempt from memory keeps from a viewer for now, in anybody's work. Pure. */
+import type { Wait } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -16,9 +17,9 @@ export type Hiding =
   | ({ kind: 'from-memory' } & OpenAttempt)
   /**
    * The learner has yet to start the exam with the title `exam`, and each kata that it closes has such a hiding. With
-   * `forOthers`, they have finished it, and it closes only the cohort's own kata that it is on.
+   * `awaits`, they have finished it, and it closes only the cohort's own kata that it is on.
    */
-  | { kind: 'exam-due'; kata: string; exam: string; forOthers?: true }
+  | { kind: 'exam-due'; kata: string; exam: string; awaits?: Exclude<Wait, 'practice'> }
   /** Hides all other work, in every kata. */
   | ({ kind: 'sitting'; fromMemory: boolean } & OpenAttempt)
   /** An instructor tries an exam. It changes only its own workbench and verdicts. */
@@ -38,20 +39,34 @@ export const hidingOfComments = (hidings: readonly Hiding[], kata?: string): Hid
 /** Whether one of the learner's exams is behind a hiding. */
 export const examBehind = ({ kind }: Hiding): boolean => kind === 'exam-due' || kind === 'sitting';
 
-/** Whether the reader has sat the exam behind a hiding, so that it asks nothing more of them. */
-export const awaitsOthers = (hiding: Hiding): boolean => hiding.kind === 'exam-due' && hiding.forOthers === true;
+/** Whether only other people can end a hiding, because its exam asks nothing more of the reader. */
+export const awaitsOthers = (hiding: Hiding): boolean => hiding.kind === 'exam-due' && hiding.awaits !== undefined;
 
 /** What closes something that covers every kata, such as the manual's pictures. Waiting for others closes only one. */
 export const hidingOfAll = (hidings: readonly Hiding[]): Hiding | undefined =>
   closingHidings(hidings).find((hiding) => !awaitsOthers(hiding));
 
+/** An adjustment's reason may describe hidden work. An exam's sitting may have asked another kata than its grade names. */
+export const hidesReason = (hidings: readonly Hiding[], grade: { kata: string | null; title: string }): boolean =>
+  hidings.some(
+    (one) => one.kata === grade.kata || (one.kind === 'exam-due' && awaitsOthers(one) && one.exam === grade.title),
+  );
+
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
-  if (hiding.kind === 'exam-due')
-    return hiding.forOthers
-      ? `until the exam “${visibleText(hiding.exam)}” is over for everyone`
-      : `until you have sat your exam “${visibleText(hiding.exam)}”`;
-  return hiding.kind === 'sitting' ? 'until your exam ends' : 'while your from-memory attempt is open';
+  if (hiding.kind !== 'exam-due')
+    return hiding.kind === 'sitting' ? 'until your exam ends' : 'while your from-memory attempt is open';
+  const exam = `exam “${visibleText(hiding.exam)}”`;
+  switch (hiding.awaits) {
+    case undefined:
+      return `until you have sat your ${exam}`;
+    case 'verdicts':
+      return `until your instructor releases the ${exam}`;
+    case 'others':
+      return `until the ${exam} is over for everyone`;
+    case 'copy':
+      return 'while another cohort uses the kata';
+  }
 }
 
 const unlessHidden = (hiding: Hiding | undefined): Decision =>

@@ -1,7 +1,7 @@
 /** A person's cohorts with their courses and exams, and which of those exams' katas they may know. */
-import type { Assignment, Course } from '#content/course/course.ts';
+import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
-import { examOf, knowsKata, type OwnExam } from '#content/course/exam.ts';
+import { askedOf, examOf, knowsKata, type OwnExam } from '#content/course/exam.ts';
 import { remembered } from '#content/course/remembered.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
@@ -59,8 +59,14 @@ export interface OwnCourse extends Course {
 }
 
 /** One per open cohort in which the user is a learner. No other cohort asks anything of them. */
-export const ownCourses = (memberships: readonly OwnMembership[]): OwnCourse[] =>
-  memberships.filter(learnsIn).map((membership) => ownCourse(membership));
+export const ownCourses = (memberships: readonly OwnMembership[], nowMs = now().getTime()): OwnCourse[] =>
+  memberships.filter(learnsIn).map((membership) => withAskedKatas(ownCourse(membership), nowMs));
+
+/** Each exam has the kata that it asks of this learner, so that none of their pages needs to know of the usual one. */
+function withAskedKatas(course: OwnCourse, nowMs: number): OwnCourse {
+  const assignments = course.assignments.map((one) => (one.supervised ? askedOf(one, course.enrolment, nowMs) : one));
+  return assignments.every((one, index) => one === course.assignments[index]) ? course : { ...course, assignments };
+}
 
 /** A page asks several times. */
 const ownCourse = remembered((membership: OwnMembership): OwnCourse => {
@@ -108,6 +114,15 @@ export const assignmentsOn = (courses: readonly OwnCourse[], kata: string): OwnA
     course.assignments
       .filter((assignment) => assignment.kata === kata && isKnown({ course, assignment }))
       .map((assignment) => ({ course, assignment })),
+  );
+
+/** The slugs of the katas that the learner knows their courses to set. One that they sat stays, although a resit asks another. */
+export const knownKatas = (courses: readonly OwnCourse[]): string[] =>
+  courses.flatMap((course) =>
+    [
+      ...course.assignments.filter((assignment) => isKnown({ course, assignment })),
+      ...course.enrolment.sittings.filter(({ assignment }) => findAssignment(course, assignment)?.supervised),
+    ].map(({ kata }) => kata),
   );
 
 /** An assignment's title. Null if its kata's title says as much, because it is the same and the kata is set once. */

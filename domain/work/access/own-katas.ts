@@ -4,8 +4,8 @@ import { ownKata, type OwnKataRow } from '#content/kata-definition/own-kata.ts';
 import { ownKataColumns, versionFor } from '#domain/kata/own-rows.ts';
 import { accessOf, type Ties } from '#domain/kata/policy.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { assignmentsOn, listMemberships, ownCourses } from './own-courses.ts';
-import { listStillOn } from './read-hidings.ts';
+import { listClosedKatas, repeatsInCopy } from './closed-katas.ts';
+import { knownKatas, listMemberships, ownCourses } from './own-courses.ts';
 import type { Viewer } from './reader.ts';
 
 const { sql } = Prisma;
@@ -19,11 +19,13 @@ export function listOwnKatasInUse(viewer: Viewer): Promise<Kata[]> {
     ? sql`true`
     : sql`"cohortId" in (select "cohortId" from "Membership" where "accountId" = ${viewer.id}::uuid)`;
   const inUse = sql`k.slug in (select kata from "Assignment" where ${cohorts}
+    union select "otherKata" from "ExamWindow" where ${cohorts} and "otherKata" is not null
     union select kata from "Attempt" where "accountId" = ${viewer.id}::uuid and contract is not null)`;
   return readKnown(viewer, inUse);
 }
 
-type Row = OwnKataRow & Pick<Ties, 'role' | 'hasWork' | 'hasClock'> & { newestVersion: number };
+type Row = OwnKataRow &
+  Pick<Ties, 'role' | 'hasWork' | 'hasClock'> & { newestVersion: number; isRepeated: boolean | null };
 
 async function readKnown(viewer: Viewer, which: Prisma.Sql): Promise<Kata[]> {
   // The newest attempt keeps its contract while it takes work, which includes overtime.
@@ -32,7 +34,8 @@ async function readKnown(viewer: Viewer, which: Prisma.Sql): Promise<Kata[]> {
   const rows = await viewer.select<Row[]>`
     select ${ownKataColumns(versionFor(contract))}, k.version as "newestVersion",
       m.role::text, newest.id is not null as "hasWork",
-      newest."endedAt" is null and newest."deadlineAt" is not null as "hasClock"
+      newest."endedAt" is null and newest."deadlineAt" is not null as "hasClock",
+      case when m.role = 'learner' and newest.id is null then ${repeatsInCopy(viewer.id)} end as "isRepeated"
     from "OwnKata" k
     left join "Membership" m on m."cohortId" = k."cohortId" and m."accountId" = ${viewer.id}::uuid and m."leftAt" is null
     left join lateral (
@@ -40,13 +43,14 @@ async function readKnown(viewer: Viewer, which: Prisma.Sql): Promise<Kata[]> {
     ) as newest on true
     where k.version is not null and ${which}`;
   const courses = rows.some(({ role }) => role === 'learner') ? ownCourses(await listMemberships(viewer)) : [];
-  const closed = rows.some(({ hasWork }) => hasWork) ? await listStillOn(viewer) : [];
+  const set = knownKatas(courses);
+  const closed = rows.some(({ hasWork }) => hasWork) ? await listClosedKatas(viewer) : [];
   return rows.flatMap((row) => {
-    const isSet = assignmentsOn(courses, row.slug).length > 0;
-    const hasSat = closed.some(({ kata }) => kata === row.slug);
-    const access = accessOf({ ...row, operator: viewer.operator, isSet, hasSat });
+    const wait = row.isRepeated ? 'copy' : closed.find(({ kata }) => kata === row.slug)?.awaits;
+    const access = accessOf({ ...row, operator: viewer.operator, isSet: set.includes(row.slug), awaits: wait });
+    const awaits = access === 'sat' ? wait : undefined;
     const kata = ownKata(row);
     const offersNewer = row.version !== row.newestVersion && !row.withdrawn;
-    return access === null ? [] : { ...kata, own: { ...kata.own!, access, offersNewer } };
+    return access === null ? [] : { ...kata, own: { ...kata.own!, access, awaits, offersNewer } };
   });
 }

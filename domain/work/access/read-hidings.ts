@@ -1,15 +1,16 @@
-/** Reads a viewer's hidings: their open attempts from memory, and the exams that are due, running or still on for others. */
+/** Reads a viewer's hidings: their open attempts from memory, and the exams that are due, running or not yet released. */
 import { momentOf } from '#contract/teaching/moment-of.ts';
-import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import { withholdsWork } from '#domain/kata/policy.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { closedAmong, triedKatas, type TriedKatas } from './closed-katas.ts';
 import { maySeeOldWork, unhidden, type Hiding } from './hiding.ts';
 import {
-  assignmentsOn,
   dueMark,
   examClosing,
+  knownKatas,
   listMemberships,
   ownCourses,
   ownExams,
@@ -23,23 +24,20 @@ import type { Viewer } from './reader.ts';
  */
 export const listHidings = (viewer: Viewer, row?: HidingRow): Promise<Hiding[]> =>
   viewer.remember('hidings', async () => {
-    const { attempts, windows, sat } = (row ?? (await viewer.select<[HidingRow]>`select ${hidingColumn(viewer)}`)[0])
+    const { attempts, windows, tried } = (row ?? (await viewer.select<[HidingRow]>`select ${hidingColumn(viewer)}`)[0])
       .hiding;
     const open: Hiding[] = (attempts ?? []).map((one) => ({ ...one, since: new Date(one.since) }));
     // A sitting hides more than all the others together, so it replaces them.
     const sitting = open.find(({ kind }) => kind === 'sitting');
     if (sitting) return [sitting];
-    const forOthers = stillOn(sat, now().getTime()).map(({ kata, exam }): ExamDue => ({
-      kind: 'exam-due',
-      kata,
-      exam,
-      forOthers: true,
-    }));
-    const due = new Map([...forOthers, ...(await listDueHidings(viewer, windows))].map((one) => [one.kata, one]));
+    const closed = closedAmong(tried).flatMap(({ kata, exam, awaits }): ExamDue[] =>
+      withholdsWork(awaits) ? [{ kind: 'exam-due', kata, exam, awaits }] : [],
+    );
+    const due = new Map([...closed, ...(await listDueHidings(viewer, windows))].map((one) => [one.kata, one]));
     return [...due.values(), ...open.filter(({ kata }) => !due.has(kata))];
   });
 
-/** The exam that closes this kata until the viewer, or everyone, has sat it. */
+/** The exam that closes this kata until the viewer has sat it, or until it is released. */
 export const selectDueExam = async (viewer: Viewer, kata: string): Promise<ExamDue | undefined> =>
   (await listHidings(viewer)).filter((hiding) => hiding.kind === 'exam-due').find((hiding) => hiding.kata === kata);
 
@@ -52,12 +50,12 @@ interface StoredAttempt {
 }
 
 export interface HidingRow {
-  hiding: { attempts: StoredAttempt[] | null; windows: NearWindows; sat: SatExams };
+  hiding: { attempts: StoredAttempt[] | null; windows: NearWindows; tried: TriedKatas };
 }
 
 /** Selects a `HidingRow`, within a statement that a hot route makes anyway. */
 export const hidingColumn = ({ id }: Viewer): Prisma.Sql => Prisma.sql`json_build_object(
-  'windows', ${nearWindows(id)}, 'sat', ${satExams(id)},
+  'windows', ${nearWindows(id)}, 'tried', ${triedKatas(id)},
   'attempts', (
     select json_agg(json_build_object('kata', kata, 'attempt', id, 'since', "startedAt", 'fromMemory', mode = 'from-memory',
       'kind', case when sitting is not null then 'sitting' when "examCohortId" is not null then 'trial' else 'from-memory' end))
@@ -101,9 +99,7 @@ export type ExamDue = Extract<Hiding, { kind: 'exam-due' }>;
 function dueHidings(memberships: readonly OwnMembership[]): ExamDue[] {
   const courses = ownCourses(memberships);
   const exams = ownExams(courses, now().getTime());
-  const set = courses.flatMap(({ assignments }) => assignments.map(({ kata }) => kata));
-  const known = set.filter((kata) => assignmentsOn(courses, kata).length > 0);
-  return [...new Set([...publicKatas.all.map(({ slug }) => slug), ...known])].flatMap((kata) => {
+  return [...new Set([...publicKatas.all.map(({ slug }) => slug), ...knownKatas(courses)])].flatMap((kata) => {
     const exam = examClosing(exams, kata);
     return exam ? { kind: 'exam-due', kata, exam: exam.assignment.title } : [];
   });
@@ -142,54 +138,3 @@ export const listDueHidings = async (viewer: Viewer, near: NearWindows): Promise
 /** As in contract/exam/due.ts. It too reads nothing unless a window has opened. */
 export const readDueMark = async (viewer: Viewer, near: NearWindows): Promise<string> =>
   hasOpened(near) ? (dueMark(ownCourses(await listMemberships(viewer)), now().getTime()) ?? '') : '';
-
-/** An exam on an own kata that the learner has finished, and that others may still write. */
-export interface SatExam {
-  kata: string;
-  /** Its title. */
-  exam: string;
-  /** The close of its last window, in `zone`, and the most extra time that any of its learners has. */
-  closes: string;
-  zone: string;
-  extraMinutes: number;
-  /** A sitting may outlast every window, with granted minutes or after a reopening. */
-  isBeingWritten: boolean;
-}
-
-/** Null if there are none. */
-type SatExams = SatExam[] | null;
-
-/**
- * A column for a statement that is made anyway. It may find too many, as its margin covers any zone and extra time. It
- * follows the account's sittings rather than its memberships, so leaving the cohort opens nothing.
- */
-const satExams = (accountId: string): Prisma.Sql => Prisma.sql`(
-  select json_agg(json_build_object('kata', exam.kata, 'exam', exam.title, 'closes', state.closes, 'zone', c."timeZone",
-    'isBeingWritten', state."isBeingWritten", 'extraMinutes', (
-      select coalesce(max("extraMinutes" + ceil(exam."examMinutes" * "extraPercent" / 100.0)), 0) from "Membership"
-      where "cohortId" = c.id and role = 'learner' and "leftAt" is null)))
-  from (
-    select "examCohortId", kata from "Attempt"
-    where "accountId" = ${accountId}::uuid and sitting is not null and contract is not null
-    group by 1, 2 having bool_and("endedAt" is not null)
-  ) as sat
-  join "Cohort" c on c.id = sat."examCohortId" and c."closedAt" is null
-  join "Assignment" exam on exam."cohortId" = c.id and exam.kata = sat.kata and exam."isSet" and exam."examMinutes" is not null,
-  lateral (select
-    greatest(exam.due, (select max(closes) from "ExamWindow" where "cohortId" = c.id and kata = exam.id)) as closes,
-    exists (select from "Attempt"
-      where "examCohortId" = c.id and assignment = exam.id and sitting is not null and "endedAt" is null) as "isBeingWritten"
-  ) as state
-  where state."isBeingWritten" or state.closes::timestamp + interval '3 days' > ${now()}::timestamptz at time zone 'UTC')`;
-
-const stillOn = (exams: SatExams, nowMs: number): SatExam[] =>
-  (exams ?? []).filter(
-    ({ closes, zone, extraMinutes, isBeingWritten }) =>
-      isBeingWritten || nowMs < momentOf(closes, storedZone(zone), 'due') + extraMinutes * minuteMs,
-  );
-
-/** It costs a page another statement, so ask only for someone who has work on an own kata. */
-export async function listStillOn(viewer: Viewer): Promise<SatExam[]> {
-  const [{ sat }] = await viewer.select<[{ sat: SatExams }]>`select ${satExams(viewer.id)} as sat`;
-  return stillOn(sat, now().getTime());
-}

@@ -6,7 +6,7 @@ import { erasedName } from '#domain/erasure/erased-name.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { seesSubmission } from '../access/content.ts';
-import { closingHidings, hidingOfComments } from '../access/hiding.ts';
+import { hidingOfAll, hidingOfComments } from '../access/hiding.ts';
 import { listHidings } from '../access/read-hidings.ts';
 import type { CohortReader, Viewer } from '../access/reader.ts';
 import { isManagedBy, sharesWork, sharingIds } from '../access/sharing.ts';
@@ -120,7 +120,7 @@ type RequestRow = StoredPlace & Omit<OpenRequest, 'question' | 'href'> & { submi
 /** The requests for help that wait for a cohort's instructors, oldest first. */
 export async function listOpenRequests(viewer: Viewer, cohort: CohortReader): Promise<OpenRequest[]> {
   // An instructor may be a learner too, and reads no comment during their own attempt from memory.
-  const isHidden = closingHidings(await listHidings(viewer)).length > 0;
+  const isHidden = hidingOfAll(await listHidings(viewer)) !== undefined;
   const rows = await cohort.select<RequestRow[]>`
     select c.id, c."submissionId", c.line, c.execution, c.step, c."waitingSince" as since, s."accountId", s.kata, (
       select text from "Comment" where "conversationId" = c.id and "createdAt" >= c."waitingSince"

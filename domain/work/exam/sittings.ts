@@ -49,6 +49,10 @@ export const listRunningSittings = (cohort: CohortReader, assignment?: string): 
 export const hasRunningSitting = (cohortId: Prisma.Sql): Prisma.Sql => sql`exists (
   select from "Attempt" where "examCohortId" = ${cohortId} and sitting is not null and "endedAt" is null)`;
 
+/** A query for the katas of this cohort's sittings. */
+export const satKatas = (cohortId: Prisma.Sql): Prisma.Sql =>
+  sql`select kata from "Attempt" where "examCohortId" = ${cohortId} and sitting is not null`;
+
 /** Whom a change to an assignment reaches, and whom it does not, so that its form can say so. */
 export interface Use {
   /** How many learners are sitting it now, and how many have ever started it. */

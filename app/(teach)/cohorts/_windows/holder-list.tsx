@@ -83,7 +83,7 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
 
 function stateWords(holder: Holder, { usual }: Windows): string {
   if (holder.window === null) return holder.next > 1 ? 'has started or sat it' : 'no dates of their own';
-  const kind = holder.window.sitting > 1 ? 'resit' : 'own dates';
+  const kind = `${holder.window.sitting > 1 ? 'resit' : 'own dates'}${holder.window.otherKata ? ' on another kata' : ''}`;
   if (!hasUnusedWindow(holder)) return `${kind}, used`;
   if (endsBefore(holder.applying, usual)) return `${kind}, earlier than usual`;
   return hasMoved(holder) ? 'extension, postponed' : kind;

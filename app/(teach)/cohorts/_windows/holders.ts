@@ -18,6 +18,10 @@ export interface Holder extends SectionHolder {
   detail: string;
   /** The number of the sitting that a new window would be for. */
   next: number;
+  /** The learners who would sit an exam in that window. */
+  sitters: Windows['learners'];
+  /** The kata that it asks unless the instructor chooses another. Null for the usual one. */
+  otherKata: string | null;
   notes: readonly string[];
 }
 
@@ -51,6 +55,8 @@ function ofSection({ name, window, inherited, applying }: SectionHolder, { learn
     inherited,
     applying,
     next: 1,
+    sitters: members.filter((one) => one.sittings === 0 && one.window === null && !one.isExempt),
+    otherKata: window?.otherKata ?? null,
     notes: notes.filter((note) => note !== false),
   };
 }
@@ -61,11 +67,14 @@ function ofLearner(learner: Windows['learners'][number]): Holder {
       ? 'They are sitting the exam now. You can allow a resit once it ends.'
       : learner.sittings > 0 &&
         'They have already sat this exam. A resit begins from the starter. Once it is judged, its grade replaces the earlier one, even if it is lower.',
+    learner.isExempt && 'They are exempt, so dates change nothing for them. Undo that on their page first.',
     learner.isAdjusted &&
       (learner.sittings > 0
         ? 'A resit also replaces their adjusted points.'
         : 'Their points are adjusted. Undo that on their page, or their work won’t change them.'),
   ];
+  const next = learner.sittings + 1;
+  const inheritedKata = next === 1 ? learner.inheritedKata : null;
   return {
     key: learner.id,
     for: { account: learner.id },
@@ -74,7 +83,9 @@ function ofLearner(learner: Windows['learners'][number]): Holder {
     window: learner.window,
     inherited: learner.inherited,
     applying: learner.applying,
-    next: learner.sittings + 1,
+    next,
+    sitters: [learner],
+    otherKata: learner.window?.sitting === next ? (learner.window.otherKata ?? null) : inheritedKata,
     notes: notes.filter((note) => note !== false),
   };
 }

@@ -15,6 +15,7 @@ import { Field } from '#ui/controls/field.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { useSending } from '../_forms/use-sending.tsx';
 import { datesInEffect, datesWords, hasMoved, hasUnusedWindow, type Holder } from './holders.ts';
+import { KataField } from './kata-field.tsx';
 import { suggestedDates } from './suggested-dates.ts';
 
 interface WindowFormProps {
@@ -28,11 +29,12 @@ interface WindowFormProps {
 }
 
 export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: WindowFormProps) {
-  const { minutes, names, zone, today } = windows;
+  const { minutes, names, zone, today, katas } = windows;
   const form = useRef<HTMLFormElement>(null);
   const [dates, setDates] = useState(() => suggestedDates(holder, windows));
   // An exam's close follows its opening, until the instructor enters one.
   const [length, setLength] = useState(minutes && minutesBetween(dates.opens!, dates.closes!, zone));
+  const [otherKata, setOtherKata] = useState(holder.otherKata);
   const { send, pending, refusal, previewDialog } = useSending({ reload });
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
   const key = { ...of, for: holder.for };
@@ -42,7 +44,7 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
   const save = (event: SubmitEvent) => {
     event.preventDefault();
     send(
-      (confirmation) => setOtherWindow({ ...key, ...dates, resit, confirmation }),
+      (confirmation) => setOtherWindow({ ...key, ...dates, otherKata, resit, confirmation }),
       ({ moved }) => onDone('Saved.', moved),
     );
   };
@@ -94,6 +96,9 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
           {minutes !== null && shortWindowWords(dates.opens ?? '', dates.closes ?? '', minutes, zone)}
         </span>
       </p>
+      {katas[0] && (
+        <KataField katas={katas} holder={holder} slug={otherKata ?? katas[0].slug} onChoose={setOtherKata} />
+      )}
       <RefusalNote message={refusal && visibleText(refusal)} className="wrap-anywhere" />
       <div className="flex flex-wrap gap-2">
         <Button type="submit" look="primary" aria-disabled={pending}>

@@ -8,6 +8,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { dayMs } from '#contract/time-units.ts';
 import { hasGoals } from '#contract/verdict/stages.ts';
+import { withholdsWork } from '#domain/kata/policy.ts';
 import {
   assignmentLabel,
   dateIn,
@@ -22,7 +23,7 @@ import { earningWords } from './earning-languages.ts';
 
 /** An adjustment that is in force. */
 export interface InForce {
-  /** Null during an attempt from memory or an exam, and while others may still sit it, because it may describe the work. */
+  /** Null during an attempt from memory or an exam, and until its verdicts are released, because it may describe the work. */
   reason: string | null;
 }
 
@@ -135,7 +136,7 @@ const windowPhase = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['pha
 
 /** A secret exam could be on any kata, so its reasons are hidden while any kata's are. */
 const hidesReasons = (kata: string | null, { exams, attempts, katas }: Reader): boolean =>
-  katas.some(({ slug, own }) => slug === (kata ?? slug) && own?.access === 'sat') ||
+  katas.some(({ slug, own }) => slug === (kata ?? slug) && withholdsWork(own?.awaits)) ||
   (kata === null ? exams : examsOver(exams, kata)).some(({ state }) => ['due', 'running'].includes(state.kind)) ||
   attempts.some((one) => one.kata === (kata ?? one.kata) && one.mode === 'from-memory' && one.end === null);
 

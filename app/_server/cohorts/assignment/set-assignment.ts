@@ -1,7 +1,8 @@
 /** Adds an assignment to a course, changes its terms, removes it or restores it. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { takesLanguage } from '#content/course/course.ts';
+import { findAssignment, takesLanguage } from '#content/course/course.ts';
+import { onKata } from '#content/course/exam.ts';
 import { assignmentsMax, faultsOf, isTaken } from '#content/course/faults.ts';
 import { termColumns } from '#content/course/stored-assignment.ts';
 import {
@@ -16,9 +17,12 @@ import {
 } from '#content/course/terms.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
+import type { ReleaseLevel } from '#contract/teaching/release.ts';
 import { withAnd } from '#contract/text/lists.ts';
+import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
+import { listReleases, releaseColumns } from '#domain/work/access/closed-katas.ts';
 import { listRunningSittings, readUses } from '#domain/work/exam/sittings.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused } from '#server/refusal.ts';
@@ -112,6 +116,8 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
   const writing = (await listRunningSittings(asCohort(editing.cohort, editing.transaction), id)).length;
   const rule = ruleBroken(current, terms, kata);
   if (writing && rule) return whileWriting(writing, rule);
+  if (terms.supervised && (await strandsOtherKata(editing, id, terms)))
+    return refused('Other dates of this exam ask a kata that has none of these languages. Change those first.');
   await dropWindows(editing, entry, terms);
   await store(editing, entry, current, terms);
   return done('Saved.');
@@ -124,6 +130,13 @@ function ruleBroken(before: Terms, after: Terms, { languages }: Kata): string | 
   if (before.supervised && !after.supervised) return 'It must stay supervised until they finish.';
   const dropsLanguage = languages.some((one) => takesLanguage(before, one) && !takesLanguage(after, one));
   return dropsLanguage ? 'Its languages must stay until they finish.' : null;
+}
+
+async function strandsOtherKata({ transaction, cohort, before }: Editing, id: string, terms: Terms): Promise<boolean> {
+  const where = { cohortId: cohort, assignment: id, otherKata: { not: null } };
+  const windows = await transaction.otherWindow.findMany({ where, select: { otherKata: true } });
+  const exam = findAssignment(before, id)!;
+  return windows.some(({ otherKata }) => examLanguages(onKata(exam, otherKata).definition, terms).length === 0);
 }
 
 /** An exam's other dates must never apply to homework, or the reverse. Earlier homework's have an opening only from an exam. */
@@ -149,7 +162,7 @@ async function store(
   const columns = {
     ...termColumns(after),
     isSet: true,
-    beforeReleases: false,
+    ...releaseColumns(before?.supervised && after.supervised ? await readLevel(editing, id, kata) : 'points'),
     ...(!(before?.partial && after.partial) && { beforeMarks: false }),
   };
   await transaction.assignment.upsert({
@@ -162,6 +175,12 @@ async function store(
     fieldOf(term).secret ? { term } : { term, from: from[term], to: after[term] },
   );
   await log({ kind: 'assignment-saved', detail: { kata, title: after.title, isNew: before === null, terms } });
+}
+
+/** An edit keeps what an exam has released, even if only its dates had opened that. */
+async function readLevel({ transaction, cohort }: Editing, id: string, kata: string): Promise<ReleaseLevel> {
+  const releases = isOwnKata(kata) ? await listReleases(asCohort(cohort, transaction), id) : [];
+  return releases[0]?.level ?? 'points';
 }
 
 type CoursePlace = Pick<Entry, 'id' | 'kata' | 'number'>;
@@ -216,6 +235,10 @@ export function setInCourse(actor: Actor, given: z.output<typeof inCourseSchema>
       update: { isSet },
     });
     await log({ kind: isSet ? 'assignment-restored' : 'assignment-removed', detail: { kata, title: terms.title } });
-    return answer;
+    const releases = isSet || !terms.supervised ? [] : await listReleases(asCohort(cohortId, transaction), id);
+    const isClosed = releases.some(({ isSat, byDates, level }) => isSat && !byDates && level !== 'practice');
+    return isClosed
+      ? done(`${answer.message} Its kata stays closed to those who sat it, until you restore and release the exam.`)
+      : answer;
   });
 }

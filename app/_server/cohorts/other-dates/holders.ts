@@ -1,5 +1,6 @@
 /** Who can have other dates for an assignment, the ones that they have, and whose a save has overtaken. */
 import { findAssignment, type Assignment, type Course, type WallDates } from '#content/course/course.ts';
+import { isExempt } from '#content/course/enrolment.ts';
 import { dateNames } from '#content/course/terms.ts';
 import { isolated } from '#content/words/visible-text.ts';
 import { sectionsAmong } from '#contract/roster/sections.ts';
@@ -8,7 +9,7 @@ import { withAnd } from '#contract/text/lists.ts';
 import { isAmong } from '#domain/bulk-sql.ts';
 import { enrolmentColumns, type EnrolmentRow } from '#domain/work/access/enrolments.ts';
 import type { CohortReader } from '#domain/work/access/reader.ts';
-import { sharesGrades } from '#domain/work/access/sharing.ts';
+import { sharesGrades, sharesWork } from '#domain/work/access/sharing.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { asCohort } from '#server/readers.ts';
 import { applyingDates, datesUnder, firstDates, isOvertaken, type OtherDates } from './other-dates.ts';
@@ -28,6 +29,14 @@ export interface LearnerHolder extends SectionHolder {
   /** How often they have started the exam. 0 for homework. */
   sittings: number;
   isWriting: boolean;
+  /** When they first started the exam, in ms since 1970. */
+  firstSatMs: number | null;
+  /** The kata that their section's window asks, if it is not the usual one. */
+  inheritedKata: string | null;
+  /** Whether the cohort sees all their practice. Otherwise it sees only that of the katas which they have `sat`. */
+  shares: boolean;
+  sat: readonly string[];
+  isExempt: boolean;
   /** Whether an instructor has set their points, which no work then changes. */
   isAdjusted: boolean;
 }
@@ -39,15 +48,17 @@ export async function readLearnerHolders(
   among?: readonly string[],
 ): Promise<LearnerHolder[]> {
   const { supervised } = assignment;
-  const rows = await cohort.database.$queryRaw<(EnrolmentRow & Pick<LearnerHolder, 'id' | 'name' | 'email'>)[]>`
-    select person.id, person.name, person.email, ${enrolmentColumns(cohort, among)}
+  const rows = await cohort.database.$queryRaw<
+    (EnrolmentRow & Pick<LearnerHolder, 'id' | 'name' | 'email' | 'shares'>)[]
+  >`
+    select person.id, person.name, person.email, ${sharesWork} as shares, ${enrolmentColumns(cohort, among)}
     from "Membership" m join "Account" person on person.id = m."accountId" and person."removedAt" is null
     where m."cohortId" = ${cohort.id}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}
       and (m."leftAt" is null or ${!supervised}::boolean and ${sharesGrades})
     order by person.name, person.id`;
   const ofIt = <One extends { assignment: string }>(all: readonly One[] | null): One[] =>
     all?.filter((one) => one.assignment === assignment.id) ?? [];
-  return rows.map(({ id, name, email, windows, sittings, adjustments }) => {
+  return rows.map(({ id, name, email, shares, windows, sittings, adjustments }) => {
     const personal = ofIt(windows).filter(({ isPersonal }) => isPersonal);
     const sections = ofIt(windows).filter(({ isPersonal }) => !isPersonal);
     const latest = supervised ? ofIt(sittings).at(-1) : undefined;
@@ -60,6 +71,11 @@ export async function readLearnerHolders(
       applying: datesUnder(ofIt(windows), assignment),
       sittings: latest?.number ?? 0,
       isWriting: latest?.endedMs === null,
+      firstSatMs: ofIt(sittings)[0]?.startedMs ?? null,
+      inheritedKata: applyingDates(sections, assignment)?.otherKata ?? null,
+      shares,
+      sat: ofIt(sittings).map(({ kata }) => kata),
+      isExempt: isExempt(assignment.id, { adjustments: ofIt(adjustments).map((one) => ({ ...one, dueMs: null })) }),
       isAdjusted: ofIt(adjustments).some(({ points }) => points !== null),
     };
   });

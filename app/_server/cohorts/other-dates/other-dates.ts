@@ -13,6 +13,8 @@ import { dateNames, type DateName } from '#content/course/terms.ts';
 export interface OtherDates extends WallDates, Extensions {
   /** The exam's sitting that they are for. */
   sitting: number;
+  /** Set if that sitting asks another kata than the assignment's. */
+  otherKata?: string | null;
 }
 
 type Kind = Pick<Assignment, 'supervised' | 'earlier'>;
@@ -37,8 +39,9 @@ export function applyingDates(windows: readonly OtherDates[], assignment: Kind):
     assignment.supervised ? names.every((name) => one[name]) : names.some((name) => one[name]),
   );
   if (applying[0] === undefined) return null;
-  const { sitting, extendsUsual, extendsSection } = applying[0];
-  return { ...firstDates(applying, names), sitting: assignment.supervised ? sitting : 1, extendsUsual, extendsSection };
+  const { sitting, otherKata, extendsUsual, extendsSection } = applying[0];
+  const ofExam = assignment.supervised ? { sitting, otherKata } : { sitting: 1 };
+  return { ...firstDates(applying, names), ...ofExam, extendsUsual, extendsSection };
 }
 
 /** The dates under these windows, as in content/course/window.ts and exam.ts. A null due time means the close. */

@@ -112,7 +112,7 @@ it('the API says why a kata has closed, and no longer offers it', async () => {
   await withClock(examMinute(15), async () => {
     expect((await submit({ kata: name })).body.error).toEqual({
       code: 'locked',
-      message: 'This kata is closed until the exam is over for everyone.',
+      message: 'This kata is closed until your instructor releases the exam.',
     });
     expect(JSON.stringify([await all('/katas'), (await submit({ kata: 'none' })).body])).not.toMatch(secretWord);
   });

@@ -18,7 +18,7 @@ import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
-import { closingHidings, findHiding, type Hiding } from '#domain/work/access/hiding.ts';
+import { closingHidings, findHiding, hidesReason, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import type { Viewer } from '#domain/work/access/reader.ts';
 import { listLearnerFacts } from '#domain/work/standing/activity.ts';
@@ -205,7 +205,7 @@ async function selectStuck(
 const withoutReasons = (course: LearnerGrades, hidings: readonly Hiding[]): LearnerGrades => ({
   ...course,
   grades: course.grades.map((grade) =>
-    hidings.some(({ kata }) => kata === grade.kata)
+    hidesReason(hidings, grade)
       ? { ...grade, adjustments: grade.adjustments.map((one) => ({ ...one, reason: '' })) }
       : grade,
   ),

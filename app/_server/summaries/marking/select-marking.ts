@@ -1,4 +1,5 @@
 /** One learner's exam as an instructor marks it: the grade, the last code and its verdict, and who comes next. */
+import { onKata } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import {
   selectSittingCode,
@@ -16,8 +17,9 @@ import type { Actor } from '#server/requests/session/actor.ts';
 interface Examinee {
   id: string;
   name: string;
-  /** Their latest sitting. */
+  /** Their latest sitting, and below it the kata that it asked. */
   attempt: string;
+  kata: string;
 }
 
 export interface MarkingPlace extends ManagedExam {
@@ -30,6 +32,8 @@ export interface Marking extends SittingCode {
   grade: Grade;
   /** The learner's latest sitting. An earlier one may still give the grade. */
   attempt: SittingTally;
+  /** The title of its kata, unless that is the exam's usual one. */
+  otherKata: string | null;
 }
 
 /** Null unless the actor manages the open cohort, and the learner has started this exam of its course. */
@@ -43,7 +47,7 @@ export async function selectOptionalMarkingPlace(
   const examinees = [...Map.groupBy(sittings, ({ accountId }) => accountId).values()]
     .map((own) => own.at(-1)!)
     .filter(({ isLearner }) => isLearner)
-    .map(({ accountId, name, id: attempt }) => ({ id: accountId, name, attempt }))
+    .map(({ accountId, name, id: attempt, kata }) => ({ id: accountId, name, attempt, kata }))
     .toSorted((one, other) => byName.compare(one.name, other.name));
   const learner = examinees.find((one) => one.id === account);
   return learner ? { ...found, learner, examinees } : null;
@@ -57,5 +61,7 @@ export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): 
     selectSittingTally(asCohort(cohort.id), learner.attempt),
   ]);
   const grade = learners.get(learner.id)?.grades.find((one) => one.assignment === exam.id);
-  return attempt && grade?.exam ? { grade, attempt, ...(await selectSittingCode(asViewer(actor), attempt.id)) } : null;
+  if (!attempt || !grade?.exam) return null;
+  const otherKata = learner.kata === exam.kata ? null : onKata(exam, learner.kata).definition.title;
+  return { grade, attempt, otherKata, ...(await selectSittingCode(asViewer(actor), attempt.id)) };
 }

@@ -31,6 +31,13 @@ import {
   type SectionHolder,
 } from '#server/cohorts/other-dates/holders.ts';
 import { dateNamesOf, extensionsAmong, faultIn, firstDates } from '#server/cohorts/other-dates/other-dates.ts';
+import {
+  findOtherKata,
+  listKataChoices,
+  readPractised,
+  type KataChoice,
+  type Practised,
+} from '#server/cohorts/other-dates/other-katas.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
@@ -52,7 +59,9 @@ export interface Windows {
   usual: WallDates;
   /** Null for an assistant, who may set only a learner's dates. */
   sections: readonly SectionHolder[] | null;
-  learners: readonly (LearnerHolder & { section: string | null })[];
+  learners: readonly (LearnerHolder & { section: string | null; practised: Practised })[];
+  /** Those that an exam's window may ask, with its usual one first. Empty for homework. */
+  katas: readonly KataChoice[];
 }
 
 export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<Windows | Refused> {
@@ -62,11 +71,14 @@ export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<W
   const course = await readCourse(database(), cohort.id);
   const assignment = findAssignment(course, key.assignment);
   if (assignment === undefined) return notSet;
-  const [sections, learners, sectionOf] = await Promise.all([
+  const [sections, learners, sectionOf, practisedBy] = await Promise.all([
     cohort.leads ? readSectionHolders(asCohort(cohort.id), assignment) : null,
     readLearnerHolders(asCohort(cohort.id), assignment),
     readSections(cohort.id),
+    assignment.supervised ? readPractised(asCohort(cohort.id), assignment) : () => ({ tried: [], passed: [] }),
   ]);
+  const asked = [...(sections ?? []), ...learners].map(({ window }) => window?.otherKata);
+  asked.push(...learners.map(({ inheritedKata }) => inheritedKata));
   return {
     kind: 'found',
     title: assignment.title,
@@ -76,7 +88,12 @@ export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<W
     today: wallAt(now().getTime(), course.zone),
     usual: firstDates([assignment]),
     sections,
-    learners: learners.map((learner) => ({ ...learner, section: sectionOf.get(learner.id) ?? null })),
+    learners: learners.map((learner) => ({
+      ...learner,
+      section: sectionOf.get(learner.id) ?? null,
+      practised: practisedBy(learner),
+    })),
+    katas: assignment.supervised ? await listKataChoices(asCohort(cohort.id), assignment, asked) : [],
   };
 }
 
@@ -86,7 +103,7 @@ export type WindowChanged = { kind: 'done'; moved?: string | undefined } | Refus
 /** A learner who has sat an exam gets a window only if `resit` names their next sitting. */
 export const setWindow = (actor: Actor, given: NewWindow): Promise<WindowChanged> =>
   holdWindow(actor, given, async (held): Promise<WindowChanged> => {
-    const { course, assignment, holder } = held;
+    const { transaction, cohortId, course, assignment, holder } = held;
     const { name, section, window, inherited, applying, sittings } = holder;
     const { opens, due, closes, resit = 1 } = given;
     // An unchanged extension counts as the date that has overtaken it.
@@ -99,16 +116,20 @@ export const setWindow = (actor: Actor, given: NewWindow): Promise<WindowChanged
       return refused(`Nothing was saved, because ${name} has already sat this exam. Only a resit lets them sit again.`);
     if (resit > sitting) return refused('Only a learner who has sat the exam can resit it.');
     const extensions = extensionsAmong(given, assignment, holder);
-    const dates = { opens, due, closes, sitting, ...extensions };
-    if (isDeepStrictEqual(dates, window)) return { kind: 'done' };
+    const otherKata = given.otherKata === assignment.kata ? null : (given.otherKata ?? null);
+    const dates = { opens, due, closes, sitting, otherKata, ...extensions };
+    if (isDeepStrictEqual(dates, { otherKata: null, ...window })) return { kind: 'done' };
     if (assignment.supervised && closes! < wallAt(now().getTime(), course.zone))
       return refused('This window is already over. Enter a later close.');
+    const other =
+      otherKata === null ? null : await findOtherKata(asCohort(cohortId, transaction), assignment, otherKata);
+    if (typeof other === 'string') return refused(other);
 
-    const { kata, title } = assignment;
+    const about = { kata: assignment.kata, title: assignment.title, otherKata: other?.title };
     const change: ChangeOf =
       sitting > (window?.sitting ?? 1)
-        ? { kind: 'resit-allowed', detail: { kata, title, opens: opens!, closes: closes! } }
-        : { kind: 'window-set', detail: { kata, title, section, opens, due, closes } };
+        ? { kind: 'resit-allowed', detail: { ...about, opens: opens!, closes: closes! } }
+        : { kind: 'window-set', detail: { ...about, section, opens, due, closes } };
     return replace(actor, held, dates, change);
   });
 
@@ -168,7 +189,7 @@ async function findHolder(
   return section && { ...section, section: section.name, accountId: null, sittings: 0, isWriting: false };
 }
 
-type NewDates = Omit<OtherWindow, 'id' | 'cohortId' | 'assignment' | 'section' | 'accountId' | 'otherKata'>;
+type NewDates = Omit<OtherWindow, 'id' | 'cohortId' | 'assignment' | 'section' | 'accountId'>;
 
 async function replace(actor: Actor, held: Held, dates: NewDates | null, change: ChangeOf): Promise<WindowChanged> {
   const { transaction, cohortId, course, assignment, holder, confirmation } = held;

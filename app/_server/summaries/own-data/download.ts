@@ -4,7 +4,7 @@ import { shownTitle } from '#content/course/exam.ts';
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { now } from '#domain/clock.ts';
-import { awaitsOthers, closingHidings, hidingOfAll, howLong } from '#domain/work/access/hiding.ts';
+import { awaitsOthers, closingHidings, hidesReason, hidingOfAll, howLong } from '#domain/work/access/hiding.ts';
 import { isKnown, listMemberships, ownCourses } from '#domain/work/access/own-courses.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import type { Viewer } from '#domain/work/access/reader.ts';
@@ -49,7 +49,7 @@ export async function exportOwnData(actor: Actor): Promise<OwnData> {
   return { kind: 'file', body: textStream(filePieces(viewer)) };
 }
 
-/** One row per line. Another learner's window may be weeks away, so its exam withholds only that kata's work. */
+/** One row per line. A release may be weeks away, so its exam withholds only that kata's work. */
 async function* filePieces(viewer: Viewer): AsyncGenerator<string, void> {
   const account = await database().account.findUniqueOrThrow({
     where: { id: viewer.id },
@@ -204,9 +204,9 @@ async function selectNaming(viewer: Viewer): Promise<(cohortId: string, id: stri
   ]);
   return (cohortId, id) => {
     const row = rows.find((one) => one.cohortId === cohortId && one.id === id);
-    const kata = row?.kata ?? id;
     const course = courses.find(({ enrolment }) => enrolment.cohortId === cohortId);
     const assignment = course && findAssignment(course, id);
+    const kata = assignment?.kata ?? row?.kata ?? id;
     if (course && assignment && !isKnown({ course, assignment }))
       return { kata: null, title: shownTitle(assignment, course, course.enrolment, now().getTime()) };
     if (isOwnKata(kata) && !katas.find(kata))
@@ -235,10 +235,12 @@ async function adjustments(viewer: Viewer): Promise<object[]> {
     select: { cohort, ...about, points: true, outOf: true, due: true, reason: true, createdAt: true },
   });
   const closed = closingHidings(await listHidings(viewer));
-  const isClosed = (assignment: string): boolean => closed.some(({ kata }) => assignment.startsWith(kata));
+  const nameAssignment = await selectNaming(viewer);
+  const isClosed = ({ cohortId, assignment }: (typeof rows)[number]): boolean =>
+    closed.some(({ kata }) => assignment.startsWith(kata)) || hidesReason(closed, nameAssignment(cohortId, assignment));
   return named(
     viewer,
-    rows.map((row) => ({ ...row, reason: isClosed(row.assignment) ? null : row.reason })),
+    rows.map((row) => ({ ...row, reason: isClosed(row) ? null : row.reason })),
   );
 }
 

@@ -1,6 +1,7 @@
 /** Reads an exam's room, in a fixed number of queries. */
 import type { Assignment, Course } from '#content/course/course.ts';
-import { earnsByStages, examOf, otherExamWindow, type OwnExam } from '#content/course/exam.ts';
+import { isExempt } from '#content/course/enrolment.ts';
+import { askedOf, earnsByStages, examOf, otherExamWindow, type OwnExam } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { stagesIn } from '#content/kata-files/material.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
@@ -22,6 +23,7 @@ import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { listKataReleases, type KataRelease } from '../release/release.ts';
 
 export interface Writing {
   kind: 'writing';
@@ -58,13 +60,16 @@ export interface RoomRow {
   /** How many they have started. */
   sittings: number;
   hasLeft: boolean;
+  isExempt: boolean;
+  /** The titles of its stages, if their sitting asks another kata than the usual one. */
+  otherStages: readonly string[] | null;
   /** Set if they came during their window. Until then, the exam closed nothing to them. */
   arrival: { kind: 'joined' | 'rejoined'; atMs: number } | null;
   /** Without their extra time. Null if it is the usual one. */
   window: RoomWindow | null;
   /** Their extra time, and once they write, any granted minutes too. */
   minutesAdded: number;
-  /** An index into the room's stages. */
+  /** An index into their `otherStages`, or else the room's. */
   stage: number | 'passed' | null;
   /** Null until they are done. */
   grade: (Pick<Grade, 'points' | 'pending'> & { isAdjusted: boolean; sitting: number | null }) | null;
@@ -95,6 +100,8 @@ export interface Room {
   waiters: readonly Waiter[];
   /** People on the roster who have not joined. */
   unjoined: readonly Pick<RoomRow, 'name' | 'section'>[];
+  /** One per own kata that the exam asks. */
+  releases: readonly KataRelease[];
   nowMs: number;
 }
 
@@ -109,20 +116,29 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
   const learners = await readExamLearners(asCohort(cohortId), id, course.zone);
   const examined = learners.filter(({ enrolment }) => enrolment.sittings.some(isOfExam));
   const accounts = examined.map((learner) => learner.id);
-  const [graded, waiting, sections, material, stored, unjoined] = await Promise.all([
+  const asked = learners.map(({ enrolment }) => askedOf(assignment, enrolment, nowMs));
+  const [graded, waiting, sections, stagesOf, stored, unjoined, releases] = await Promise.all([
     readGrades(asCohort(cohortId), accounts, { course }),
     listWaitingBrowsers(asCohort(cohortId)),
     readSections(cohortId),
-    readMaterial(database(), assignment.definition),
+    readStages([assignment, ...asked]),
     database().assignment.findFirst({ where: { cohortId, id }, select: { roomCode: true } }),
     listUnjoined(cohortId),
+    listKataReleases(found, learners, nowMs),
   ]);
-  const stages = stagesIn(material, assignment.languages[0]);
   const namesakes = Map.groupBy(learners, ({ name }) => name);
-  const rows = learners.map((one): RoomRow => {
+  const rows = learners.map((one, index): RoomRow => {
+    const { kata } = asked[index]!;
+    const stages = stagesOf.get(kata)!;
+    const otherStages = kata === assignment.kata ? null : stages.map(({ title }) => title);
     const grade = graded.learners.get(one.id)?.grades.find(isOfExam);
     const email = namesakes.get(one.name)!.length > 1 ? one.email : null;
-    return { ...roomRow(one, { assignment, stages, grade, nowMs }), email, section: sections.get(one.id) ?? null };
+    return {
+      ...roomRow(one, { assignment, stages, grade, nowMs }),
+      otherStages,
+      email,
+      section: sections.get(one.id) ?? null,
+    };
   });
   const writers = new Map(rows.flatMap((row) => (row.place.kind === 'writing' ? [[row.place.attempt, row]] : [])));
   return {
@@ -130,12 +146,21 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
     exam: roomExam(assignment, stored?.roomCode ?? null),
     window: { opensMs: assignment.opensMs!, closesMs: assignment.closesMs! },
     zone: course.zone,
-    stages: stages.map(({ title }) => title),
+    stages: stagesOf.get(assignment.kata)!.map(({ title }) => title),
     rows: rows.toSorted((one, other) => byName.compare(one.name, other.name) || one.id.localeCompare(other.id)),
     waiters: waiting.flatMap((one) => (writers.has(one.attempt) ? { ...one, learner: writers.get(one.attempt)! } : [])),
     unjoined,
+    releases,
     nowMs,
   };
+}
+
+/** By kata. */
+async function readStages(exams: readonly Assignment[]) {
+  const distinct = new Map(exams.map((one) => [one.kata, one])).values();
+  const read = async ({ kata, definition, languages }: Assignment) =>
+    [kata, stagesIn(await readMaterial(database(), definition), languages[0])] as const;
+  return new Map(await Promise.all([...distinct].map(read)));
 }
 
 function roomExam(exam: Assignment, roomCode: string | null): RoomExam {
@@ -155,7 +180,7 @@ async function listUnjoined(cohortId: string): Promise<Room['unjoined']> {
 
 type RowFacts = { assignment: Assignment; stages: readonly { id: string }[]; grade: Grade | undefined; nowMs: number };
 
-function roomRow(learner: ExamLearner, facts: RowFacts): Omit<RoomRow, 'email' | 'section'> {
+function roomRow(learner: ExamLearner, facts: RowFacts): Omit<RoomRow, 'email' | 'section' | 'otherStages'> {
   const { id, name, enrolment, verdict } = learner;
   const { assignment, stages, grade, nowMs } = facts;
   const exam = examOf(assignment, enrolment, nowMs);
@@ -167,6 +192,7 @@ function roomRow(learner: ExamLearner, facts: RowFacts): Omit<RoomRow, 'email' |
     place,
     sittings: enrolment.sittings.findLast((one) => one.assignment === assignment.id)?.number ?? 0,
     hasLeft: enrolment.leftMs !== null,
+    isExempt: isExempt(assignment.id, enrolment),
     arrival: lateArrival(learner, exam),
     window: window ? { opensMs: window.opensMs!, closesMs: window.closesMs! } : null,
     minutesAdded: 'attempt' in place ? learner.minutesGranted : exam.extraMinutes,

@@ -1,6 +1,7 @@
 /** Starts a learner's sitting of an exam, or a manager's trial of it. Two concurrent starts create one attempt. */
 import { z } from 'zod';
 import { findAssignment } from '#content/course/course.ts';
+import { isExempt } from '#content/course/enrolment.ts';
 import { examDeadlineMs } from '#content/course/exam.ts';
 import type { ExamStarted } from '#contract/exam/start.ts';
 import { languageSchema } from '#contract/language/languages.ts';
@@ -11,7 +12,7 @@ import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import { mayBeginKata } from '#domain/kata/policy.ts';
 import { mayPractise, zonedWords } from '#domain/work/access/kata-locks.ts';
-import { listMemberships, ownCourses, ownExams, type OwnMembership } from '#domain/work/access/own-courses.ts';
+import { isKnown, listMemberships, ownCourses, ownExams, type OwnMembership } from '#domain/work/access/own-courses.ts';
 import { takeExamTurn } from '#domain/work/attempt/open.ts';
 import { openExam, type Admission, type Starting } from '#domain/work/exam/start.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
@@ -77,7 +78,7 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
   const { assignment } = admission;
   const begins = mayBeginKata(assignment.definition);
   if (begins.kind === 'denied') return refused(begins.message);
-  const languages = startLanguages(assignment, assignment.examNamed || (admission.sitting ?? 1) > 1);
+  const languages = startLanguages(assignment, admission.isKnown);
   const decision = input.language && mayUseLanguage(languages, input.language);
   if (decision?.kind === 'denied') return refused(decision.message);
   const refusal = await roomCodeRefusal(transaction, { ...input, accountId: actor.id, assignment: assignment.id });
@@ -86,12 +87,15 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
 
 const noExam = refused('This cohort has no such exam. Reload the page.');
 
+/** `isKnown`: the start page has named the kata. */
+type Admitted = Admission & { isKnown: boolean };
+
 /** An operator who learns in the cohort sits the exam like any other learner. */
 async function readAdmission(
   transaction: Prisma.TransactionClient,
   { actor, memberships, cohort, at }: Starting & { actor: Actor },
   title: string,
-): Promise<Admission | Refused> {
+): Promise<Admitted | Refused> {
   const membership = memberships.find(({ id }) => id === cohort);
   if (membership?.role === 'learner') return admitLearner(membership, title, at.getTime());
   if (mayManageCohort(actor, membership?.role ?? null).kind === 'denied') return refused(missing.cohort);
@@ -103,13 +107,14 @@ async function readAdmission(
   const decision = mayPractise(ownCourses(memberships), assignment.kata, at.getTime());
   if (decision.kind === 'denied') return refused(decision.message);
   const deadlineMs = at.getTime() + assignment.examMinutes! * minuteMs;
-  return { kind: 'admitted', assignment, sitting: null, deadlineMs, closesMs: Infinity };
+  return { kind: 'admitted', assignment, sitting: null, deadlineMs, closesMs: Infinity, isKnown: assignment.examNamed };
 }
 
-function admitLearner(membership: OwnMembership, title: string, nowMs: number): Admission | Refused {
-  const exam = ownExams(ownCourses([membership]), nowMs).find(({ assignment }) => assignment.title === title);
+function admitLearner(membership: OwnMembership, title: string, nowMs: number): Admitted | Refused {
+  const exam = ownExams(ownCourses([membership], nowMs), nowMs).find(({ assignment }) => assignment.title === title);
   if (exam === undefined) return noExam;
-  const { zone } = exam.course;
+  const { zone, enrolment } = exam.course;
+  if (isExempt(exam.assignment.id, enrolment)) return refused('Your instructor has exempted you from this exam.');
   switch (exam.state.kind) {
     case 'due':
       return {
@@ -118,6 +123,7 @@ function admitLearner(membership: OwnMembership, title: string, nowMs: number): 
         sitting: exam.state.number,
         deadlineMs: examDeadlineMs(exam, nowMs),
         closesMs: exam.closesMs,
+        isKnown: isKnown(exam),
       };
     case 'upcoming':
       return refused(`This exam doesn’t open until ${zonedWords(exam.opensMs, zone, nowMs)}.`);

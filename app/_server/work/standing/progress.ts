@@ -67,7 +67,9 @@ export const selectNextStep = async (actor: Actor): Promise<NextBestStep> => nex
 export async function listOwnGrades(learner: Actor, kata: string): Promise<OwnGrade[]> {
   const courses = await listOwnCourses(learner.id);
   if (assignmentsOn(courses, kata).length === 0) return [];
-  const [work, known] = await Promise.all([readOwnWork(asViewer(learner), kata), selectKata(learner, kata)]);
+  // An exam's points may still rest on an earlier sitting, which asked another kata.
+  const only = courses.some(({ enrolment }) => enrolment.sittings.some(({ number }) => number > 1)) ? undefined : kata;
+  const [work, known] = await Promise.all([readOwnWork(asViewer(learner), only), selectKata(learner, kata)]);
   const grades = ownGrades(courses, work, now().getTime(), known ? [known] : []);
   return grades.filter((grade) => grade.kata === kata && isWorthShowing(grade));
 }

@@ -6,5 +6,5 @@ import type { Actor } from '#server/requests/session/actor.ts';
 /** An instructor may be a learner elsewhere. Their exam there closes this kata's rules and keys, as its page explains. */
 export async function leaveForExam(actor: Actor, kata: string): Promise<void> {
   const exam = await selectDueExam(asViewer(actor), kata);
-  if (exam) redirect(exam.forOthers ? `/katas/${kata}` : '/exam');
+  if (exam) redirect(exam.awaits ? `/katas/${kata}` : '/exam');
 }

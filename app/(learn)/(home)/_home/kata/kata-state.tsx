@@ -3,6 +3,7 @@ import { Clock, Hourglass, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
+import { waitWords } from '#domain/kata/policy.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
@@ -23,10 +24,11 @@ export function KataState(props: KataStateProps) {
 }
 
 function wordsOf({ kata, summary: { running, practising, waitingSince }, needed, access }: KataStateProps): ReactNode {
-  if (access === 'closed' || (access === 'usual' && kata.own?.access === 'sat'))
+  const awaits = access === 'usual' && kata.own?.awaits;
+  if (access === 'closed' || awaits)
     return (
       <Status tone="none" glyph={Lock} small>
-        {access === 'closed' ? 'Closed for your exam' : 'Closed until the exam is over for everyone'}
+        Closed {awaits ? waitWords[awaits] : 'for your exam'}
       </Status>
     );
   if (access === 'exam')

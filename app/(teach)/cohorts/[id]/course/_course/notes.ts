@@ -83,7 +83,7 @@ function secrecyNotes({ title, examNamed }: Terms, { course, kata, entry }: Edit
   return [
     kata.isOwn &&
       others.some(({ terms }) => !terms.supervised) &&
-      'This kata is also homework, so learners may know it. That homework closes until the exam is over for everyone.',
+      'This kata is also homework, so learners may know it. After the exam, that homework is closed until you release practice.',
     namesKata(title, kata) && 'Learners see the title, and this one gives the kata away.',
     entry &&
       (!entry.terms.supervised || entry.terms.examNamed) &&

@@ -44,7 +44,7 @@ export default async function MarkingPage({ params }: MarkingPageProps) {
         {code.kind === 'none' && <p className="text-ink-2">No code has been submitted in this attempt.</p>}
         {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} titleOf={(await selectKatas(actor)).titleOf} />}
         {code.kind === 'submitted' && (
-          <RuleGuideProvider guide={await selectRuleGuide(actor, place.exam.kata)}>
+          <RuleGuideProvider guide={await selectRuleGuide(actor, place.learner.kata)}>
             <CodeAndVerdict
               key={code.submission.id}
               subject={{

@@ -1,4 +1,4 @@
-/** An exam's window, rules and room code, and the ways to try it and to mark it. */
+/** An exam's window, rules and room code, and the ways to try, mark and release it. */
 import { phaseOf, zoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { ExportMenu } from '#app/(teach)/cohorts/_cohort/export-menu.tsx';
 import { SubpageHead } from '#app/(teach)/cohorts/_cohort/subpage-head.tsx';
@@ -12,15 +12,18 @@ import type { Room } from '#server/summaries/room/select-room.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Fact } from '#ui/history/fact.tsx';
+import { ReleaseButton } from '../_release/release-button.tsx';
+import { countWaiting, statusWords, waitingWords } from '../_release/release-words.ts';
 
 const phaseWords = { upcoming: 'not open yet', open: 'open now', closed: 'closed' };
 
 export function RoomHead({ room }: { room: Room }) {
-  const { cohort, exam, window, zone, rows, nowMs } = room;
+  const { cohort, exam, window, zone, rows, releases, nowMs } = room;
   const phase = phaseOf(window, nowMs);
   const kata = <bdi className="wrap-anywhere">{exam.kataTitle}</bdi>;
   const first = rows.find(({ sittings }) => sittings > 0);
   const isOver = phase === 'closed' && rows.every(({ place }) => place.kind !== 'writing');
+  const waiting = isOver ? countWaiting(releases) : 0;
   return (
     <header className="room-head">
       <div className="min-w-0 wrap-anywhere">
@@ -34,6 +37,9 @@ export function RoomHead({ room }: { room: Room }) {
         <Link href={resultsAddress(cohort.id, exam.id)} className={buttonClass()}>
           Results
         </Link>
+        {cohort.leads && releases.length > 0 && (
+          <ReleaseButton of={{ cohort: cohort.id, assignment: exam.id }} releases={releases} />
+        )}
         {first && (
           <>
             <ExportMenu cohort={cohort.id} archived={false} />
@@ -73,7 +79,9 @@ export function RoomHead({ room }: { room: Room }) {
         <Fact name="Rules">
           {rulesOf(exam)}. {cohort.leads && <Link href={`/cohorts/${cohort.id}/course?edit=${exam.id}`}>Change</Link>}
         </Fact>
+        {releases.length > 0 && <Fact name="Released">{statusWords(releases)}</Fact>}
       </dl>
+      {waiting > 0 && <p className="note note-ochre col-span-full">{waitingWords(waiting, cohort.leads)}</p>}
     </header>
   );
 }

@@ -8,7 +8,7 @@ import { Link } from '#ui/controls/link.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
 
-export function MarkingFacts({ marking: { grade, attempt, code } }: { marking: Marking }) {
+export function MarkingFacts({ marking: { grade, attempt, otherKata, code } }: { marking: Marking }) {
   const last = code.kind === 'submitted' ? code.submission : null;
   const exam = grade.exam!;
   const adjustment = grade.adjustments.at(-1);
@@ -23,6 +23,11 @@ export function MarkingFacts({ marking: { grade, attempt, code } }: { marking: M
         <Fact name={attempt.sitting > 1 ? 'Resit' : 'Attempt'}>
           <Link href={`/attempts/${attempt.id}`}>{counted(attempt.submissions, 'submission')}</Link>
         </Fact>
+        {otherKata && (
+          <Fact name="Another kata">
+            <bdi className="wrap-anywhere">{visibleText(otherKata)}</bdi>
+          </Fact>
+        )}
         {last && (
           <>
             <Fact name="Last submitted">
