@@ -185,9 +185,11 @@ async function readLevel({ transaction, cohort }: Editing, id: string, kata: str
 
 type CoursePlace = Pick<Entry, 'id' | 'kata' | 'number'>;
 
-/** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. */
+/** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. Earlier cohorts' had a clock. */
 const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
-  !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: publicKatas.find(kata)?.title });
+  !isSet &&
+  earlier === null &&
+  isDeepStrictEqual(terms, { ...defaultTerms, timed: terms.timed, title: publicKatas.find(kata)?.title });
 
 /**
  * Numbers a new assignment. The lowest number is best, because a kata's first has its released columns and addresses.
