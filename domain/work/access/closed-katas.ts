@@ -54,7 +54,7 @@ const findStillOn = (exams: readonly DatedExam[] | null): DatedExam | undefined 
 const isReleased = (what: 'verdicts' | 'practice', kata: Prisma.Sql): Prisma.Sql => sql`case
   when exam.kata = ${kata} then exam.${Prisma.raw(`"${what}Released"`)}
   else coalesce((select (detail->'released')::boolean from "Change"
-    where "cohortId" = exam."cohortId" and kind = 'exam-released' and detail->>'kata' = ${kata} and detail->>'what' = ${what}
+    where "cohortId" = exam."cohortId" and kind = 'exam-released' and detail->>'kata' = ${kata} and detail->>'what' = ${Prisma.raw(`'${what}'`)}
     order by at desc, id desc limit 1), false) end`;
 
 interface StoredRelease {

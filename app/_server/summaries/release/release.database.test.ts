@@ -1,5 +1,6 @@
 /** What an exam on an own kata shows after the hall, and who decides that. */
 import { expect, it, vi } from 'vitest';
+import HomePage from '#app/(learn)/(home)/katas/page.tsx';
 import KataPage from '#app/(learn)/katas/[slug]/page.tsx';
 import PassedPage from '#app/(learn)/katas/[slug]/passed/page.tsx';
 import SubmissionPage from '#app/(learn)/submissions/[id]/page.tsx';
@@ -36,6 +37,7 @@ it('an instructor releases the verdicts and then practice, and can take both bac
   await release('verdicts');
   expect(await seen(weeksLater)).toBe('verdict');
   expect(await page()).toMatch(/Your verdicts are released.*See your work/);
+  expect((await at(weeksLater, () => readPage(HomePage, learner))).text).toContain('See your verdicts');
   const { html } = await at(weeksLater, () => readPage(SubmissionPage, learner, { params: { id: first.submission } }));
   expect(html).toContain('Minute 2');
   expect(html).not.toContain('Rangers count zebras');

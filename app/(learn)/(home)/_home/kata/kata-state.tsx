@@ -25,6 +25,7 @@ export function KataState(props: KataStateProps) {
 
 function wordsOf({ kata, summary: { running, practising, waitingSince }, needed, access }: KataStateProps): ReactNode {
   const awaits = access === 'usual' && kata.own?.awaits;
+  if (awaits === 'practice') return <Way kata={kata} act="See your verdicts" href={`/attempts?kata=${kata.slug}`} />;
   if (access === 'closed' || awaits)
     return (
       <Status tone="none" glyph={Lock} small>
