@@ -44,7 +44,8 @@ it('a resit on one of our katas earns by that kata’s stages, in the room and w
 
 it('a make-up on an own kata is secret until it starts, and never reveals the usual kata', async () => {
   const { cohort, assignment, classmate, addKata, allow, knows, grade, sit } = await someFinal();
-  const [alan, okapi] = [await classmate('Alan'), await addKata()];
+  const alan = await classmate('Alan');
+  const okapi = await addKata();
   await allow(alan, { otherKata: okapi });
   const seenAt = (minute: number) =>
     at(minute, async () => {
@@ -64,7 +65,8 @@ it('a make-up on an own kata is secret until it starts, and never reveals the us
 
 it('a sitting on another kata keeps the exam’s languages and its rule of writing from memory', async () => {
   const { cohort, classmate, addKata, allow } = await someFinal({ languages: ['typescript'], examFromMemory: true });
-  const [alan, okapi] = [await classmate('Alan'), await addKata()];
+  const alan = await classmate('Alan');
+  const okapi = await addKata();
   await allow(alan, { otherKata: okapi });
   const browser = browserOf(alan, cohort, okapi, title);
   expect(await browser.start(180, { language: 'python' })).toMatchObject(refusal('doesn’t accept Python'));
@@ -102,7 +104,8 @@ it('a sitting keeps its kata’s points when a later resit replaces its window, 
 
 it('a window refuses a written kata, another cohort’s, a withdrawn one, and any for homework', async () => {
   const { cohort, classmate, addKata, allow } = await someFinal();
-  const [alan, okapi] = [await classmate('Alan'), await addKata()];
+  const alan = await classmate('Alan');
+  const okapi = await addKata();
   for (const otherKata of ['outage-postmortem', 'none', (await ownClass()).slug])
     expect(await allow(alan, { otherKata })).toMatchObject(refusal('Choose one of our coding katas'));
   await database().ownKata.update({ where: { slug: okapi }, data: { withdrawnAt: examMinute(0) } });

@@ -78,7 +78,8 @@ it('solutions wait for the release of practice, even after a pass', async () => 
 
 it('a make-up and a resit close no released verdict, and the kata stays secret from a learner who is still to sit', async () => {
   const { assignment, learner, classmate, allow, release, seen, knows, sit } = await someFinal();
-  const [grace, alan] = [await sit(await classmate('Grace'), 1), await classmate('Alan')];
+  const grace = await sit(await classmate('Grace'), 1);
+  const alan = await classmate('Alan');
   await release('practice');
   await allow(alan);
   await allow(learner, { resit: 2 });
@@ -208,7 +209,9 @@ it('a copy leaves last term’s exam to be sat, and closes its homework only to 
   const last = await someFinal();
   const { cohort, assignment: kata, classmate, allow } = last;
   await storeExam(cohort, { ...homework, kata, number: 2, title: 'Again', opens: '2026-03-01T11:30' });
-  const [repeater, absent, alan] = [await classmate('Grace'), await classmate('Barbara'), await classmate('Alan')];
+  const repeater = await classmate('Grace');
+  const absent = await classmate('Barbara');
+  const alan = await classmate('Alan');
   const copy = await copied(last);
   await database().membership.create({ data: { cohortId: copy.cohort, accountId: repeater.id, role: 'learner' } });
   const accessOf = async (who = repeater) => (await at(185, () => selectKata(who, kata)))?.own?.access;
