@@ -158,10 +158,11 @@ export const serverActions = {
   'exam/postExamStart': despiteExam(doneBy(['owner', 'classmate', ...managers])),
 
   // Other dates, and an exam's room: selectManagedCohort (cohort/managed.ts).
-  // A section's dates also need refusalToLead.
+  // A section's dates and a release also need refusalToLead.
   'other-window/loadWindows': doneBy(managers),
   'other-window/setOtherWindow': doneBy(managers),
   'other-window/removeOtherWindow': doneBy(managers),
+  'release/releaseExam': doneBy(leaders),
   'room/grantExamMinutes': doneBy(managers),
   'room/reopenExams': doneBy(managers),
   'seat/admitBrowser': doneBy(managers),

@@ -159,7 +159,7 @@ export const changeDetails = {
   'browser-admitted': about.extend({ attempt: z.string() }),
   'exam-reopened': about.extend({ attempt: z.string(), minutes: z.int() }),
   'resit-allowed': about.extend({ opens: z.string(), closes: z.string(), otherKata }),
-  'exam-released': about.extend({ what: z.enum(['verdicts', 'practice']), released: z.boolean() }),
+  'exam-released': about.extend({ what: z.enum(['verdicts', 'practice']), released: z.boolean(), otherKata }),
 } as const satisfies Record<string, z.ZodType>;
 
 export type ChangeKind = keyof typeof changeDetails;

@@ -121,7 +121,7 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'resit-allowed': (detail) =>
     `Allowed a resit of ${assignmentName(detail)}${onOtherKata(detail)}: ${datesText(detail)}`,
   'exam-released': ({ what, released, ...about }) =>
-    `${released ? 'Released' : 'Closed'} ${what === 'verdicts' ? 'the verdicts of' : 'practice for'} ${assignmentName(about)}`,
+    `${released ? 'Released' : 'Closed'} ${what === 'verdicts' ? 'the verdicts of' : 'practice for'} ${assignmentName(about)}${onOtherKata(about)}`,
 };
 
 const onOtherKata = ({ otherKata }: { otherKata?: string }): string => (otherKata ? `, on “${otherKata}”` : '');

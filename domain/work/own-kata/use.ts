@@ -6,6 +6,7 @@ import { Prisma } from '#prisma/generated/client.ts';
 import type { CohortReader } from '../access/reader.ts';
 
 export interface KataUse {
+  /** By an assignment, or by an exam's other dates. */
   isSet: boolean;
   /** Whether anybody has an attempt at it or an adjusted grade, which keeps it from deletion. */
   hasWork: boolean;
@@ -13,7 +14,8 @@ export interface KataUse {
 
 export async function readKataUse(cohort: CohortReader, slug: string): Promise<KataUse> {
   const [use] = await cohort.database.$queryRaw<KataUse[]>`
-    select exists (select from "Assignment" where "cohortId" = ${cohort.id}::uuid and kata = ${slug} and "isSet") as "isSet",
+    select exists (select from "Assignment" where "cohortId" = ${cohort.id}::uuid and kata = ${slug} and "isSet")
+        or exists (select from "ExamWindow" where "cohortId" = ${cohort.id}::uuid and "otherKata" = ${slug}) as "isSet",
       exists (select from "Attempt" where kata = ${slug})
         or exists (select from "Adjustment" where "cohortId" = ${cohort.id}::uuid and starts_with(kata, ${slug})) as "hasWork"`;
   return use!;

@@ -19,6 +19,7 @@ import { belongsToCohort } from '../access/reviewers.ts';
 import { isManagedBy, sharesGrades, sharesWork } from '../access/sharing.ts';
 import { leadColumn, stepsColumn } from '../submission/gist.ts';
 import { rulesForUntitled } from '../submission/list.ts';
+import { satKatas } from '../exam/sittings.ts';
 import {
   attemptItem,
   attemptItemColumns,
@@ -97,7 +98,8 @@ export async function readSharedWork(
   const membership = sql`
     select "cohortId", ${ms('"joinedAt"')} as "joinedMs", ${ms('"leftAt"')} as "leftMs", ${sharesWork} as shares,
       ${sharesGrades} as stays, ${isOwn} or ${sharesWork} or ${isManagedBy({ ...viewer, operator: false })} as "showsTexts",
-      array(select kata from ${set} and (${isOwn} or ${isKataKnownTo(viewer, sql`kata`)})) as "ownKatas",
+      array(select kata from (select kata from ${set} union ${satKatas(sql`m."cohortId"`)} and "accountId" = m."accountId") as asked
+        where ${isOwn} or ${isKataKnownTo(viewer, sql`kata`)}) as "ownKatas",
       ${asJson(sql`select id, title from ${set}`)} as exams,
       to_json(array(select id from "Submission" s where s."accountId" = m."accountId" and not ${seesSubmission(cohort)}
         union all select id from "Writing" w

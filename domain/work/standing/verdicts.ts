@@ -67,7 +67,7 @@ export async function readDeciding(
       lateral (
         select s.id, s."attemptId", s.language, s.outcome, "brokenRules", progress, outline, "judgedPart"
         from "Submission" s join "Attempt" a on a.id = s."attemptId"
-        where s."accountId" = asked.id and s.kata = ${assignment.kata} and (s.id = named or named is null and ${couldEarn})
+        where s."accountId" = asked.id and (s.id = named or named is null and s.kata = ${assignment.kata} and ${couldEarn})
         order by s."createdAt" desc, s.id desc limit 1) as last
       where ${seesWork(cohort, { attempt: Prisma.sql`last."attemptId"` })}`,
   );

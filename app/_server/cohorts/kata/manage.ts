@@ -95,7 +95,10 @@ export const deleteKata = (actor: Actor, named: NamedKata) =>
     const { isSet, hasWork } = await readKataUse(asCohort(cohortId, transaction), kata);
     if (hasWork)
       return refused('This kata has attempts or adjusted grades, so it can’t be deleted. Withdraw it instead.');
-    if (isSet) return refused('The course still sets this kata. Remove its assignments first.');
+    if (isSet)
+      return refused(
+        'The course still sets this kata. Remove its assignments, and any other dates that ask it, first.',
+      );
 
     await transaction.otherWindow.deleteMany({ where: { cohortId, assignment: { startsWith: kata } } });
     await transaction.assignment.deleteMany({ where: { cohortId, kata } });

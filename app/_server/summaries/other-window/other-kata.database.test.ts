@@ -3,9 +3,13 @@ import { expect, it, vi } from 'vitest';
 import { loadHome } from '#app/(learn)/(home)/_home/load-home.ts';
 import KataPage from '#app/(learn)/katas/[slug]/page.tsx';
 import MarkingPage from '#app/(teach)/cohorts/[id]/exams/[assignment]/[account]/page.tsx';
+import LearnerPage from '#app/(teach)/cohorts/[id]/learners/[account]/page.tsx';
+import RoomPage from '#app/(teach)/cohorts/[id]/exams/[assignment]/page.tsx';
+import ResultsPage from '#app/(teach)/cohorts/[id]/assignments/[assignment]/page.tsx';
 import { holdersOf } from '#app/(teach)/cohorts/_windows/holders.ts';
 import { kataWarnings } from '#app/(teach)/cohorts/_windows/kata-warnings.ts';
 import { findKata } from '#content/catalogue.ts';
+import { deleteKata } from '#server/cohorts/kata/manage.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as payments, examMinute, storeExam } from '#server/testing/exam.ts';
@@ -141,4 +145,23 @@ it('the dialog warns of practice since the exam, and of any at another kata, as 
   expect(await warnings(payments)).toBe(
     'They don’t share their work, so you can’t see whether they have practised it.',
   );
+});
+
+it('another own kata cannot be deleted from under a window, and its sitting shows on the instructor’s pages', async () => {
+  const { cohort, assignment, instructor, classmate, addKata, allow, sit } = await someFinal();
+  const alan = await classmate('Alan');
+  const okapi = await addKata();
+  await allow(alan, { otherKata: okapi });
+  expect(await deleteKata(instructor, { cohort, kata: okapi })).toMatchObject(refusal('other dates that ask it'));
+  const { submission } = await sit(alan, 180);
+  const exempt = { cohortId: cohort, assignment, exempt: true, fraction: 0, reason: 'Ill', createdAt: examMinute(0) };
+  await database().adjustment.create({ data: { ...exempt, accountId: (await classmate('Edsger')).id } });
+  const params = { id: cohort, assignment, account: alan.id };
+  await at(250, async () => {
+    expect((await readPage(RoomPage, instructor, { params })).text).toMatch(
+      /0 Absent.*Alan Another kata.*Exempt 1 Edsger/,
+    );
+    expect((await readPage(LearnerPage, instructor, { params })).targets).toContain(`/submissions/${submission}`);
+    expect((await readPage(ResultsPage, instructor, { params })).text).not.toContain('No judged submission');
+  });
 });

@@ -1,7 +1,9 @@
 /** How to call each action that starts or manages an exam. A new learner sits it, so that no role is kept out. */
 import { randomUUID } from 'node:crypto';
+import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { database } from '#server/database.ts';
 import * as windows from '#server/summaries/other-window/actions.ts';
+import { releaseExam } from '#server/summaries/release/actions.ts';
 import * as room from '#server/summaries/room/actions.ts';
 import { someActor } from '#server/testing/database.ts';
 import { examKata as assignment, storeExam, storeSitting } from '#server/testing/exam.ts';
@@ -44,6 +46,11 @@ export const examCalls = {
     const data = { cohortId: scene.cohort, assignment, accountId: scene.owner, ...laterWindow };
     await database().otherWindow.createMany({ data, skipDuplicates: true });
     return windows.removeOtherWindow({ ...(await someExam(scene)), for: { account: scene.owner } });
+  },
+  async 'release/releaseExam'({ cohort }) {
+    const kata = await addOwnKata(database(), cohort, zebraFolder({ slug: `zebras-${randomUUID().slice(0, 8)}` }));
+    await storeExam(cohort, { kata, title: kata });
+    return releaseExam({ cohort, assignment: kata, katas: [{ kata, level: 'verdicts' }] });
   },
   async 'room/grantExamMinutes'(scene) {
     const attempts = [await someSitting(scene)];

@@ -3,7 +3,7 @@ import { searchFor } from '#app/(teach)/cohorts/_board/board-view.ts';
 import { listsSection } from '#contract/roster/sections.ts';
 import type { Done, RoomRow, Writing } from '#server/summaries/room/select-room.ts';
 
-export const groups = ['silent', 'writing', 'not-started', 'absent', 'done'] as const;
+export const groups = ['silent', 'writing', 'not-started', 'absent', 'done', 'exempt'] as const;
 export type Group = (typeof groups)[number];
 
 export const groupTitles: Record<Group, string> = {
@@ -12,10 +12,13 @@ export const groupTitles: Record<Group, string> = {
   'not-started': 'Not started',
   absent: 'Absent',
   done: 'Done',
+  exempt: 'Exempt',
 };
 
-export const groupOf = ({ place }: RoomRow): Group =>
-  place.kind === 'writing' && place.silentMs !== null ? 'silent' : place.kind;
+export function groupOf({ place, isExempt }: RoomRow): Group {
+  if (place.kind === 'writing') return place.silentMs === null ? 'writing' : 'silent';
+  return isExempt ? 'exempt' : place.kind;
+}
 
 const needsLook = ({ arrival, grade }: RoomRow): boolean => arrival !== null || grade?.pending === 'our-error';
 

@@ -7,7 +7,7 @@ export function RoomCounts({ rows, waiting }: { rows: readonly RoomRow[]; waitin
   const counts = [
     { id: 'waiting', title: 'Waiting', count: waiting },
     ...groups.map((id) => ({ id, title: groupTitles[id], count: byGroup.get(id)?.length ?? 0 })),
-  ];
+  ].filter(({ id, count }) => id !== 'exempt' || count > 0);
   return (
     <ul aria-label="Counts" className="room-counts">
       {counts.map(({ id, title, count }) => (

@@ -6,12 +6,19 @@ import type { Room, RoomRow } from '#server/summaries/room/select-room.ts';
 export function stateWords(row: RoomRow, stages: Room['stages'], clock: ZoneClock): string {
   const { place, window, sittings, minutesAdded, grade } = row;
   const resit = sittings > 1 && 'Resit';
+  const other = row.otherStages !== null && 'Another kata';
   switch (place.kind) {
     case 'writing':
-      return listed(resit, stageWords(row, stages), minutesAdded > 0 && `${minutesAdded} min added`);
+      return listed(
+        resit,
+        other,
+        stageWords(row, row.otherStages ?? stages),
+        minutesAdded > 0 && `${minutesAdded} min added`,
+      );
     case 'done':
       return listed(
         resit,
+        other,
         `${place.by === 'learner' ? 'Finished' : 'Time ran out'} ${clock.time(place.endedMs)}`,
         grade !== null && !grade.pending && (grade.sitting ?? sittings) < sittings && 'The earlier grade stands',
         grade?.isAdjusted === true && 'Adjusted',
@@ -20,6 +27,7 @@ export function stateWords(row: RoomRow, stages: Room['stages'], clock: ZoneCloc
     case 'absent':
       return listed(
         window !== null && `${sittings > 0 ? 'Resit' : 'Window'}: ${clock.window(window)}`,
+        other,
         minutesAdded > 0 && `${minutesAdded} min of extra time`,
       );
   }
@@ -40,8 +48,8 @@ export const cautionWords = ({ place, arrival, hasLeft }: RoomRow, clock: ZoneCl
   );
 
 /** Points that may still rise are never shown as a figure. */
-export function resultWords({ grade }: RoomRow, outOf: number): string {
-  if (grade === null) return '';
+export function resultWords({ grade, isExempt }: RoomRow, outOf: number): string {
+  if (grade === null || isExempt) return '';
   if (grade.pending === 'our-error') return 'Internal error';
   return grade.pending ? 'Being judged' : `${grade.points} of ${counted(outOf, 'point')}`;
 }
