@@ -36,9 +36,6 @@ export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
   markedText?: Kata['prose'];
   /** As `isBeforeReleases`. */
   beforeReleases: boolean;
-  /** What an instructor has released of an exam on an own kata. */
-  verdictsReleased: boolean;
-  practiceReleased: boolean;
   /** In an exam: the own katas that the course asks anywhere, for its sittings on another kata. They are as secret as the id. */
   ownKatas?: readonly Kata[] | undefined;
 }
@@ -95,8 +92,6 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
         earlier: earlierRules(row, stored),
         markedText: terms.partial && !terms.supervised && !isBeforeMarks(row) ? definition.prose : undefined,
         beforeReleases: isBeforeReleases(row),
-        verdictsReleased: row.verdictsReleased ?? false,
-        practiceReleased: row.practiceReleased ?? false,
         ownKatas: terms.supervised ? ownKatas : undefined,
       };
     });

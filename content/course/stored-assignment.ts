@@ -14,8 +14,6 @@ export interface StoredAssignment extends Partial<Omit<Terms, 'title' | 'languag
   locked?: boolean;
   beforeMarks?: boolean;
   beforeReleases?: boolean;
-  verdictsReleased?: boolean;
-  practiceReleased?: boolean;
 }
 
 /** It checks no limits, because a row must open even if an earlier version's were wider. */

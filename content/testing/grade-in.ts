@@ -32,8 +32,6 @@ export const someAssignment = (kata: string, over: Partial<Assignment> = {}): As
   timed: true,
   earlier: null,
   beforeReleases: false,
-  verdictsReleased: false,
-  practiceReleased: false,
   ...over,
 });
 

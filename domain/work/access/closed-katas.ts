@@ -47,15 +47,8 @@ const findStillOn = (exams: readonly DatedExam[] | null): DatedExam | undefined 
       isBeingWritten || now().getTime() < momentOf(closes, storedZone(zone), 'due') + extraMinutes * minuteMs,
   );
 
-/**
- * Whether the assignment `exam` has released this of `kata`. Its columns are about its usual kata. A kata that only its
- * other windows ask has a release of its own, or releasing the exam would give away a later resit's. The log holds that.
- */
-const isReleased = (what: 'verdicts' | 'practice', kata: Prisma.Sql): Prisma.Sql => sql`case
-  when exam.kata = ${kata} then exam.${Prisma.raw(`"${what}Released"`)}
-  else coalesce((select (detail->'released')::boolean from "Change"
-    where "cohortId" = exam."cohortId" and kind = 'exam-released' and detail->>'kata' = ${kata} and detail->>'what' = ${Prisma.raw(`'${what}'`)}
-    order by at desc, id desc limit 1), false) end`;
+/** Each of the `exam`'s katas has its own level, or releasing the exam would give away a later resit's kata. */
+const levelOf = (kata: Prisma.Sql): Prisma.Sql => sql`coalesce(exam.releases->>${kata}, 'points')`;
 
 interface StoredRelease {
   title: string;
@@ -65,8 +58,7 @@ interface StoredRelease {
 
 /** A `StoredRelease` of the own kata `k` in the assignment `exam`. */
 const releaseObject = sql`json_build_object('title', exam.title, 'byDates', exam."beforeReleases" and exam.kata = k.slug,
-  'level', case when ${isReleased('practice', sql`k.slug`)} then 'practice'
-    when ${isReleased('verdicts', sql`k.slug`)} then 'verdicts' else 'points' end)`;
+  'level', ${levelOf(sql`k.slug`)})`;
 
 /**
  * A query for the open, later copies of `k`'s cohort that examine this own kata, and have yet to release it for practice.
@@ -77,7 +69,7 @@ const examiningCopies = sql`
   join "Cohort" copy on copy."linkSecret" = origin."linkSecret" and copy."createdAt" > origin."createdAt" and copy."closedAt" is null
   join "OwnKata" twin on twin."cohortId" = copy.id and twin.name = k.name
   join "Assignment" exam on exam."cohortId" = copy.id and exam."isSet" and exam."examMinutes" is not null
-  where origin.id = k."cohortId" and not ${isReleased('practice', sql`twin.slug`)}
+  where origin.id = k."cohortId" and ${levelOf(sql`twin.slug`)} <> 'practice'
     and case when exam.kata = twin.slug then not exam."beforeReleases"
       else exists (select from "ExamWindow" where "cohortId" = copy.id and kata = exam.id and "otherKata" = twin.slug) end`;
 
@@ -176,9 +168,8 @@ export async function listReleases(cohort: CohortReader, assignment: string): Pr
   });
 }
 
-/** An assignment's columns for a level. */
-export const releaseColumns = (level: ReleaseLevel) => ({
+/** An assignment's columns for these levels. From then on, its dates decide nothing. */
+export const releaseColumns = (levels: readonly Pick<Release, 'kata' | 'level'>[]) => ({
   beforeReleases: false,
-  verdictsReleased: level !== 'points',
-  practiceReleased: level === 'practice',
+  releases: Object.fromEntries(levels.map(({ kata, level }) => [kata, level])),
 });

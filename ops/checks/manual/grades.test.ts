@@ -84,7 +84,7 @@ test('granted minutes move the due time as the manual says', () => {
 
 test('an exam counts only stages, as the manual says', () => {
   const pointsFor = (kata: string, result: Partial<SubmissionItem> = {}): number => {
-    const sitting = sat(1, { assignment: kata });
+    const sitting = sat(1, { assignment: kata, kata });
     const clock = { id: sitting.attempt, startedAt: new Date(sitting.startedMs) };
     const work = [submission(attempt(kata, 'timed', clock), result)];
     return gradeOf(someExam({ kata, points: 30, partial: true }), work, { sittings: [sitting] }, minute(90)).points;
@@ -101,13 +101,10 @@ test('a resit changes the exports as the manual says', () => {
   const windows = [{ ...windowOf(100, 160, 2), assignment: raft }];
   /** `held` has the stages that held in each sitting. */
   const cellAt = (minutes: number, held: number[]): number | string => {
-    const sittings = held.map((_, index) => sat(index + 1, { assignment: raft }));
+    const sittings = held.map((_, index) => sat(index + 1, { assignment: raft, kata: raft }));
     const work = sittings.map((one, index) => raftAt(one.startedMs, holding(held[index]!), one.attempt));
     return scoreOf(gradeOf(midterm, work, { sittings, windows }, minute(minutes)), minute(minutes)) ?? 'empty';
   };
-  const page = textOf('docs/teach/exams.md');
-  expect(page).toContain(`Ada has ${cellAt(90, [2])} points, and exports show those`);
-  expect(page).toContain(`If it earns 6, she has ${cellAt(200, [2, 1])}.`);
-  expect(page).toContain(`she keeps her ${cellAt(200, [2])}.`);
-  expect(page).toContain(`Exports leave her cell ${cellAt(90, [0])} while`);
+  expect([cellAt(90, [2]), cellAt(200, [2, 1]), cellAt(200, [2]), cellAt(90, [0])]).toEqual([12, 6, 12, 'empty']);
+  expect(textOf('docs/teach/exams.md')).toContain(`two of five stages earn ${cellAt(90, [2])} of 30 points`);
 });

@@ -4,9 +4,8 @@ ALTER TABLE "Adjustment" ADD COLUMN     "exempt" BOOLEAN NOT NULL DEFAULT false;
 -- AlterTable
 ALTER TABLE "Assignment" ADD COLUMN     "beforeReleases" BOOLEAN NOT NULL DEFAULT false,
 ADD COLUMN     "latePercent" INTEGER,
-ADD COLUMN     "practiceReleased" BOOLEAN NOT NULL DEFAULT false,
-ADD COLUMN     "timed" BOOLEAN NOT NULL DEFAULT true,
-ADD COLUMN     "verdictsReleased" BOOLEAN NOT NULL DEFAULT false;
+ADD COLUMN     "releases" JSONB NOT NULL DEFAULT '{}',
+ADD COLUMN     "timed" BOOLEAN NOT NULL DEFAULT true;
 
 -- AlterTable
 ALTER TABLE "ExamWindow" ADD COLUMN     "otherKata" TEXT;

@@ -25,7 +25,8 @@ export function IfArchived({ kept, hidden, awaitingReview, awaitingVerdict, notY
       </AffectedNote>
       <p>
         No one will be able to join, and instructors won’t see learners’ work. Learners with no other cohort will see
-        the keys and assess themselves. Nothing is deleted, and you can restore the cohort at any time.
+        the keys and assess themselves, but an exam that you haven’t released stays closed. Nothing is deleted, and you
+        can restore the cohort at any time.
       </p>
     </>
   );

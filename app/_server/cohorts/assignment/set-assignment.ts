@@ -17,7 +17,6 @@ import {
 } from '#content/course/terms.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
-import type { ReleaseLevel } from '#contract/teaching/release.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
@@ -74,7 +73,7 @@ async function holdKata({ transaction, cohort }: Editing, kata: string): Promise
   return readKata(transaction, { kata });
 }
 
-async function add(editing: Editing, slug: string, given: Terms): Promise<Saved> {
+export async function add(editing: Editing, slug: string, given: Terms): Promise<Saved> {
   const { entries } = editing.stored;
   const kata = await holdKata(editing, slug);
   if (!kata) return refused(missing.kata);
@@ -152,17 +151,20 @@ async function dropWindows(
 }
 
 /** The row gets a title, and with it today's rules. `before` is null for a new assignment. */
-async function store(
+export async function store(
   editing: Editing,
   { id, kata, number }: CoursePlace,
   before: Terms | null,
   after: Terms,
 ): Promise<void> {
   const { transaction, cohort: cohortId, log } = editing;
+  // An edit keeps what an exam has released, even if only its dates had opened that.
+  const releases =
+    before?.supervised && after.supervised ? await listReleases(asCohort(cohortId, transaction), id) : [];
   const columns = {
     ...termColumns(after),
     isSet: true,
-    ...releaseColumns(before?.supervised && after.supervised ? await readLevel(editing, id, kata) : 'points'),
+    ...releaseColumns(releases),
     ...(!(before?.partial && after.partial) && { beforeMarks: false }),
   };
   await transaction.assignment.upsert({
@@ -175,12 +177,6 @@ async function store(
     fieldOf(term).secret ? { term } : { term, from: from[term], to: after[term] },
   );
   await log({ kind: 'assignment-saved', detail: { kata, title: after.title, isNew: before === null, terms } });
-}
-
-/** An edit keeps what an exam has released, even if only its dates had opened that. */
-async function readLevel({ transaction, cohort }: Editing, id: string, kata: string): Promise<ReleaseLevel> {
-  const releases = isOwnKata(kata) ? await listReleases(asCohort(cohort, transaction), id) : [];
-  return releases[0]?.level ?? 'points';
 }
 
 type CoursePlace = Pick<Entry, 'id' | 'kata' | 'number'>;

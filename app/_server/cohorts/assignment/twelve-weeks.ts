@@ -2,8 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { Course } from '#content/course/course.ts';
-import { termColumns } from '#content/course/stored-assignment.ts';
-import { defaultTerms, fieldOf, termNames, type Terms } from '#content/course/terms.ts';
+import { defaultTerms, type Terms } from '#content/course/terms.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
 import { examDays } from '#contract/teaching/twelve-weeks.ts';
 import { daysLater, wallSchema } from '#contract/teaching/wall-schema.ts';
@@ -11,8 +10,9 @@ import { newRoomCode } from '#domain/cohort/room-code.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { done, editCourse, editSchema, type Edited, type Editing } from './change-course.ts';
+import { done, editCourse, editSchema, type Edited } from './change-course.ts';
 import type { Entry } from './select-course.ts';
+import { add, store } from './set-assignment.ts';
 
 /** Time and order, then failures, then replication and agreement. It has all the katas of the standard course. */
 const homework = [
@@ -82,29 +82,17 @@ export function setTwelveWeeks(actor: Actor, given: z.output<typeof twelveWeeksS
   return editCourse(actor, given, async (editing) => {
     const { entries } = editing.stored;
     const planned = planTerm(given.firstDay);
-    const saved = (kata: string): Terms | undefined => entries.find(({ id, isSet }) => isSet && id === kata)?.terms;
+    const saved = (kata: string): Terms | undefined => entries.find((one) => one.isSet && one.kata === kata)?.terms;
     const isSaved = ({ kata, terms }: Planned): boolean =>
       isDeepStrictEqual({ ...saved(kata), roomCode: null }, { ...terms, roomCode: null });
     const answer = done('The course now has twelve weeks of homework and two exams. Check the exams’ times.');
     if (planned.every(isSaved)) return answer;
     if (!takesTwelveWeeks(editing.before, entries))
       return refused('This is no longer the standard course, so nothing was changed. Edit its assignments instead.');
-    for (const { kata, terms } of planned) await store(editing, kata, saved(kata), terms);
+    for (const { kata, terms } of planned) {
+      const entry = entries.find((one) => one.kata === kata);
+      await (entry ? store(editing, entry, entry.terms, terms) : add(editing, kata, terms));
+    }
     return answer;
   });
-}
-
-async function store(editing: Editing, kata: string, before: Terms | undefined, after: Terms): Promise<void> {
-  const { transaction, cohort: cohortId, log } = editing;
-  const columns = { ...termColumns(after), beforeReleases: false, beforeMarks: false };
-  await transaction.assignment.upsert({
-    where: { cohortId_id: { cohortId, id: kata } },
-    create: { cohortId, kata, ...columns },
-    update: columns,
-  });
-  const from = before ?? defaultTerms;
-  const terms = termNames
-    .filter((term) => !isDeepStrictEqual(from[term], after[term]))
-    .map((term) => (fieldOf(term).secret ? { term } : { term, from: from[term], to: after[term] }));
-  await log({ kind: 'assignment-saved', detail: { kata, title: after.title, isNew: !before, terms } });
 }

@@ -79,7 +79,7 @@ it('a copied exam needs a new room code, if it had one', async () => {
 });
 
 it('a copy keeps each homework’s clock, and releases nothing', async () => {
-  const released = { verdictsReleased: true, practiceReleased: true, beforeReleases: true };
+  const released = { releases: { 'own-1': 'practice' }, beforeReleases: true };
   const create = [
     { kata: raft },
     { kata: 'raft-log', title: 'Log', timed: false },
@@ -90,8 +90,10 @@ it('a copy keeps each homework’s clock, and releases nothing', async () => {
   expect(create.map(({ kata }) => findAssignment(course, kata))).toMatchObject([
     { timed: true },
     { timed: false },
-    { verdictsReleased: false, practiceReleased: false, beforeReleases: false },
+    { beforeReleases: false },
   ]);
+  const rows = await database().assignment.findMany({ where: { cohortId: id } });
+  expect(rows.flatMap(({ releases }) => Object.keys(releases!))).toEqual([]);
 });
 
 it('the suggested day keeps the weekdays, and a copy needs a day that keeps its dates valid', async () => {

@@ -175,7 +175,7 @@ it('an edit releases nothing of an earlier exam that nobody sat, and the dialog 
   await at(100, () => editorOf(cohort, instructor).change(`${kata}--2`, { examMinutes: 45 }));
   expect(await database().assignment.findFirst({ where: { cohortId: cohort, number: 2 } })).toMatchObject({
     beforeReleases: false,
-    verdictsReleased: false,
+    releases: { [kata]: 'points' },
   });
   await release('verdicts');
   expect([await seen(100), await seen(weeksLater)]).toEqual(['verdict', 'verdict']);

@@ -81,17 +81,12 @@ export async function release(actor: Actor, given: NewRelease): Promise<{ kind: 
     if (!given.katas.every(({ kata }) => releases.some((one) => one.kata === kata)))
       return refused('Only an own kata that this exam asks can be released. Reload the page.');
 
-    for (const was of releases) {
-      const level = given.katas.findLast(({ kata }) => kata === was.kata)?.level;
-      if (level === undefined) continue;
-      if (was.kata === assignment.kata)
-        await transaction.assignment.updateMany({
-          where: { cohortId, id: assignment.id },
-          data: releaseColumns(level),
-        });
-      for (const detail of changesTo(level, was, assignment))
-        await keepChange(transaction, { kind: 'exam-released', detail, by: actor.id, cohort: cohortId });
-    }
+    const levels = releases.map(
+      ({ kata, level }) => given.katas.findLast((one) => one.kata === kata) ?? { kata, level },
+    );
+    await transaction.assignment.updateMany({ where: { cohortId, id: assignment.id }, data: releaseColumns(levels) });
+    for (const detail of releases.flatMap((was, index) => changesTo(levels[index]!.level, was, assignment)))
+      await keepChange(transaction, { kind: 'exam-released', detail, by: actor.id, cohort: cohortId });
     return { kind: 'done' as const };
   });
 }
@@ -99,7 +94,7 @@ export async function release(actor: Actor, given: NewRelease): Promise<{ kind: 
 const includes = (level: ReleaseLevel, what: ReleaseLevel): boolean =>
   releaseLevels.indexOf(level) >= releaseLevels.indexOf(what);
 
-/** The log's entries. For another kata than the usual one, they are also its release (domain/work/access/closed-katas.ts). */
+/** The log's entries. */
 function changesTo(level: ReleaseLevel, was: Release, exam: Assignment) {
   const { kata } = was;
   const otherKata = kata === exam.kata ? undefined : onKata(exam, kata).definition.title;
