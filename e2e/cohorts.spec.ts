@@ -31,13 +31,22 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   const row = page.locator('[data-attempt]');
   await expect(row).toContainText('GitHub, 21 October 2018, timed');
   await expect(row.getByRole('timer')).toHaveText(/^(59|60):\d\d left$/);
-  await row.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();
+  await row.getByRole('button', { name: 'More time for Ada Learner' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Minutes to add').fill('15');
-  await dialog.getByRole('button', { name: 'Grant minutes' }).click();
+  await dialog.getByLabel('Minutes').fill('15');
+  await takeScreenshots(page, 'more-time', expectAccessible);
+  await dialog.getByRole('button', { name: 'Add minutes' }).click();
   await expect(row).toContainText('15 min added');
   await expect(row.getByRole('timer')).toHaveText(/^7\d:\d\d left$/);
   await expect(learner.getByText(/15 min added by Ada Learner/)).toBeVisible();
+  await row.getByRole('button', { name: 'More time for Ada Learner' }).click();
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('ArrowDown');
+  await dialog.getByLabel('Percent of the limit').fill('50');
+  await takeScreenshots(page, 'more-time-always', expectAccessible);
+  await page.keyboard.press('Enter');
+  await expect(row.getByRole('timer')).toHaveText(/^10\d:\d\d left$/);
+  await expect(learner.getByText(/45 min added by Ada Learner/)).toBeVisible();
   await page.getByRole('button', { name: 'Rename cohort' }).click();
   await expect(dialog.getByLabel('Cohort name')).toBeFocused();
   await dialog.getByLabel('Cohort name').fill(`${cohortName}, renamed`);
@@ -137,7 +146,7 @@ test('an instructor sees a learner join and get stuck, adjusts their points, app
   await test.step('next term’s cohort has the course, with its dates moved', async () => {
     await page.getByRole('link', { name: 'Copy for next term' }).click();
     await page.getByLabel('New cohort name').fill(`${cohortName} 2099`);
-    await page.getByLabel('First date').fill('2099-03-11');
+    await page.getByLabel('First day').fill('2099-03-11');
     await page.getByRole('button', { name: 'Copy for next term' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${cohortName} 2099`);
     const copied = { cohort: { name: `${cohortName} 2099` }, ...homework, due: '2099-03-11T12:00' };

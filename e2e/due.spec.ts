@@ -117,7 +117,9 @@ test('an instructor sets one kata in Python and opens another later, and the lea
   await expect(page).toHaveURL(`/cohorts/${cohort}/course`);
   await course.edit('outage-postmortem');
   await course.form.getByRole('button', { name: 'Remove from course' }).click();
-  await course.edit('raft-election', { Points: '60', TypeScript: false, JavaScript: false, Due: '2020-02-14' });
+  await course.edit('raft-election', { Points: '60', Due: '2020-02-14' });
+  await course.unfold();
+  await course.fill({ TypeScript: false, JavaScript: false });
   // Go is listed only if the installation has it.
   for (const go of await course.field('Go').all()) await go.uncheck();
   await course.save();
@@ -166,6 +168,7 @@ test('an instructor sets one kata in Python and opens another later, and the lea
     await page.goto('/robots.txt');
     await signIn(context, installation, account);
     await page.goto(`/cohorts/${cohort}/course?edit=raft-election`);
+    await course.unfold();
     await course.fill({ TypeScript: true });
     await course.submit();
     const dialog = page.getByRole('dialog', { name: 'Change these learners’ points?' });
@@ -190,12 +193,12 @@ test('extra time granted in advance shows before the start, and on the clock', a
 }) => {
   const cohort = await makeCohort(database, account, other);
   await page.goto(`/cohorts/${cohort}/learners/${other.id}`);
-  await page.getByRole('button', { name: 'Extra time' }).click();
+  await page.getByRole('button', { name: 'More time' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByLabel('Percent of the limit')).toBeFocused();
   await dialog.getByLabel('Percent of the limit').fill('25');
   await dialog.getByLabel('Minutes').fill('5');
-  await expect(dialog.getByRole('listitem').filter({ hasText: 'Outage postmortem' })).toContainText('80min');
+  await expect(dialog).toContainText('lasts 80 minutes');
   await takeScreenshots(page, 'extra-time', expectAccessible);
   await page.keyboard.press('Enter');
   await expect(page.getByText('Timed attempts are extended by 25% and 5 minutes.')).toBeVisible();

@@ -36,9 +36,8 @@ export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
   markedText?: Kata['prose'];
   /** As `isBeforeReleases`. */
   beforeReleases: boolean;
-  /** What an instructor has released of an exam on an own kata. */
-  verdictsReleased: boolean;
-  practiceReleased: boolean;
+  /** In an exam: the own katas that the course asks anywhere, for its sittings on another kata. They are as secret as the id. */
+  ownKatas?: readonly Kata[] | undefined;
 }
 
 export interface Course {
@@ -57,7 +56,7 @@ export interface StoredCourse extends EarlierCohort {
   incidents: readonly string[];
   personalIncidents?: boolean;
   assignments: readonly StoredAssignment[];
-  /** At least those that its assignments name, in the order of their names. */
+  /** At least those that its assignments, windows and sittings name, in the order of their names. */
   ownKatas?: readonly OwnKataRow[] | null;
 }
 
@@ -78,6 +77,7 @@ export const definitionOf = ({ kata }: StoredAssignment, { ownKatas }: Pick<Stor
 
 /** `datesOf` turns wall-clock times in `zone` into instants. */
 export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: WallDates) => Dates): Course {
+  const ownKatas = stored.ownKatas?.map(ownKata);
   const assignments = rowsOf(stored)
     .filter(({ isSet }) => isSet)
     .map((row): Assignment => {
@@ -92,8 +92,7 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
         earlier: earlierRules(row, stored),
         markedText: terms.partial && !terms.supervised && !isBeforeMarks(row) ? definition.prose : undefined,
         beforeReleases: isBeforeReleases(row),
-        verdictsReleased: row.verdictsReleased ?? false,
-        practiceReleased: row.practiceReleased ?? false,
+        ownKatas: terms.supervised ? ownKatas : undefined,
       };
     });
   return {
@@ -112,6 +111,9 @@ export const isFirstOfKata = ({ id, kata }: Pick<Assignment, 'id' | 'kata'>): bo
 
 export const takesLanguage = ({ languages }: Pick<Terms, 'languages'>, language: Language): boolean =>
   languages.length === 0 || languages.includes(language);
+
+/** Whether it is homework that counts any pass in its window. */
+export const isUntimed = ({ timed, supervised }: Pick<Terms, 'timed' | 'supervised'>): boolean => !timed && !supervised;
 
 export const examModeOf = ({ examFromMemory }: Pick<Terms, 'examFromMemory'>): Exclude<Mode, 'practice'> =>
   examFromMemory ? 'from-memory' : 'timed';

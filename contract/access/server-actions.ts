@@ -91,6 +91,8 @@ export const serverActions = {
   'review/keepOpen': doneBy(instructors),
   'review/submitAcceptances': doneBy(instructors),
   'review/submitSelfAssessment': doneBy([]),
+  // A key stays closed while its text awaits review: work/writing/key-lock.ts.
+  'writing/showKey': doneBy([]),
 
   // Saved remarks are the caller's own, so an instructor of any cohort has them.
   'review/saveRemark': doneBy([...instructors, 'stranger']),
@@ -133,6 +135,7 @@ export const serverActions = {
   'assignment/saveAssignment': doneBy(leaders),
   'assignment/setAssignmentInCourse': doneBy(leaders),
   'assignment/saveCourseSettings': doneBy(leaders),
+  'assignment/saveTwelveWeeks': doneBy(leaders),
   'incident/chooseIncidents': doneBy(leaders),
   'incident/saveOwnIncident': doneBy(leaders),
   'incident/withdrawIncidentByForm': formOf(leaders),
@@ -145,7 +148,8 @@ export const serverActions = {
   'sent-grades/unlinkCourseByForm': formOf(leaders),
 
   // Learners' time and grades: mayManageCohort (cohort/policy.ts).
-  'extra-time/setExtraTimeByForm': formOf(managers),
+  'extra-time/loadExtraTime': doneBy(managers),
+  'extra-time/saveExtraTime': doneBy(managers),
   'adjustment/loadChoices': doneBy(managers),
   // A learner who shares no work has no points to adjust.
   'adjustment/adjustGrades': doneBy(managers.filter((role) => role !== 'unagreed')),
@@ -158,12 +162,12 @@ export const serverActions = {
   'exam/postExamStart': despiteExam(doneBy(['owner', 'classmate', ...managers])),
 
   // Other dates, and an exam's room: selectManagedCohort (cohort/managed.ts).
-  // A section's dates also need refusalToLead.
+  // A section's dates and a release also need refusalToLead.
   'other-window/loadWindows': doneBy(managers),
   'other-window/setOtherWindow': doneBy(managers),
   'other-window/removeOtherWindow': doneBy(managers),
-  'room/grantExamMinutes': doneBy(managers),
-  'room/reopenExams': doneBy(managers),
+  'release/releaseExam': doneBy(leaders),
+  'room/giveExamTime': doneBy(managers),
   'seat/admitBrowser': doneBy(managers),
 
   // What instructors tell a whole cohort: mayManageCohort (cohort/policy.ts).

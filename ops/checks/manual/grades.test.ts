@@ -65,15 +65,10 @@ test('each example of partial credit earns the points in its row', () => {
   ]);
 });
 
-test('a platform’s file has the cells that the manual shows', () => {
-  const cellOn = (day: number, ...work: WorkItem[]): string =>
-    String(scoreOf(gradeOf(homework, work, {}, october(day)), october(day)) ?? 'empty');
-  expect(tableOf(courses, 'Import into Canvas, Moodle or Brightspace', 1).map((row) => row[2])).toEqual([
-    cellOn(14),
-    cellOn(14, raftAt(october(13), holding(2))),
-    cellOn(16),
-    cellOn(16, raftAt(october(14), { outcome: 'queued' })),
-  ]);
+test('late work earns the points that the manual says', () => {
+  const work = [raftAt(october(14), holding(2)), raftAt(october(18))];
+  const { late } = gradeOf({ ...homework, latePercent: 50 }, work);
+  expect(textOf(courses)).toContain(`earns 50%, he gets ${late!.onTime} and half of the other ${late!.gained}`);
 });
 
 test('granted minutes move the due time as the manual says', () => {
@@ -84,24 +79,12 @@ test('granted minutes move the due time as the manual says', () => {
     });
     return new Date(gradeOf(homework, [], { granted }).dueMs!).toISOString().slice(11, 16);
   };
-  expect(textOf(courses)).toContain(`10 minutes, homework that was due at ${dueAfter()} is due at ${dueAfter(10)}`);
-  expect(textOf(courses)).toContain(`15 in another attempt, it is due at ${dueAfter(10, 15)}`);
-});
-
-test('a returned argument costs and regains the points that the manual says', () => {
-  const returned = argued(review('returned', 'missing'));
-  const revised = [...returned, argument(payments, { at: into(payments, 500) })];
-  const [first, second, third] = [argued(), returned, revised].map(
-    (work) => gradeOf(someAssignment(payments.kata), work).points,
-  );
-  expect(textOf('docs/teach/helping.md')).toContain(
-    `${first} points at once. You return it, and he has ${second}. He submits a revision, and has ${third} again`,
-  );
+  expect(textOf(courses)).toContain(`10 in one and 15 in another, ${dueAfter()} becomes ${dueAfter(10, 15)}`);
 });
 
 test('an exam counts only stages, as the manual says', () => {
   const pointsFor = (kata: string, result: Partial<SubmissionItem> = {}): number => {
-    const sitting = sat(1, { assignment: kata });
+    const sitting = sat(1, { assignment: kata, kata });
     const clock = { id: sitting.attempt, startedAt: new Date(sitting.startedMs) };
     const work = [submission(attempt(kata, 'timed', clock), result)];
     return gradeOf(someExam({ kata, points: 30, partial: true }), work, { sittings: [sitting] }, minute(90)).points;
@@ -118,13 +101,10 @@ test('a resit changes the exports as the manual says', () => {
   const windows = [{ ...windowOf(100, 160, 2), assignment: raft }];
   /** `held` has the stages that held in each sitting. */
   const cellAt = (minutes: number, held: number[]): number | string => {
-    const sittings = held.map((_, index) => sat(index + 1, { assignment: raft }));
+    const sittings = held.map((_, index) => sat(index + 1, { assignment: raft, kata: raft }));
     const work = sittings.map((one, index) => raftAt(one.startedMs, holding(held[index]!), one.attempt));
     return scoreOf(gradeOf(midterm, work, { sittings, windows }, minute(minutes)), minute(minutes)) ?? 'empty';
   };
-  const page = textOf('docs/teach/exams.md');
-  expect(page).toContain(`Ada has ${cellAt(90, [2])} points, and exports show those`);
-  expect(page).toContain(`If it earns 6, she has ${cellAt(200, [2, 1])}.`);
-  expect(page).toContain(`she keeps her ${cellAt(200, [2])}.`);
-  expect(page).toContain(`Exports leave her cell ${cellAt(90, [0])} while`);
+  expect([cellAt(90, [2]), cellAt(200, [2, 1]), cellAt(200, [2]), cellAt(90, [0])]).toEqual([12, 6, 12, 'empty']);
+  expect(textOf('docs/teach/exams.md')).toContain(`two of five stages earn ${cellAt(90, [2])} of 30 points`);
 });

@@ -1,7 +1,8 @@
 /** Adds an assignment to a course, changes its terms, removes it or restores it. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { takesLanguage } from '#content/course/course.ts';
+import { findAssignment, takesLanguage } from '#content/course/course.ts';
+import { onKata } from '#content/course/exam.ts';
 import { assignmentsMax, faultsOf, isTaken } from '#content/course/faults.ts';
 import { termColumns } from '#content/course/stored-assignment.ts';
 import {
@@ -17,8 +18,10 @@ import {
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import { withAnd } from '#contract/text/lists.ts';
+import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readKata } from '#domain/kata/own-rows.ts';
+import { listReleases, releaseColumns } from '#domain/work/access/closed-katas.ts';
 import { listRunningSittings, readUses } from '#domain/work/exam/sittings.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused } from '#server/refusal.ts';
@@ -70,7 +73,7 @@ async function holdKata({ transaction, cohort }: Editing, kata: string): Promise
   return readKata(transaction, { kata });
 }
 
-async function add(editing: Editing, slug: string, given: Terms): Promise<Saved> {
+export async function add(editing: Editing, slug: string, given: Terms): Promise<Saved> {
   const { entries } = editing.stored;
   const kata = await holdKata(editing, slug);
   if (!kata) return refused(missing.kata);
@@ -112,6 +115,8 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
   const writing = (await listRunningSittings(asCohort(editing.cohort, editing.transaction), id)).length;
   const rule = ruleBroken(current, terms, kata);
   if (writing && rule) return whileWriting(writing, rule);
+  if (terms.supervised && (await strandsOtherKata(editing, id, terms)))
+    return refused('Other dates of this exam ask a kata that has none of these languages. Change those first.');
   await dropWindows(editing, entry, terms);
   await store(editing, entry, current, terms);
   return done('Saved.');
@@ -124,6 +129,13 @@ function ruleBroken(before: Terms, after: Terms, { languages }: Kata): string | 
   if (before.supervised && !after.supervised) return 'It must stay supervised until they finish.';
   const dropsLanguage = languages.some((one) => takesLanguage(before, one) && !takesLanguage(after, one));
   return dropsLanguage ? 'Its languages must stay until they finish.' : null;
+}
+
+async function strandsOtherKata({ transaction, cohort, before }: Editing, id: string, terms: Terms): Promise<boolean> {
+  const where = { cohortId: cohort, assignment: id, otherKata: { not: null } };
+  const windows = await transaction.otherWindow.findMany({ where, select: { otherKata: true } });
+  const exam = findAssignment(before, id)!;
+  return windows.some(({ otherKata }) => examLanguages(onKata(exam, otherKata).definition, terms).length === 0);
 }
 
 /** An exam's other dates must never apply to homework, or the reverse. Earlier homework's have an opening only from an exam. */
@@ -139,17 +151,20 @@ async function dropWindows(
 }
 
 /** The row gets a title, and with it today's rules. `before` is null for a new assignment. */
-async function store(
+export async function store(
   editing: Editing,
   { id, kata, number }: CoursePlace,
   before: Terms | null,
   after: Terms,
 ): Promise<void> {
   const { transaction, cohort: cohortId, log } = editing;
+  // An edit keeps what an exam has released, even if only its dates had opened that.
+  const releases =
+    before?.supervised && after.supervised ? await listReleases(asCohort(cohortId, transaction), id) : [];
   const columns = {
     ...termColumns(after),
     isSet: true,
-    beforeReleases: false,
+    ...releaseColumns(releases),
     ...(!(before?.partial && after.partial) && { beforeMarks: false }),
   };
   await transaction.assignment.upsert({
@@ -166,9 +181,11 @@ async function store(
 
 type CoursePlace = Pick<Entry, 'id' | 'kata' | 'number'>;
 
-/** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. */
+/** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. Earlier cohorts' had a clock. */
 const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
-  !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: publicKatas.find(kata)?.title });
+  !isSet &&
+  earlier === null &&
+  isDeepStrictEqual(terms, { ...defaultTerms, timed: terms.timed, title: publicKatas.find(kata)?.title });
 
 /**
  * Numbers a new assignment. The lowest number is best, because a kata's first has its released columns and addresses.
@@ -216,6 +233,10 @@ export function setInCourse(actor: Actor, given: z.output<typeof inCourseSchema>
       update: { isSet },
     });
     await log({ kind: isSet ? 'assignment-restored' : 'assignment-removed', detail: { kata, title: terms.title } });
-    return answer;
+    const releases = isSet || !terms.supervised ? [] : await listReleases(asCohort(cohortId, transaction), id);
+    const isClosed = releases.some(({ isSat, byDates, level }) => isSat && !byDates && level !== 'practice');
+    return isClosed
+      ? done(`${answer.message} Its kata stays closed to those who sat it, until you restore and release the exam.`)
+      : answer;
   });
 }

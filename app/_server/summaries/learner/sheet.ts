@@ -18,7 +18,7 @@ import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
 import type { KnownKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
-import { closingHidings, findHiding, type Hiding } from '#domain/work/access/hiding.ts';
+import { closingHidings, findHiding, hidesReason, type Hiding } from '#domain/work/access/hiding.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
 import type { Viewer } from '#domain/work/access/reader.ts';
 import { listLearnerFacts } from '#domain/work/standing/activity.ts';
@@ -26,7 +26,6 @@ import { readSharedWork, type ExamAttempt } from '#domain/work/standing/learner-
 import { readItemTries } from '#domain/work/standing/tries.ts';
 import { readAttemptContexts, type AttemptContext } from '#domain/work/summary/board.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
-import { listTimeLimits, type TimeLimit } from '#server/cohorts/extra-time/extra-time.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { database } from '#server/database.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
@@ -77,8 +76,6 @@ export interface LearnerSheet {
   kept: readonly SubmissionItem[] | null;
   /** Null for a member who shares nothing, and has sat no exam. */
   course: LearnerGrades | null;
-  /** Null unless the reader may give extra time. */
-  limits: readonly TimeLimit[] | null;
   /** When each assignment is usually due, or else closes. By its title, which is all that a secret exam shows. */
   endsMs: ReadonlyMap<string, number | null>;
   absences: readonly Absence[];
@@ -118,7 +115,6 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     absences,
     sittings,
     hidings: hidings.filter((hiding) => showsWorkOn(katas, hiding)),
-    limits: place.own || leftAt ? null : await listTimeLimits(place, whole),
     endsMs: new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs])),
     course: course && withoutReasons(course, hidings),
     writings: writings.toReversed(),
@@ -205,7 +201,7 @@ async function selectStuck(
 const withoutReasons = (course: LearnerGrades, hidings: readonly Hiding[]): LearnerGrades => ({
   ...course,
   grades: course.grades.map((grade) =>
-    hidings.some(({ kata }) => kata === grade.kata)
+    hidesReason(hidings, grade)
       ? { ...grade, adjustments: grade.adjustments.map((one) => ({ ...one, reason: '' })) }
       : grade,
   ),

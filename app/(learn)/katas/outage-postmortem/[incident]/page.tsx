@@ -1,4 +1,5 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
+import { canRise } from '#app/(learn)/_course/open-points.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
 import { listSeenKeys } from '#domain/work/writing/seen-keys.ts';
@@ -99,6 +100,9 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       incident={{ slug: incident, title: incidentTitle(incident, titles) }}
       closed={starting.kind === 'denied' ? starting.message : null}
       withoutPoints={withoutPoints}
+      practiceEarns={grades.some(
+        (one) => one.untimed && !withoutPoints.includes(one.cohortId) && one.phase === 'open' && canRise(one),
+      )}
       grades={grades}
       titles={titles}
       attempt={pageAttempt}

@@ -1,7 +1,9 @@
 /** How to call each action that starts or manages an exam. A new learner sits it, so that no role is kept out. */
 import { randomUUID } from 'node:crypto';
+import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { database } from '#server/database.ts';
 import * as windows from '#server/summaries/other-window/actions.ts';
+import { releaseExam } from '#server/summaries/release/actions.ts';
 import * as room from '#server/summaries/room/actions.ts';
 import { someActor } from '#server/testing/database.ts';
 import { examKata as assignment, storeExam, storeSitting } from '#server/testing/exam.ts';
@@ -45,13 +47,14 @@ export const examCalls = {
     await database().otherWindow.createMany({ data, skipDuplicates: true });
     return windows.removeOtherWindow({ ...(await someExam(scene)), for: { account: scene.owner } });
   },
-  async 'room/grantExamMinutes'(scene) {
-    const attempts = [await someSitting(scene)];
-    return room.grantExamMinutes({ ...(await someExam(scene)), attempts, minutes: 5, key: randomUUID() });
+  async 'release/releaseExam'({ cohort }) {
+    const kata = await addOwnKata(database(), cohort, zebraFolder({ slug: `zebras-${randomUUID().slice(0, 8)}` }));
+    await storeExam(cohort, { kata, title: kata });
+    return releaseExam({ cohort, assignment: kata, katas: [{ kata, level: 'verdicts' }] });
   },
-  async 'room/reopenExams'(scene) {
-    const { id } = await endSitting(await someSitting(scene));
-    return room.reopenExams({ ...(await someExam(scene)), attempts: [id], minutes: 5 });
+  async 'room/giveExamTime'(scene) {
+    const chosen = { running: [await someSitting(scene)], ended: [(await endSitting(await someSitting(scene))).id] };
+    return room.giveExamTime({ ...(await someExam(scene)), ...chosen, minutes: 5, key: randomUUID() });
   },
   async 'seat/admitBrowser'(scene) {
     const { attemptId, sessionId } = await database().examBrowser.create({
