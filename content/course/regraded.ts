@@ -20,7 +20,7 @@ export interface RegradedResult {
 }
 
 /** Why a grade differs from what its verdicts earn. */
-export interface Regraded extends Pick<RegradedResult, 'submission' | 'version' | 'ruleTitle'> {
+export interface Regraded extends Pick<RegradedResult, 'submission' | 'kata' | 'version' | 'ruleTitle'> {
   /** What the verdicts earn. */
   from: number;
 }
@@ -91,7 +91,7 @@ function reasonFor(plain: Earning, grade: Earning, results: readonly RegradedRes
   const { exam, shares } = isLoss ? plain : grade;
   const alike = results.filter(({ effect }) => effect === (isLoss ? 'lowers' : 'raises'));
   const named = results.find(({ submission }) => submission === (exam ?? shares)?.submission);
-  const { submission, version, ruleTitle } =
+  const { submission, kata, version, ruleTitle } =
     named ?? alike.find(({ outcome }) => outcome === 'passed') ?? alike.at(-1) ?? results[0]!;
-  return { from: plain.earned, submission, version, ruleTitle };
+  return { from: plain.earned, submission, kata, version, ruleTitle };
 }

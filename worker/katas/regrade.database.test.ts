@@ -9,7 +9,7 @@ import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { database } from '#server/database.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { failure, judged as stored, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { failure, judged as stored, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { judged, ownCourse, right, sent } from './testing/own-course.ts';
 import { ownFinal, regraderOf } from './testing/regraded-course.ts';
 
@@ -85,6 +85,23 @@ test('without a rule, the other rules still count, also for a make-up', async ()
   await apply('gains');
   const makeUps = [await sit(slow(right)), await sit(slow(forgetful))];
   expect(await points(...hall, ...makeUps)).toEqual([60, 45, 60, 45]);
+});
+
+test('homework without a clock regrades practice too', async () => {
+  const { cohort, kata, learner } = await ownCourse(counter({ always: { fast: within(50) }, text: overlooksLosses }));
+  await database().assignment.updateMany({ where: { kata }, data: { timed: false, partial: true, points: 20 } });
+  async function practised(source: string) {
+    const { actor, attempt } = await learner();
+    await judged(await sent(await database().attempt.update({ where: { id: attempt.id }, data: untimed }), source));
+    return actor;
+  }
+  const learners = [await practised(slow(right)), await practised(forgetful)];
+  const { regrade, apply, points } = await regraderOf(cohort, kata);
+  expect(await points(...learners)).toEqual([0, 20]);
+  await addOwnVersion(database(), kata, counter());
+  await regrade();
+  await apply('both');
+  expect(await points(...learners)).toEqual([20, 15]);
 });
 
 test('a regrade can leave out a budget', async () => {

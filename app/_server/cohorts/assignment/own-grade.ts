@@ -70,7 +70,7 @@ export interface OwnGrade extends Pick<
   /** Whether an attempt would earn points now, with a clock unless it is `untimed`. `urgent`: they are due within a day, or overdue. */
   clock: 'needless' | 'needed' | 'urgent';
   /** Set if a regrade has changed the points. It names no submission and no rule while reasons are hidden. */
-  regraded?: (Omit<Regraded, 'submission'> & { submission: string | null }) | undefined;
+  regraded?: (Omit<Regraded, 'submission' | 'kata'> & { submission: string | null }) | undefined;
   /** Null for homework. */
   exam: ExamProgress | null;
   /** When the server read it, in ms since 1970. */
@@ -152,7 +152,9 @@ function ownGrade(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
 function shownRegrade({ regraded, points, earned }: Grade, kata: string | null, reader: Reader): OwnGrade['regraded'] {
   // An instructor's own figure stands, whatever the work earns.
   if (!regraded || points !== earned) return undefined;
-  return kata === null || hidesReasons(kata, reader) ? { ...regraded, submission: null, ruleTitle: null } : regraded;
+  // An earlier sitting may have asked another kata.
+  const { kata: judged, ...shown } = regraded;
+  return kata === null || hidesReasons(judged, reader) ? { ...shown, submission: null, ruleTitle: null } : shown;
 }
 
 const windowPhase = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['phase'] =>

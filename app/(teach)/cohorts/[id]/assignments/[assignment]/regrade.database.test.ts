@@ -88,38 +88,33 @@ it('an instructor reads which versions gave the points, and who would gain and l
   expect(await decide(regrade, 'gains')).toMatchObject({ kind: 'refused' });
 });
 
-it('a learner reads why their points fell, but not the rule while others may still sit the exam', async () => {
-  const { cohortId, exam, store, adas, ada, member } = await mendedTerm();
+it('a learner reads why their points fell, and the rule once the exam’s verdicts are released', async () => {
+  const { cohortId, kata, exam, store, adas, ada } = await mendedTerm();
   await store({ [adas.id]: failing(4) }, 'both');
-  const home = await readAfterExam(HomePage, ada);
-  expect(home.text).toMatch(
-    /by version 2 of the kata, which lowered your points from 40 to 32\. Your code breaks the rule “\s*Each zebra/,
-  );
-  expect(home.targetsOf('See the submission')).toEqual([`/submissions/${adas.id}`]);
   const submission = () => readAfterExam(SubmissionPage, ada, { params: { id: adas.id } });
+  const ownData = () => afterExam(async () => ownLists['regradedResults']!(asViewer(ada)));
+  const hidden = await readAfterExam(HomePage, ada);
+  expect(hidden.text).toContain('by version 2 of the kata, which lowered your points from 40 to 32.');
+  expect(hidden.html + (await submission()).html).not.toContain('Each zebra counts once');
+  expect(await ownData()).toEqual([]);
+
+  await database().assignment.updateMany({ where: { cohortId, id: exam }, data: { releases: { [kata]: 'verdicts' } } });
+  const home = await readAfterExam(HomePage, ada);
+  expect(home.text).toMatch(/from 40 to 32\. Your code breaks the rule “\s*Each zebra/);
+  expect(home.targetsOf('See the submission')).toEqual([`/submissions/${adas.id}`]);
   expect((await submission()).text).toMatch(
     /Regraded for Final\s*: it does not pass, and 4 stages earn a share.*Each zebra counts once/,
   );
-  const ownData = () => afterExam(async () => ownLists['regradedResults']!(asViewer(ada)));
   expect(await ownData()).toMatchObject([{ submissionId: adas.id, held: 4, rule: ownRule }]);
-
-  const window = { opens: '2026-03-08T10:00', closes: '2026-03-08T11:00' };
-  await database().otherWindow.create({
-    data: { cohortId, assignment: exam, accountId: (await member('Cy')).id, ...window },
-  });
-  const hidden = await readAfterExam(HomePage, ada);
-  expect(hidden.text).toContain('lowered your points from 40 to 32');
-  expect(hidden.html + (await submission()).html).not.toContain('Each zebra counts once');
-  expect(await ownData()).toEqual([]);
 });
 
 it('if a pass falls, the attempt’s next pass or best failure counts', async () => {
   const { cohortId, kata, instructor, member, points } = await mendedTerm();
   const cy = await member('Cy');
   const attempt = await pastAttempt(cy, { kata, contract: 1 });
-  const first = await judged(attempt, 1, pass);
-  const second = await judged(attempt, 2, pass);
-  await judged(attempt, 3, holding(3));
+  await judged(attempt, 1, holding(3));
+  const first = await judged(attempt, 2, pass);
+  const second = await judged(attempt, 3, pass);
   const regrade = (id: string) =>
     storeRegrade(database(), { cohortId, assignment: kata, kata }, { [id]: failing(1) }, 'both');
   await regrade(first);
@@ -127,7 +122,7 @@ it('if a pass falls, the attempt’s next pass or best failure counts', async ()
   await regrade(second);
   expect(await points(cy)).toEqual([6, 0]);
   const { text } = await readAfterExam(ResultsPage, instructor, { params: { id: cohortId, assignment: kata } });
-  expect(text).toMatch(/All stages hold 1 learner.*Median 5:00/);
+  expect(text).toMatch(/All stages hold\s*1\s*learner.*Median 5:00/);
 });
 
 it('a later regrade’s gains neither restore nor deepen a loss, and its losses can undo a gain', async () => {
