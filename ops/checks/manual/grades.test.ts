@@ -8,7 +8,7 @@ import type { Mark } from '#content/prose/rubric.ts';
 import type { InstructorReview, SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { minute, sat, someExam, windowOf } from '#content/testing/exam-terms.ts';
 import { courseWith, member, someAssignment } from '#content/testing/grade-in.ts';
-import { analysis, argument, attempt, into, submission } from '#content/testing/work-items.ts';
+import { analysis, argument, attempt, submission } from '#content/testing/work-items.ts';
 import { hourMs } from '#contract/time-units.ts';
 import { tableOf, textOf } from './testing/pages.ts';
 

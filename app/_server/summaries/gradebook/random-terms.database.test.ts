@@ -1,5 +1,5 @@
 // @slow
-/** Plays seeded terms in two cohorts that each set a kata twice, and checks every grade after every turn. */
+/** Plays seeded terms in two cohorts that each set a kata twice, and seeded exams. It checks every grade after every turn. */
 import { expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import type { Grade } from '#content/course/grade.ts';
@@ -14,6 +14,7 @@ import { withServerDatabase } from '#server/testing/database.ts';
 import { isGraded } from './gradebook.ts';
 import { selectGradebook } from './select-gradebook.ts';
 import { expectedCredits } from './testing/expected-credit.ts';
+import { playExam } from './testing/random-exam.ts';
 import { copyOf, openTerm, takeTurn, termDay, type Act, type Class } from './testing/random-term.ts';
 import { expectFilesToAgree, expectPagesToAgree, type Entry } from './testing/same-views.ts';
 
@@ -48,7 +49,8 @@ async function expectChangeToBeAllowed(act: Act, before: Entry, after: Entry): P
     if (after.left && ['submit', 'finish', 'write'].includes(act)) expect(grade.earned).toBe(old.earned);
     if ((old.adjusted !== 'no' || old.exempt) && act !== 'adjust' && act !== 'undo')
       expect(grade.points).toBe(old.points);
-    if (grade.points < old.points || grade.earned < old.earned) {
+    // A stored regrade bypasses the page that logs it.
+    if ((grade.points < old.points || grade.earned < old.earned) && act !== 'regradeBoth') {
       expect(['review', 'adjust', 'undo', 'setDates', 'removeDates']).toContain(act);
       expect(new Set((await logged()).map(({ byId }) => byId))).toEqual(new Set([cohort.instructor.id]));
     }
@@ -154,8 +156,8 @@ async function playTerm(seed: number, compared = new Set<string>()): Promise<str
 }
 
 const cases = [
-  ...['review', 'adjust', 'undo', 'setDates'].map((act) => `${act} lowers`),
-  ...['submit', 'rejoin', 'setDates'].map((act) => `${act} raises`),
+  ...['review', 'adjust', 'undo', 'setDates', 'regradeBoth'].map((act) => `${act} lowers`),
+  ...['submit', 'rejoin', 'setDates', 'regradeGains', 'regradeBoth'].map((act) => `${act} raises`),
   ...['archive', 'leave'].map((act) => `${act} keeps`),
   ...[...katas, 'Upgraded', 'Copied', '1 of 2', '2 of 2'].map((what) => `${what} met`),
   'early',
@@ -181,6 +183,13 @@ test(
   },
 );
 
-test('the same holds in fifty more terms @full', { timeout: 1_800_000 }, async () => {
+test('the last judged sitting earns an exam’s points, by its own kata’s stages and after any regrade', async () => {
+  const seen: string[] = [];
+  for (let seed = 0; seed < (isFull ? 40 : 6); seed += 1) seen.push(...(await playExam(seed)));
+  const wanted = ['resit on another kata', 'resit lowers', 'gains raises', 'both lowers', 'both raises', 'exempt'];
+  expect(wanted.filter((one) => !seen.includes(one))).toEqual([]);
+}, 600_000);
+
+test('windows and logged acts decide in fifty more terms @full', { timeout: 1_800_000 }, async () => {
   for (let seed = 100; seed < 150; seed += 1) expect(await playTerm(seed)).not.toEqual([]);
 });

@@ -79,7 +79,7 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
   // A former member counts only in an exam that they sat. Otherwise each dropout would add a 0 to every assignment.
   const listed = bare
     .map(({ id: account, name, left }) => ({ id: account, name, left, grade: facts.get(account)?.grades[index] }))
-    .filter(({ left, grade }) => !left || grade?.exam?.sitting);
+    .filter(({ left, grade }) => (!left || grade?.exam?.sitting) && !grade?.exempt);
   const results = listed.flatMap(({ grade, ...learner }): Result[] =>
     grade && !grade.hidden ? [{ ...learner, grade }] : [],
   );

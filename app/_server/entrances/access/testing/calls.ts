@@ -5,6 +5,7 @@ import { stories } from '#content/spotting/stories/stories.ts';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { addOwnKata, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { storeRegrade } from '#domain/work/regrade/testing/store-regrade.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import { somePlatform } from '#domain/platform/testing/some-platform.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -14,6 +15,7 @@ import { findAppointeeByEmail } from '#server/cohorts/cohort/actions.ts';
 import * as extraTime from '#server/cohorts/extra-time/actions.ts';
 import * as incidents from '#server/cohorts/incident/actions.ts';
 import * as katas from '#server/cohorts/kata/actions.ts';
+import * as regrade from '#server/cohorts/regrade/actions.ts';
 import * as roster from '#server/cohorts/roster/actions.ts';
 import * as invited from '#server/cohorts/roster/join-actions.ts';
 import { database } from '#server/database.ts';
@@ -270,8 +272,14 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     return post(incidents.withdrawIncidentByForm, { incident: id, withdrawn: 'yes' });
   },
   'kata/showKataSolutions': async (scene) => katas.showKataSolutions({ ...(await someOwnKata(scene)), shown: true }),
-  'kata/startKataRegrade': async (scene) => katas.startKataRegrade(await someOwnKata(scene)),
-  'kata/applyKataRegrade': async (scene) => katas.applyKataRegrade(await someOwnKata(scene)),
+  'regrade/startAssignmentRegrade': ({ cohort: id }) =>
+    regrade.startAssignmentRegrade({ cohort: id, assignment: solution.kata, excluded: [] }),
+  async 'regrade/decideAssignmentRegrade'({ cohort: cohortId }) {
+    const { kata } = solution;
+    await database().assignmentRegrade.deleteMany({ where: { cohortId } });
+    const id = await storeRegrade(database(), { cohortId, assignment: kata, kata }, {});
+    return regrade.decideAssignmentRegrade({ cohort: cohortId, assignment: kata, regrade: id, apply: 'both' });
+  },
   'kata/withdrawKataByForm': async (scene) =>
     post(katas.withdrawKataByForm, { ...(await someOwnKata(scene)), withdrawn: 'yes' }),
   'kata/deleteKataByForm': async (scene) => post(katas.deleteKataByForm, await someOwnKata(scene)),

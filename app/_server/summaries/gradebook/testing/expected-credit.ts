@@ -9,6 +9,7 @@ import type { WorkItem } from '#content/standing/work.ts';
 import { courseWith, member, someAssignment } from '#content/testing/grade-in.ts';
 import { database } from '#server/database.ts';
 import { selectLearnerWork } from '#server/work/standing/testing/own-work.ts';
+import { regradedIn } from './regraded-work.ts';
 
 const msOf = (wall: string | null): number | null => (wall === null ? null : Date.parse(`${wall}Z`));
 
@@ -36,7 +37,8 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
     const closesMs = setClosesMs && Math.max(setClosesMs, dueMs);
     const isBefore = (endMs: number | null) => (item: WorkItem) =>
       item.attempt === null || firstMs(item) < (endMs ?? Infinity) + 60_000;
-    const opened = work.filter(
+    const counted = regradedIn(cohortId, id, work);
+    const opened = counted.filter(
       ({ attempt, at }) => attempt === null || +(timed ? attempt.startedAt : at) >= (opensMs ?? 0),
     );
 
@@ -52,7 +54,7 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
     const earned = expect.closeTo(onTime + ((whole.earned - onTime) * (latePercent ?? 100)) / 100, 1.9);
     return {
       expected: { ...whole, earned, opensMs, dueMs, closesMs },
-      withoutDates: creditFor(work),
+      withoutDates: creditFor(counted),
     };
   });
 }

@@ -1,6 +1,7 @@
 /** Two learners in two cohorts, and the things that they and their instructors do at random, as the pages would. */
 import { findKata } from '#content/catalogue.ts';
 import type { WallDates } from '#content/course/course.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { now } from '#domain/clock.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Random } from '#grader/sim/random.ts';
@@ -20,6 +21,7 @@ import { failure, judged, pass } from '#server/testing/stored-work.ts';
 import { end } from '#server/work/attempt/requests.ts';
 import { recordReview, recordSelfAssessment } from '#server/work/review/record-review.ts';
 import { receiveExplanation, receiveRevision } from '#server/work/writing/standalone-texts.ts';
+import { regradeWith } from './regraded-work.ts';
 
 export interface Class {
   id: string;
@@ -116,6 +118,8 @@ const acts = {
     const key = keyOf(turn);
     return confirming((confirmation) => removeWindow(turn.cohort.instructor, { ...key, confirmation }));
   },
+  regradeGains: (turn) => regrade(turn, 'gains'),
+  regradeBoth: (turn) => regrade(turn, 'both'),
   leave: ({ learner, cohort }) => leaveCohort(learner, cohort.id),
   dismiss: ({ learner, cohort }) => dismissMember(cohort.instructor, cohort.id, learner.id),
   rejoin: ({ learner, cohort }) => joinCohort(learner, cohort.joinCode),
@@ -136,6 +140,8 @@ const weights: Record<Act, number> = {
   undo: 6,
   setDates: 5,
   removeDates: 2,
+  regradeGains: 2,
+  regradeBoth: 2,
   leave: 2,
   dismiss: 1,
   rejoin: 7,
@@ -163,17 +169,32 @@ async function submit({ random, kata, learner }: Turn): Promise<void> {
   if (prose)
     await saved(learner, id, now(), { language: null, source: '', prose: proseOf({ ...attempt, kind: prose }) });
   if (stages === undefined) return;
-  const held = random.below(stages.length);
-  const results = stages.map(
-    (stage, index) => ({ id: stage, title: stage, outcome: index < held ? 'held' : 'broken' }) as const,
-  );
-  const verdict = random.chance(0.5) ? pass : { ...failure, stages: results };
+  const verdict = someVerdict(random, kata);
   await judged(
     attempt,
     0,
     { ...verdict, ...(attempt.mode === 'from_memory' && { part: 'process' }) },
     { createdAt: now() },
   );
+}
+
+/** Half of them pass. */
+export function someVerdict(random: Random, kata: string): Verdict {
+  const stages = findKata(kata)!.stages!;
+  const held = random.below(stages.length);
+  const results = stages.map((id, index) => ({ id, title: id, outcome: index < held ? 'held' : 'broken' }) as const);
+  return random.chance(0.5) ? pass : { ...failure, stages: results };
+}
+
+/** Gives each of the learner's whole submissions a new verdict in one assignment. */
+async function regrade(turn: Turn, apply: 'gains' | 'both'): Promise<void> {
+  const { random, kata, learner, cohort } = turn;
+  const { archivedAt } = await database().cohort.findUniqueOrThrow({ where: { id: cohort.id } });
+  const where = { accountId: learner.id, kata, judgedPart: null, state: 'done' } as const;
+  const submissions = await database().submission.findMany({ where, orderBy: { createdAt: 'asc' } });
+  if (archivedAt || submissions.length === 0) return;
+  const verdicts = Object.fromEntries(submissions.map(({ id }) => [id, someVerdict(random, kata)]));
+  await regradeWith({ cohortId: cohort.id, assignment: keyOf(turn).assignment, kata }, verdicts, apply);
 }
 
 async function finish({ random, learner }: Turn): Promise<void> {

@@ -16,8 +16,8 @@ export function MarkingFacts({ marking: { grade, attempt, otherKata, code } }: {
     <>
       <dl className="facts mt-4">
         <Fact name={grade.pending ? 'Points so far' : 'Points'}>
-          <b>{grade.points}</b>
-          <span className="unit"> of {grade.outOf}</span>
+          <b>{grade.exempt ? 'Exempt' : grade.points}</b>
+          {!grade.exempt && <span className="unit"> of {grade.outOf}</span>}
           {grade.pending && <span className="tag tag-ochre ml-2">{examWords(exam, grade)}</span>}
         </Fact>
         <Fact name={attempt.sitting > 1 ? 'Resit' : 'Attempt'}>
@@ -39,6 +39,9 @@ export function MarkingFacts({ marking: { grade, attempt, otherKata, code } }: {
         {attempt.hints > 0 && <Fact name="Hints used">{attempt.hints}</Fact>}
       </dl>
       <div className="mt-3 grid gap-1 text-13 text-ink-2 empty:hidden">
+        {grade.regraded && (
+          <p>Regraded from {counted(grade.regraded.from, 'point')}. The verdict below is the original one.</p>
+        )}
         {adjustment && (
           <p className="wrap-anywhere">
             Adjusted from {grade.earned}: <bdi>{visibleText(adjustment.reason)}</bdi>

@@ -120,6 +120,7 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
           </p>
         )}
         {grade.late?.gained ? <p className="text-ink-2">{lateSumWords(grade.late)}</p> : null}
+        {grade.regraded && <p className="text-ink-2">Regraded from {counted(grade.regraded.from, 'point')}</p>}
         {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(grade)}</p>}
         {outside && <p className="text-ochre">{outsideWords[outside]}</p>}
         <DateLines grade={grade} when={when} />
