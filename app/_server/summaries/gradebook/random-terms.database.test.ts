@@ -178,7 +178,7 @@ test(
   async () => {
     const seen: string[] = [];
     const compared = new Set<string>();
-    for (const seed of [0, 1, 2, 8, 4]) seen.push(...(await playTerm(seed, compared)));
+    for (const seed of [0, 1, 12, 18, 4]) seen.push(...(await playTerm(seed, compared)));
     expect(cases.filter((one) => !seen.includes(one))).toEqual([]);
   },
 );

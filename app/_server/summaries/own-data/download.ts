@@ -234,7 +234,7 @@ async function adjustments(viewer: Viewer): Promise<object[]> {
   const rows = await database().adjustment.findMany({
     where: { accountId: viewer.id },
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
-    select: { cohort, ...about, points: true, outOf: true, due: true, reason: true, createdAt: true },
+    select: { cohort, ...about, points: true, outOf: true, exempt: true, due: true, reason: true, createdAt: true },
   });
   const closed = closingHidings(await listHidings(viewer));
   const nameAssignment = await selectNaming(viewer);
