@@ -6,6 +6,7 @@ import { readFolder } from '#content/folder-files/read-folder.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { addOwnVersion, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
+import { answerSharing } from '#server/cohorts/cohort/agreement.ts';
 import { database } from '#server/database.ts';
 import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -87,9 +88,9 @@ test('without a rule, the other rules still count, also for a make-up', async ()
   expect(await points(...hall, ...makeUps)).toEqual([60, 45, 60, 45]);
 });
 
-test('homework without a clock regrades practice too', async () => {
+test('a regrade covers practice, which counts once the homework has no clock', async () => {
   const { cohort, kata, learner } = await ownCourse(counter({ always: { fast: within(50) }, text: overlooksLosses }));
-  await database().assignment.updateMany({ where: { kata }, data: { timed: false, partial: true, points: 20 } });
+  await database().assignment.updateMany({ where: { kata }, data: { timed: true, partial: true, points: 20 } });
   async function practised(source: string) {
     const { actor, attempt } = await learner();
     await judged(await sent(await database().attempt.update({ where: { id: attempt.id }, data: untimed }), source));
@@ -97,11 +98,30 @@ test('homework without a clock regrades practice too', async () => {
   }
   const learners = [await practised(slow(right)), await practised(forgetful)];
   const { regrade, apply, points } = await regraderOf(cohort, kata);
-  expect(await points(...learners)).toEqual([0, 20]);
   await addOwnVersion(database(), kata, counter());
   await regrade();
   await apply('both');
+  expect(await points(...learners)).toEqual([0, 0]);
+  await database().assignment.updateMany({ where: { kata }, data: { timed: false } });
   expect(await points(...learners)).toEqual([20, 15]);
+});
+
+test('an applied regrade catches up with a learner who shares their work only afterwards', async () => {
+  const { cohort, kata, learner } = await ownCourse(counter({ always: { fast: within(50) } }));
+  await database().assignment.updateMany({ where: { kata }, data: { points: 20 } });
+  const { actor, attempt } = await learner();
+  await judged(await sent(attempt, slow(right)));
+  await database().membership.updateMany({
+    where: { accountId: actor.id },
+    data: { sharesSince: null, gradesStaySince: null },
+  });
+  const { regrade, apply, work, points } = await regraderOf(cohort, kata);
+  await addOwnVersion(database(), kata, counter());
+  await regrade();
+  await apply('both');
+  await answerSharing(actor, cohort, true);
+  await work();
+  expect(await points(actor)).toEqual([20]);
 });
 
 test('a regrade can leave out a budget', async () => {

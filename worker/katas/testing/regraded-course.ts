@@ -32,6 +32,7 @@ export async function regraderOf(cohort: string, assignment: string, context: Pa
 
   return {
     read,
+    work,
     /** Resolves to the proposal, once the work is judged. */
     async regrade(excluded: string[] = []) {
       expect(await startRegrade(instructor, { ...key, excluded })).toMatchObject({ kind: 'done' });

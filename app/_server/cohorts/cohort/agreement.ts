@@ -10,6 +10,7 @@ import { asViewer } from '#server/readers.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
+import { resumeRegrades } from '../regrade/resume.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { listOwnCohorts } from './own-memberships.ts';
 import { mayAnswerSharing } from './policy.ts';
@@ -122,6 +123,7 @@ export async function answerSharing(actor: Pick<Actor, 'id'>, cohortId: string, 
       where: { ...present, gradesStaySince: null },
       data: agrees ? { gradesStaySince: at, gradesDeclinedAt: null } : { gradesDeclinedAt: at },
     });
+    if (agrees) await resumeRegrades(transaction, cohortId);
     return { kind: 'done' };
   });
 }

@@ -13,6 +13,7 @@ import { asCohort, asViewer } from '#server/readers.ts';
 import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
+import { resumeRegrades } from '../regrade/resume.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { findJoinable } from './join-code-lookup.ts';
 import { refusalToLead } from './managed.ts';
@@ -58,6 +59,7 @@ export async function addLearner(
       skipDuplicates: true,
     });
   }
+  await resumeRegrades(transaction, cohortId);
   await tell(transaction, { kind: 'cohort', id: cohortId });
 }
 

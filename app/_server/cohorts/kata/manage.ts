@@ -2,8 +2,6 @@
 import { z } from 'zod';
 import type { Listing } from '#content/kata-definition/own-kata.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
-import { kataTaskWaits } from '#contract/folder/task.ts';
-import { jobChannel } from '#contract/job/queue.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
@@ -53,18 +51,6 @@ async function manageKata<Answer>(
     const log = (entry: ChangeOf) => keepChange(transaction, { ...entry, by: actor.id, cohort });
     return change({ transaction, row, about: { kata, title: row.listing.title }, log });
   });
-}
-
-/** It replaces the kata's check or the regrade's task, whose worker then stops. */
-export async function queueTask(
-  transaction: Prisma.TransactionClient,
-  task:
-    | ({ kind: 'check'; kata: string } & Pick<Prisma.KataTaskUncheckedCreateInput, 'files' | 'pictures' | 'remarks'>)
-    | { kind: 'regrade'; regradeId: string },
-): Promise<void> {
-  await transaction.kataTask.deleteMany({ where: task.kind === 'check' ? { kata: task.kata, kind: task.kind } : task });
-  await transaction.kataTask.create({ data: { ...task, createdAt: now() }, select: { id: true } });
-  await transaction.$executeRaw`select pg_notify(${jobChannel}, ${kataTaskWaits})`;
 }
 
 export const withdrawKata = (actor: Actor, { withdrawn, ...named }: NamedKata & { withdrawn: boolean }) =>

@@ -15,7 +15,8 @@ import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
-import { isArchived, queueTask, type Managed } from '../kata/manage.ts';
+import { isArchived, type Managed } from '../kata/manage.ts';
+import { queueTask } from '../kata/queue-task.ts';
 
 /** A regrade judges each submission once, one at a time, so this bounds its work. */
 const submissionsMax = 30_000;

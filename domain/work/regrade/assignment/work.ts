@@ -12,15 +12,15 @@ import { isSittingIn, sharesGrades } from '../../access/sharing.ts';
 const { sql } = Prisma;
 
 /**
- * The submissions `s`, with their attempts `a`. Homework takes them whatever their date and language, because other
+ * The submissions `s`, with their attempts `a`. Homework takes them whatever their date, language and mode, because other
  * dates or an edit may yet make them count.
  */
-function workOf(cohort: CohortReader, { id, kata, supervised, timed }: Assignment): Prisma.Sql {
+function workOf(cohort: CohortReader, { id, kata, supervised }: Assignment): Prisma.Sql {
   const submissions = sql`"Submission" s join "Attempt" a on a.id = s."attemptId"`;
   if (supervised) return sql`${submissions} where ${isSittingIn(cohort)} and a.assignment = ${id}`;
   return sql`${submissions} join "Membership" m on m."accountId" = s."accountId"
     where m."cohortId" = ${cohort.id}::uuid and ${sharesGrades} and s."createdAt" < coalesce(m."leftAt", 'infinity')
-      and s.kata = ${kata} and (${isSittingIn(cohort)}) is not true ${timed ? sql`and a.mode <> 'practice'` : Prisma.empty}`;
+      and s.kata = ${kata} and (${isSittingIn(cohort)}) is not true`;
 }
 
 /** By kata, because a sitting may have asked another than the assignment's. */

@@ -23,7 +23,9 @@ export function Regrade({ cohort, assignment, regrading }: Results) {
         {applied && (
           <p>
             Regraded <Moment ms={applied.atMs} /> <ByWhat {...applied} rules={rules} />, with{' '}
-            {applied.withLosses ? 'gains and losses' : 'only the gains'}. Later work is treated alike.{' '}
+            {applied.withLosses
+              ? 'gains and losses. Later work is treated alike.'
+              : 'only the gains, so earlier work may keep points that the same code would not get now.'}{' '}
             {!proposal && unjudgedWords(applied)}
           </p>
         )}
