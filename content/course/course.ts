@@ -106,6 +106,10 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
 export const findAssignment = ({ assignments }: Pick<Course, 'assignments'>, id: string): Assignment | undefined =>
   assignments.find((one) => one.id === id);
 
+/** The course's other exams on a kata, which asking or releasing it in this one could give away. */
+export const otherExamsOn = ({ assignments }: Course, { id }: Assignment, kata: string): Assignment[] =>
+  assignments.filter((one) => one.supervised && one.kata === kata && one.id !== id);
+
 /** A kata's first assignment has the columns, addresses and API fields that were released for the kata. */
 export const isFirstOfKata = ({ id, kata }: Pick<Assignment, 'id' | 'kata'>): boolean => id === kata;
 

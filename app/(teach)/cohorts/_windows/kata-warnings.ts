@@ -6,7 +6,7 @@ import type { Holder } from './holders.ts';
 
 const namesMax = 8;
 
-export function kataWarnings({ sitters, for: whom }: Holder, { slug, isReleased }: KataChoice): string[] {
+export function kataWarnings({ sitters, for: whom }: Holder, { slug, isReleased, otherExams }: KataChoice): string[] {
   const tried = sitters.filter(({ practised }) => practised.tried.includes(slug));
   const names = tried.slice(0, namesMax).map(({ name }) => name);
   if (tried.length > namesMax) names.push(`${tried.length - namesMax} more`);
@@ -17,6 +17,7 @@ export function kataWarnings({ sitters, for: whom }: Holder, { slug, isReleased 
     tried.length > 0 &&
       `${listedNames(names)} ${tried.length === 1 ? 'has' : 'have'} ${allPassed ? 'passed' : 'practised'} this kata outside the exam. Consider another.`,
     tried.length === 0 && isReleased && 'This kata is released, so those who have sat it can practise it.',
+    otherExams.length > 0 && `This is also the kata of ${listedNames(otherExams.map((title) => `“${title}”`))}.`,
     unseen > 0 && `${who} share their work, so you can’t see whether they have practised it.`,
   ];
   return warnings.filter((warning) => warning !== false);

@@ -1,5 +1,5 @@
 /** The katas that an exam's other dates may ask, and which of them each learner has practised. */
-import type { Assignment } from '#content/course/course.ts';
+import { otherExamsOn, type Assignment, type Course } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { ownKata, type OwnKataRow } from '#content/kata-definition/own-kata.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
@@ -35,11 +35,14 @@ export interface KataChoice {
   isOwn: boolean;
   /** Whether those who have sat it in this exam may practise it. */
   isReleased: boolean;
+  /** The titles of the course's other exams on it. */
+  otherExams: readonly string[];
 }
 
 /** The exam's usual kata comes first. Those in `asked` stay on the list even if they are no longer fit. */
 export async function listKataChoices(
   cohort: CohortReader,
+  course: Course,
   exam: Assignment,
   asked: readonly (string | null | undefined)[],
 ): Promise<KataChoice[]> {
@@ -50,6 +53,7 @@ export async function listKataChoices(
     title,
     isOwn: own !== undefined,
     isReleased: releases.some(({ kata, level }) => kata === slug && level === 'practice'),
+    otherExams: otherExamsOn(course, exam, slug).map((other) => other.title),
   }));
 }
 

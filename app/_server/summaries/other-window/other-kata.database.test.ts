@@ -147,6 +147,21 @@ it('the dialog warns of practice since the exam, and of any at another kata, as 
   );
 });
 
+it('both dialogs warn if a resit’s kata is that of a later exam', async () => {
+  const { cohort, assignment, instructor, learner, addKata, allow, room } = await someFinal();
+  const later = await addKata();
+  await storeExam(cohort, { kata: later, title: 'June', opens: '2026-06-01T10:00', due: '2026-06-01T12:00' });
+  const windows = (await at(100, () => selectWindows(instructor, { cohort, assignment }))) as Windows;
+  expect(
+    kataWarnings(
+      holdersOf(windows)[0]!,
+      windows.katas.find(({ slug }) => slug === later)!,
+    ),
+  ).toEqual([`This is also the kata of ${isolated('“June”')}.`]);
+  await allow(learner, { resit: 2, otherKata: later });
+  expect((await room(300)).releases.map(({ otherExams }) => otherExams)).toEqual([[], ['June']]);
+});
+
 it('another own kata cannot be deleted from under a window, and its sitting shows on the instructor’s pages', async () => {
   const { cohort, assignment, instructor, classmate, addKata, allow, sit } = await someFinal();
   const alan = await classmate('Alan');

@@ -93,7 +93,7 @@ export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<W
       section: sectionOf.get(learner.id) ?? null,
       practised: practisedBy(learner),
     })),
-    katas: assignment.supervised ? await listKataChoices(asCohort(cohort.id), assignment, asked) : [],
+    katas: assignment.supervised ? await listKataChoices(asCohort(cohort.id), course, assignment, asked) : [],
   };
 }
 

@@ -1,7 +1,7 @@
 /** Releases an exam's verdicts and its kata for practice, or takes that back. Only a cohort's own katas are ever closed. */
-import type { Assignment } from '#content/course/course.ts';
+import { otherExamsOn, type Assignment } from '#content/course/course.ts';
 import { isExempt } from '#content/course/enrolment.ts';
-import { askedOf, examOf, onKata } from '#content/course/exam.ts';
+import { askedOf, examOf, onKata, type ExamState } from '#content/course/exam.ts';
 import { releaseLevels, type NewRelease, type ReleaseLevel } from '#contract/teaching/release.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { listReleases, releaseColumns, type Release } from '#domain/work/access/closed-katas.ts';
@@ -31,9 +31,12 @@ export interface KataRelease extends Release {
   absent: Names;
   /** The titles of the course's homework on it, which is closed with it. */
   homework: readonly string[];
+  /** The titles of the course's other exams on it that somebody has yet to sit. */
+  otherExams: readonly string[];
 }
 
 const namesMax = 50;
+const toSitStates: readonly ExamState['kind'][] = ['upcoming', 'due', 'running'];
 
 /** Empty unless the exam asks an own kata. A course without any costs no statement. Checks no policy. */
 export async function listKataReleases(
@@ -51,7 +54,7 @@ export async function listKataReleases(
     }));
   const sittings = learners.map(({ enrolment }) => enrolment.sittings.filter((one) => one.assignment === exam.id));
   return (await listReleases(asCohort(cohort.id), exam.id)).map((one) => {
-    const named = (...states: (typeof present)[number]['state'][]): Names => {
+    const named = (...states: ExamState['kind'][]): Names => {
       const names = present
         .filter(({ kata, state }) => kata === one.kata && states.includes(state))
         .map(({ name }) => name);
@@ -61,10 +64,15 @@ export async function listKataReleases(
       ...one,
       title: onKata(exam, one.kata).definition.title,
       finished: sittings.filter((own) => own.some(({ kata, endedMs }) => kata === one.kata && endedMs !== null)).length,
-      toSit: named('upcoming', 'due', 'running'),
+      toSit: named(...toSitStates),
       absent: named('missed'),
       homework: course.assignments
         .filter(({ kata, supervised }) => kata === one.kata && !supervised)
+        .map(({ title }) => title),
+      otherExams: otherExamsOn(course, exam, one.kata)
+        .filter((other) =>
+          learners.some(({ enrolment }) => toSitStates.includes(examOf(other, enrolment, nowMs).state.kind)),
+        )
         .map(({ title }) => title),
     };
   });

@@ -23,7 +23,7 @@ import { release } from '../release.ts';
 export const at = <Answer>(minute: number, act: () => Promise<Answer>) => withClock(examMinute(minute), act);
 
 /** From minute 180 to minute 240. */
-export const afternoon = { opens: '2026-03-01T13:00', closes: '2026-03-01T14:00' };
+const afternoon = { opens: '2026-03-01T13:00', closes: '2026-03-01T14:00' };
 
 export async function someFinal(terms: Parameters<typeof ownClass>[0] = {}) {
   const { instructor, cohort, slug, learner } = await ownClass(terms);

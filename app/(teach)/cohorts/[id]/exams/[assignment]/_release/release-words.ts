@@ -26,10 +26,12 @@ const listed = ({ names, count }: Names): string =>
   listedNames([...names, ...(count > names.length ? [`${count - names.length} more`] : [])]);
 
 /** Who may yet sit the kata, and could learn it from a classmate. */
-export function sitterWords({ toSit, absent }: KataRelease): string[] {
+export function sitterWords({ toSit, absent, otherExams }: KataRelease): string[] {
   const lines = [
     toSit.count > 0 && `Still to sit or finish: ${listed(toSit)}.`,
     absent.count > 0 && `Absent, and without other dates: ${listed(absent)}.`,
+    otherExams.length > 0 &&
+      `Learners have yet to sit this kata in ${listedNames(otherExams.map((title) => `“${title}”`))}.`,
   ];
   return lines.filter((line) => line !== false);
 }
