@@ -6,8 +6,9 @@ import type { Assignment, Course } from './course.ts';
 import { markedAnalyses, markedArgument, markedFraction, type Marked } from './marked.ts';
 import { roundPoints } from './points.ts';
 import { requirementOf } from './requirements.ts';
-import { inScope, ofAssignment, outsideOf, type Scope } from './scope.ts';
+import { inScope, ofAssignment, outsideOf, replacedVersion, type Scope } from './scope.ts';
 import { sharesFraction, isWithinLimit, earnedShares, type Parts, type Shares } from './shares.ts';
+import { isPast } from './window.ts';
 
 /** Why a grade may still change although the learner owes nothing for it. */
 export type Pending =
@@ -89,12 +90,31 @@ function asPass(submission: SubmissionItem, { definition }: Assignment): Submiss
 }
 
 function reducedCredit(counted: readonly WorkItem[], assignment: Assignment, scope: Scope): Credit {
-  const credit = creditFor(counted, assignment);
-  if (scope.reducedAfterMs === undefined) return credit;
-  const timely = inScope(counted, { ...scope, opensMs: null, closesMs: scope.reducedAfterMs });
-  const onTime = timely.length === counted.length ? credit.earned : creditFor(timely, assignment).earned;
-  const late = { onTime, gained: roundPoints(credit.earned - onTime), percent: assignment.latePercent! };
-  return { ...credit, earned: roundPoints(onTime + (late.gained * late.percent) / 100), late };
+  const { latePercent: percent, definition } = assignment;
+  const whole = creditFor(counted, assignment);
+  if (scope.dueMs === null || (percent === null && definition.prose === undefined)) return whole;
+  const timely = inScope(counted, { ...scope, opensMs: null, closesMs: scope.dueMs });
+  const timelyPoints = timely.length === counted.length ? whole.earned : creditFor(timely, assignment).earned;
+  const credit = timelyPoints < whole.earned ? datedByRevisions(whole, counted, timely) : whole;
+  if (percent === null) return credit;
+
+  // Without marks, a text that replaces a returned one is no later than that.
+  const isOnTime = !credit.marked && credit.submittedMs !== null && !isPast(scope.dueMs, credit.submittedMs);
+  const onTime = isOnTime ? credit.earned : timelyPoints;
+  const late = { onTime, gained: roundPoints(credit.earned - onTime), percent };
+  return { ...credit, earned: roundPoints(onTime + (late.gained * percent) / 100), late };
+}
+
+/** A revision that was too slow to keep its text's date makes the work late. */
+function datedByRevisions(credit: Credit, counted: readonly WorkItem[], timely: readonly WorkItem[]): Credit {
+  const slow = counted.filter((one) => !timely.includes(one) && replacedVersion(one, timely));
+  const dated = (atMs: number | null) => atMs && Math.max(atMs, ...slow.map(({ at }) => at.getTime()));
+  return {
+    ...credit,
+    metMs: dated(credit.metMs),
+    submittedMs: dated(credit.submittedMs),
+    sharedMs: dated(credit.sharedMs),
+  };
 }
 
 /** What the work would earn if none of it were late. */

@@ -37,16 +37,19 @@ function arguedAfterKey(): WorkItem[] {
 test.for([
   { what: 'a second analysis', work: [on('a'), { ...on('b'), afterKey: true as const }], whole: 0, partial: 10 },
   { what: 'a revised analysis', work: [on('a'), ...revised(analysis, outage, 'b')], whole: 0, partial: 15 },
-  { what: 'an argument', work: arguedAfterKey(), whole: 0, partial: 14 },
-  { what: 'a revised argument', work: revised(argument, payments, null), whole: 0, partial: 17 },
-])('$what after the key adds no points, unless the assignment is from before that rule', ({ work, whole, partial }) => {
-  const { kata } = work[0]!;
-  const pointsIn = (terms: Partial<Assignment>) =>
-    gradesOf(work, courseWith(someAssignment(kata, terms)), member, Infinity)[0]!.points;
-  const marked = { partial: true, markedText: kata === outage ? 'analysis' : 'argument' } as const;
-  expect([pointsIn({}), pointsIn(marked)]).toEqual([whole, partial]);
-  expect([pointsIn({ beforeReleases: true }), pointsIn({ ...marked, beforeReleases: true })]).toEqual([20, 20]);
-});
+  { what: 'an argument', work: arguedAfterKey(), whole: 20, partial: 14 },
+  { what: 'a revised argument', work: revised(argument, payments, null), whole: 20, partial: 17 },
+])(
+  '$what after the key earns nothing itself, unless the assignment is from before that rule',
+  ({ work, whole, partial }) => {
+    const { kata } = work[0]!;
+    const pointsIn = (terms: Partial<Assignment>) =>
+      gradesOf(work, courseWith(someAssignment(kata, terms)), member, Infinity)[0]!.points;
+    const marked = { partial: true, markedText: kata === outage ? 'analysis' : 'argument' } as const;
+    expect([pointsIn({}), pointsIn(marked)]).toEqual([whole, partial]);
+    expect([pointsIn({ beforeReleases: true }), pointsIn({ ...marked, beforeReleases: true })]).toEqual([20, 20]);
+  },
+);
 
 test.for<{ what: string; set: Partial<Assignment>[]; terms: [number, boolean, boolean] }>([
   { what: 'no assignment', set: [], terms: [0, true, false] },
@@ -56,9 +59,9 @@ test.for<{ what: string; set: Partial<Assignment>[]; terms: [number, boolean, bo
   { what: 'two closes', set: [{ closesMs: 1 }, { closesMs: 2 }], terms: [2, false, true] },
   { what: 'one assignment with a close and one without', set: [{ closesMs: 1 }, {}], terms: [1, true, true] },
   { what: 'an exam', set: [{ closesMs: 1, supervised: true }], terms: [0, true, false] },
-  { what: 'points for the pass alone', set: [{ closesMs: 1, timed: false }], terms: [1, false, false] },
+  { what: 'points for the pass alone', set: [{ closesMs: 1, markedText: undefined }], terms: [1, false, false] },
 ])('an argument’s key follows its course’s terms: $what', ({ set, terms }) => {
-  const course = courseWith(...set.map((over) => someAssignment(payments, over)));
+  const course = courseWith(...set.map((over) => someAssignment(payments, { markedText: 'argument', ...over })));
   const { closing, untilAccepted, forfeits } = keyTerms(course, { kind: 'argument', kata: payments, incident: null });
   expect([closing.length, untilAccepted, forfeits]).toEqual(terms);
 });

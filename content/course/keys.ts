@@ -19,9 +19,16 @@ const homeworkOn = (course: Course, { kind, kata, incident }: KeySubject): Assig
 export const homeworkRewarding = (course: Course, subject: KeySubject): Assignment[] =>
   homeworkOn(course, subject).filter((one) => subject.kind === 'analysis' || one.timed || one.markedText);
 
+/**
+ * Whether seeing the key costs later texts their points. Without marks, an argument only goes with a pass, which a
+ * repeater must still be able to earn.
+ */
+const forfeitsIn = ({ beforeReleases, markedText }: Assignment, kind: KeySubject['kind']): boolean =>
+  !beforeReleases && (kind === 'analysis' || markedText !== undefined);
+
 /** Whether a version earns nothing in an assignment, because its writer had seen the key. Earlier versions still count. */
-export const isForfeit = ({ afterKey }: WritingItem, { beforeReleases }: Assignment): boolean =>
-  afterKey === true && !beforeReleases;
+export const isForfeit = ({ kind, afterKey }: WritingItem, assignment: Assignment): boolean =>
+  afterKey === true && forfeitsIn(assignment, kind);
 
 export interface KeyTerms {
   /** The key stays closed until all of these have closed for the whole class. */
@@ -42,7 +49,7 @@ export function keyTerms(course: Course, subject: KeySubject): KeyTerms {
   return {
     closing,
     untilAccepted: !closesSuffice && (incident === null || closesKey(course, kata, incident)),
-    forfeits: homeworkRewarding(course, subject).some(guardsKey),
+    forfeits: homework.some((one) => guardsKey(one) && forfeitsIn(one, subject.kind)),
   };
 }
 

@@ -85,7 +85,15 @@ test('a text that was submitted in time may be revised after the close', () => {
   const one = begunAt(day(15), kata, { incident: 'a' });
   const two = begunAt(day(16), kata, { incident: 'b' });
   const revision = analysis(two, { review: accepted, at: new Date(day(35)) });
-  const work = [analysis(one, { review: accepted }), analysis(two, { review: returned }), revision];
+  const reviews = [
+    {
+      outcome: 'returned' as const,
+      cohortIds: [member.cohortId],
+      at: new Date(day(31)),
+      by: { kind: 'instructor' as const },
+    },
+  ];
+  const work = [analysis(one, { review: accepted }), analysis(two, { review: returned, reviews }), revision];
   expect(gradeOf(work, {}, { kata })).toMatchObject({ points: 20, lateness: 'not-late' });
 });
 

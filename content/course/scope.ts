@@ -1,5 +1,6 @@
 /** Which of a learner's work can earn a homework's points. Pure. */
-import type { AttemptItem, WorkItem } from '../standing/work.ts';
+import { dayMs } from '#contract/time-units.ts';
+import type { AttemptItem, WorkItem, WritingItem } from '../standing/work.ts';
 import { isUntimed, takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Enrolment } from './enrolment.ts';
 import { earnsPoints } from './incident-choice.ts';
@@ -7,12 +8,17 @@ import { isForfeit } from './keys.ts';
 import { remembered } from './remembered.ts';
 import { isPast, otherSittings, windowOf, type OwnWindow } from './window.ts';
 
+/** How long after a return a revision still has its text's date. */
+const revisionDays = 7;
+
 /** The part of that which differs between learners. */
 export interface Scope extends Pick<OwnWindow, 'opensMs' | 'closesMs'> {
   /** The ids of their attempts at the course's exams, which earn only those exams' points. */
   sittings: readonly string[];
-  /** Later work earns only the assignment's percentage. Absent if it has none, or this learner cannot be late. */
-  reducedAfterMs?: number | undefined;
+  /** Null if this learner cannot be late. */
+  dueMs: number | null;
+  /** Whether a revision keeps its text's date only within `revisionDays`. Under the rules before releases, it always does. */
+  revisionsExpire: boolean;
 }
 
 export const scopeOf = (
@@ -23,7 +29,8 @@ export const scopeOf = (
   opensMs,
   closesMs,
   sittings: otherSittings(assignment, learner).map(({ attempt }) => attempt),
-  reducedAfterMs: assignment.latePercent === null || excused ? undefined : (dueMs ?? undefined),
+  dueMs: excused ? null : dueMs,
+  revisionsExpire: !assignment.beforeReleases,
 });
 
 export type Scopes = readonly (Scope | null)[];
@@ -97,13 +104,25 @@ export function outsideOf(item: WorkItem, work: readonly WorkItem[], scope: Scop
   if (item.attempt === null) return null;
   if (scope.sittings.includes(item.attempt.id)) return 'in-exam';
   if (item.attempt.startedAt.getTime() < (scope.opensMs ?? -Infinity)) return 'early';
-  const isInTime = ({ at }: WorkItem): boolean => !isPast(scope.closesMs, at.getTime());
-  // An instructor may return a text after the close, so a revision has the date of its first version.
-  return isInTime(item) || work.some((other) => isVersionOf(item, other) && isInTime(other)) ? null : 'after-close';
+  return isInTime(item, work, scope) ? null : 'after-close';
 }
 
-const isVersionOf = (item: WorkItem, other: WorkItem): boolean =>
-  other.kind !== 'submission' &&
-  other.kind === item.kind &&
-  other.attempt?.id === item.attempt?.id &&
-  other.review.kind !== 'incomplete';
+/** An instructor may return a text after the close, so a prompt revision has the date of the version that it replaces. */
+function isInTime(item: WorkItem, work: readonly WorkItem[], scope: Scope): boolean {
+  if (!isPast(scope.closesMs, item.at.getTime())) return true;
+  const replaced = replacedVersion(item, work);
+  if (replaced === undefined) return false;
+  const sinceMs = Math.max(...[replaced, ...replaced.reviews].map(({ at }) => (at <= item.at ? at.getTime() : 0)));
+  const isPrompt = !scope.revisionsExpire || item.at.getTime() - sinceMs <= revisionDays * dayMs;
+  return isPrompt && isInTime(replaced, work, scope);
+}
+
+/** Undefined unless the item is a revision. */
+export function replacedVersion(item: WorkItem, work: readonly WorkItem[]): WritingItem | undefined {
+  if (item.kind === 'submission') return undefined;
+  return work
+    .filter((other): other is WritingItem => other.kind === item.kind && other.attempt?.id === item.attempt?.id)
+    .filter(({ at, review }) => at < item.at && review.kind !== 'incomplete')
+    .toSorted((one, other) => one.at.getTime() - other.at.getTime())
+    .at(-1);
+}

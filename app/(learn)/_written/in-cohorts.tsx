@@ -11,6 +11,9 @@ export function InCohorts({ writing }: { writing: WritingDetail }) {
   return cohorts.map((cohort) => (
     <p key={cohort.id} className="mt-2 text-13 wrap-anywhere text-ink-2">
       In “<bdi>{visibleText(cohort.name)}</bdi>”, {meaningIn(cohort, writing)}.
+      {writing.revisionExpiresIn.includes(cohort.id) &&
+        cohort.review?.outcome === 'returned' &&
+        ' A revision within a week of the return has the date of this version.'}
       {cohort.left && ' You’re no longer in that cohort, so it sees a new version only if you rejoin.'}
     </p>
   ));
@@ -22,7 +25,7 @@ function meaningIn({ id, review }: CohortView, { kind, reviews, pointsIn, marked
     return 'this version earns only its marks, until a new one is marked';
   if (kind === 'argument')
     return pointsIn.includes(id) && review?.cohortIds.includes(id)
-      ? 'this argument earns no points until you submit a new one, which has no time limit'
+      ? 'this argument earns no points until you submit a new one'
       : 'this costs you no points';
   if (review === null && reviews.some(({ selfAssessed }) => !selfAssessed)) return 'it’s still awaiting review';
   return `this version ${kind === 'explanation' ? 'doesn’t count' : 'earns no points'}, because only an accepted one does`;

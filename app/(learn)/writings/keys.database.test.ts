@@ -1,6 +1,7 @@
 /** When homework's key opens, and what a text that was written after it earns. */
 import { expect, it, vi } from 'vitest';
 import ReviewPage from '#app/(teach)/reviews/[id]/page.tsx';
+import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { someAnalysis } from '#content/katas/outage-postmortem/testing/some-analysis.ts';
 import { now, withClock } from '#domain/clock.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
@@ -8,11 +9,13 @@ import { readGrades } from '#domain/work/standing/grades.ts';
 import { listWaitingIds } from '#domain/work/writing/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { editorOf } from '#server/cohorts/assignment/testing/editor.ts';
+import { joinCohort } from '#server/cohorts/cohort/members.ts';
 import { selectOptionalCohortIncidents } from '#server/cohorts/incident/choice.ts';
 import { added, allMet, fields, kata, received } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
 import { asCohort, asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { copyOf } from '#server/summaries/gradebook/testing/random-term.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
@@ -151,7 +154,7 @@ it.for([
 ])('a revision after the close earns $after of 20 if its writer asks for the key: $asks', async ({ asks, after }) => {
   const { instructor, learner, points } = await someHomework({ closes });
   const id = await analysed(learner);
-  await mark(instructor, id, each('partly'));
+  await inMarch('09T00:00', () => mark(instructor, id, each('partly')));
   await inMarch('11T00:00', async () => {
     expect(await selectOptionalWriting(learner, id)).toMatchObject({ rubric: null, claims: null, offersKey: true });
     expect(await openKey(instructor, { writing: id })).toMatchObject({ kind: 'refused' });
@@ -178,6 +181,22 @@ it('an own incident’s key opens at the close, and then costs a new analysis it
       forfeit: { of: 'next' },
     });
   });
+});
+
+it('a repeater who has seen an own incident’s key earns nothing for it in the cohort’s copy', async () => {
+  const { instructor, cohortId, learner } = await someHomework({ opens: '2090-03-01T09:00', closes });
+  const { slug } = await added({ cohort: cohortId, instructor });
+  const id = await inMarch('01T10:00', () => analysed(learner, 'timed', slug));
+  await inMarch('02T10:00', () => decide(instructor, id, 'accepted'));
+  expect((await inMarch('12T10:00', () => selectOptionalWriting(learner, id)))!.rubric).not.toBeNull();
+
+  const copy = await copyOf({ id: cohortId, instructor: { ...instructor, operator: true } }, 'Next term', '2090-03-20');
+  await joinCohort(learner, copy.joinCode);
+  const twin = await database().ownIncident.findFirstOrThrow({ where: { cohortId: copy.id } });
+  const again = await inMarch('20T10:00', () => analysed(learner, 'timed', ownSlug(twin.id)));
+  await inMarch('21T10:00', () => decide(instructor, again, 'accepted'));
+  const { grades } = (await readGrades(asCohort(copy.id))).learners.get(learner.id)!;
+  expect(grades.find((one) => one.kata === kata)!.points).toBe(0);
 });
 
 it('a learner who assessed an analysis before joining has seen its key, even if no note says so', async () => {

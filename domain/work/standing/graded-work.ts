@@ -93,7 +93,7 @@ const hasLesserPass = remembered((passes: Rows, { assignments }: Course, scopes:
   assignments.some((assignment, index) => {
     if (!givesShares(assignment)) return false;
     const scope = scopes[index]!;
-    const inFull = { ...scope, closesMs: scope.reducedAfterMs ?? scope.closesMs };
+    const inFull = assignment.latePercent === null ? scope : { ...scope, closesMs: scope.dueMs ?? scope.closesMs };
     return submissionItems(passes).some(
       (pass) =>
         pass.kata === assignment.kata && outsideOf(isUntimed(assignment) ? withoutClock(pass) : pass, [], inFull),

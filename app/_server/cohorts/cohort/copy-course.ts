@@ -107,8 +107,8 @@ async function copyIncidents(
 ): Promise<void> {
   const slugs = new Map<string, string>();
   // One at a time, because pages list them in the order of their ids.
-  for (const { id, title, url, text, key, claimKey } of from.ownIncidents) {
-    const data = { cohortId, title, url, text, key, claimKey: claimKeySchema.parse(claimKey), createdAt: now() };
+  for (const { id, title, url, text, key, keyId, claimKey } of from.ownIncidents) {
+    const data = { cohortId, title, url, text, key, keyId, claimKey: claimKeySchema.parse(claimKey), createdAt: now() };
     const copy = await transaction.ownIncident.create({ data });
     slugs.set(ownSlug(id), ownSlug(copy.id));
   }

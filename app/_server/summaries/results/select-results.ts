@@ -170,7 +170,11 @@ async function readWritten(
   if (kind === undefined || supervised) return null;
   const index = course.assignments.indexOf(assignment);
   const texts = learners.flatMap(({ work, grades }) => {
-    const scope = { ...grades[index]!, sittings: grades.flatMap(({ exam }) => exam?.attempt ?? []) };
+    const scope = {
+      ...grades[index]!,
+      revisionsExpire: !assignment.beforeReleases,
+      sittings: grades.flatMap(({ exam }) => exam?.attempt ?? []),
+    };
     return timelyTexts(inScope(ofAssignment(work, assignment, course), scope), kind);
   });
   const lines =

@@ -62,6 +62,8 @@ export type WritingDetail = WritingRow &
     /** The ids of those in which points depend on it, and below it of those in which its marks are points. */
     pointsIn: string[];
     markedIn: string[];
+    /** Those in which a revision is late unless it is prompt. */
+    revisionExpiresIn: readonly string[];
     nextReview: Version['nextReview'];
     /** The newest of the later versions that the actor may see. */
     followedBy: string | null;
@@ -116,6 +118,11 @@ export async function selectWriting(actor: Actor, seen: Seen<WritingHead>): Prom
     cohorts: cohorts.map((cohort) => cohortView(cohort, version)),
     pointsIn,
     markedIn: pointsIn.filter((id) => homeworkFor(version, id, courses).some(({ markedText }) => markedText)),
+    revisionExpiresIn: pointsIn.filter((id) =>
+      homeworkFor(version, id, courses).some(
+        ({ beforeReleases, dueMs, closesMs }) => !beforeReleases && (dueMs ?? closesMs) !== null,
+      ),
+    ),
     nextReview: version.nextReview,
     followedBy: version.followedBy,
   };

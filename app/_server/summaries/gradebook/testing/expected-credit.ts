@@ -50,7 +50,8 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
       return { earned, state, marked, submittedMs };
     };
     const whole = creditFor(opened.filter(isBefore(closesMs)));
-    const onTime = creditFor(opened.filter(isBefore(dueMs))).earned;
+    const isOnTime = !whole.marked && (whole.submittedMs ?? Infinity) < dueMs + 60_000;
+    const onTime = isOnTime ? whole.earned : creditFor(opened.filter(isBefore(dueMs))).earned;
     const earned = expect.closeTo(onTime + ((whole.earned - onTime) * (latePercent ?? 100)) / 100, 1.9);
     return {
       expected: { ...whole, earned, opensMs, dueMs, closesMs },

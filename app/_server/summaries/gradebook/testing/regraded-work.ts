@@ -20,7 +20,7 @@ export async function regradeWith(
 }
 
 /** Every stage that holds must come before the first that does not. */
-export const resultIn = (verdict: Verdict): Result => ({
+const resultIn = (verdict: Verdict): Result => ({
   outcome: verdict.kind,
   held: stagesOf(verdict).filter(({ outcome }) => outcome === 'held').length,
 });
