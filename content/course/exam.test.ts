@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { minute, sat, someExam, windowOf } from '../testing/exam-terms.ts';
 import { member } from '../testing/grade-in.ts';
 import type { Enrolment } from './enrolment.ts';
-import { examDeadlineMs, examOf, knowsKata } from './exam.ts';
+import { examDeadlineMs } from './exam-deadline.ts';
+import { examOf, knowsKata } from './exam.ts';
 
 const examAt = (ms: number, learner: Partial<Enrolment> = {}) => examOf(someExam(), { ...member, ...learner }, ms);
 const statesAt = (moments: number[], learner?: Partial<Enrolment>) =>

@@ -61,10 +61,6 @@ export function askedOf(exam: Assignment, learner: Enrolment, nowMs: number): As
   return onKata(exam, 'sitting' in state ? state.sitting.kata : otherExamWindow(exam, learner)?.otherKata);
 }
 
-/** When an attempt that starts at `startMs` ends: after its duration, or at the close if that comes first. */
-export const examDeadlineMs = (exam: Pick<OwnExam, 'minutes' | 'extraMinutes' | 'closesMs'>, startMs: number): number =>
-  Math.min(startMs + (exam.minutes + exam.extraMinutes) * minuteMs, exam.closesMs);
-
 type Assigned = Pick<Course, 'assignments'>;
 
 /**

@@ -30,6 +30,13 @@ const forfeitsIn = ({ beforeReleases, markedText }: Assignment, kind: KeySubject
 export const isForfeit = ({ kind, afterKey }: WritingItem, assignment: Assignment): boolean =>
   afterKey === true && forfeitsIn(assignment, kind);
 
+/** What seeing the key has cost a text. */
+export interface Forfeit {
+  /** The first version that earns nothing: this one, or only its revision. */
+  of: 'this' | 'next';
+  cohorts: { id: string; name: string }[];
+}
+
 export interface KeyTerms {
   /** The key stays closed until all of these have closed for the whole class. */
   closing: Assignment[];

@@ -107,7 +107,7 @@ export const serverActions = {
   'attempt/grantMinutes': doneBy(managers),
 
   // Cohorts: cohort/policy.ts. The new cohort is a copy, and the dismissed member a learner.
-  'cohort/makeCohortByForm': formOf(leaders),
+  'new-cohort/makeCohortByForm': formOf(leaders),
   'cohort/joinCohortByForm': formOf(['stranger', 'operator']),
   'cohort/leaveCohortByForm': formOf(['owner', 'classmate']),
   'cohort/answerSharingByForm': formOf(['owner', 'classmate']),

@@ -4,23 +4,20 @@ import { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { storedZone } from '../cohort/time-zone.ts';
 import { ownKataColumns } from '../kata/own-rows.ts';
-import { satKatas } from '../work/exam/sittings.ts';
 import { datesOf } from './other-windows.ts';
 
 export type CourseRow = StoredCourse & { timeZone: string };
 
-/** An exam's windows may ask other katas, and a sitting outlasts its window. Only an unassigned kata needs the sittings read. */
-const askedKatas = Prisma.sql`select kata from "Assignment" where "cohortId" = c.id
-  union select "otherKata" from "ExamWindow" where "cohortId" = c.id and "otherKata" is not null
-  union select kata from (${satKatas(Prisma.sql`c.id`)}) as sat where exists (select from "OwnKata" spare
-    where spare."cohortId" = c.id and not exists (select from "Assignment" where "cohortId" = c.id and kata = spare.slug))`;
+/** The assigned own katas `k`. With an exam, all that have passed their check, because a resit may ask or have asked any. */
+const mayBeAsked = Prisma.sql`k."cohortId" = c.id and exists (select from "Assignment"
+  where "cohortId" = c.id and (kata = k.slug or "examMinutes" is not null and k.version is not null))`;
 
 /** Of the cohort `c`. Learners' pages read them too, so they leave out the room codes. */
 export const courseColumns = Prisma.sql`c."timeZone", c.languages, c.incidents, c."personalIncidents", c."datesOnly",
   (select coalesce(json_agg(to_jsonb(a) - 'roomCode' order by id), '[]')
     from "Assignment" a where a."cohortId" = c.id) as assignments,
   (select json_agg(own order by name) from (select ${ownKataColumns()} from "OwnKata" k
-    where k.slug in (${askedKatas})) as own) as "ownKatas"`;
+    where ${mayBeAsked}) as own) as "ownKatas"`;
 
 /** Throws if the cohort does not exist. */
 export async function readCourse(reading: Reading, cohortId: string): Promise<Course> {

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { makeCohortByForm } from '#server/cohorts/cohort/actions.ts';
+import { makeCohortByForm } from '#server/cohorts/new-cohort/actions.ts';
 import { listCopySources } from '#server/cohorts/cohort/copy-course.ts';
 import { mayLeadCohort, mayMakeCohort } from '#server/cohorts/cohort/policy.ts';
 import { listCohorts } from '#server/cohorts/cohort/queries.ts';

@@ -1,5 +1,5 @@
 /** The time that an exam's start page states. Pure. */
-import { examDeadlineMs } from '#content/course/exam.ts';
+import { examDeadlineMs } from '#content/course/exam-deadline.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';

@@ -5,7 +5,8 @@
 import { randomUUID } from 'node:crypto';
 import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
-import { examDeadlineMs, examOf } from '#content/course/exam.ts';
+import { examDeadlineMs } from '#content/course/exam-deadline.ts';
+import { examOf } from '#content/course/exam.ts';
 import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';

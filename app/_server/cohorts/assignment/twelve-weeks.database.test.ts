@@ -9,7 +9,7 @@ import { readCourse } from '#domain/course/read-course.ts';
 import { database } from '#server/database.ts';
 import { pass } from '#server/summaries/gradebook/testing/term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { foundCohort, newCohortSchema } from '../cohort/new-cohort.ts';
+import { foundCohort, newCohortSchema } from '../new-cohort/new-cohort.ts';
 import { titlesBeside } from './select-course.ts';
 import { editorOf, someEditor } from './testing/editor.ts';
 import type { Unconfirmed } from './preview.ts';

@@ -1,6 +1,5 @@
 'use server';
 /** The forms for cohorts. A policy that needs the cohort runs in the function that reads it. */
-import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
@@ -21,7 +20,6 @@ import {
   findAppointee,
   type Appointee,
 } from './members.ts';
-import { foundCohort, newCohortSchema } from './new-cohort.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
@@ -40,20 +38,6 @@ const cohortAction = <Input>(
       return done.kind === 'done' ? { kind: 'done', message: message(input) } : done;
     },
   });
-
-/** Redirects to the new cohort's page. */
-export const makeCohortByForm = formAction({
-  schema: newCohortSchema,
-  who: requireActor,
-  async act(actor, given): Promise<Outcome> {
-    const made = await foundCohort(actor, given);
-    // A redirect keeps the layout, whose menu gains Reviews and Cohorts with the first cohort. After a refusal, the
-    // form may need dates that its source has gained.
-    refresh();
-    if (made.kind === 'refused') return made;
-    redirect(`/cohorts/${made.id}`);
-  },
-});
 
 export const renameCohortByForm = cohortAction(
   z.object({ cohort, name: nameSchema }),

@@ -19,8 +19,8 @@ import { overLimit } from '#server/requests/limit/over-limit.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
+import { queueTask } from '#domain/kata/queue-task.ts';
 import { isArchived } from './manage.ts';
-import { queueTask } from './queue-task.ts';
 import { pushedEntries } from './packing/picked-entries.ts';
 import { tidyFiles } from './packing/tidy-files.ts';
 

@@ -5,6 +5,7 @@ import { assignmentKeySchema, type AssignmentKey } from '#contract/teaching/assi
 import { counted, grouped } from '#contract/text/counted.ts';
 import { keepChanges, type NewChange } from '#domain/change/keep-change.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import { queueTask } from '#domain/kata/queue-task.ts';
 import { readDescription } from '#domain/kata/read-description.ts';
 import type { CohortReader } from '#domain/work/access/reader.ts';
 import { applyRegrade, previewRegrade, versionIn } from '#domain/work/regrade/assignment/regrades.ts';
@@ -16,7 +17,6 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
 import { isArchived, type Managed } from '../kata/manage.ts';
-import { queueTask } from '../kata/queue-task.ts';
 
 /** A regrade judges each submission once, one at a time, so this bounds its work. */
 const submissionsMax = 30_000;

@@ -6,7 +6,7 @@ import { emailSchema, nameSchema, proofSchema } from '#contract/account/fields.t
 import type { FormAction } from '#contract/site/form-state.ts';
 import { answerSharing } from '#server/cohorts/cohort/agreement.ts';
 import { enrol } from '#server/cohorts/cohort/members.ts';
-import { foundCohort, newCohortSchema } from '#server/cohorts/cohort/new-cohort.ts';
+import { foundCohort, newCohortSchema } from '#server/cohorts/new-cohort/new-cohort.ts';
 import { database } from '#server/database.ts';
 import { refusalOfProof } from '#server/people/account/proof.ts';
 import { insertLinkedAccount, isLinked, linkAccount } from '#server/people/sign-on/identities.ts';

@@ -1,6 +1,6 @@
 /** Adjusts grades, and takes back adjustments and earlier versions' excuses. A repeat succeeds, and changes nothing. */
 import { z } from 'zod';
-import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { fractionEarned } from '#content/course/credit.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { learnersMax, misfitOf, type NewAdjustment } from '#contract/teaching/adjustment.ts';
@@ -10,13 +10,12 @@ import { counted, grouped } from '#contract/text/counted.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { keepChange, keepChanges, type NewChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/course/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { holdAssignment, type HeldAssignment } from '#server/cohorts/assignment/hold-assignment.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
-import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
-import { missing, refused, type Refused } from '#server/refusal.ts';
+import { missing, refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustmentMark, adjustmentsIn, gradeIn, isAdjustable, readLearners, type Learner } from './read-learners.ts';
 
@@ -163,29 +162,8 @@ export const withdrawExcuse = (actor: Actor, given: z.infer<typeof excuseSchema>
     return { kind: 'done' };
   });
 
-export const archived = refused('This cohort is archived. Restore it first.');
-export const notSet = refused('This assignment is no longer in the course.');
-
-export interface HeldAssignment {
-  transaction: Prisma.TransactionClient;
-  course: Course;
-  assignment: Assignment;
-}
-
-/** Runs `change` while nobody can start an exam, archive the cohort, or change its course or grades. Checks no policy. */
-export const holdAssignment = <Answer>(
-  key: AssignmentKey,
-  change: (held: HeldAssignment) => Promise<Answer>,
-): Promise<Answer | Refused> =>
-  holdCohort<Answer | Refused>(key.cohort, 'grades', async (transaction, isOpen) => {
-    if (!isOpen) return archived;
-    const course = await readCourse(transaction, key.cohort);
-    const assignment = findAssignment(course, key.assignment);
-    return assignment ? change({ transaction, course, assignment }) : notSet;
-  });
-
 /**
- * The same for a manager, while nobody can erase these learners either. Both locks let the class work on meanwhile.
+ * As `holdAssignment` for a manager, while nobody can erase these learners either. Both locks let the class work on meanwhile.
  * `change` must refuse before it writes.
  */
 async function holdGrades(

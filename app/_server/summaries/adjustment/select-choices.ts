@@ -4,12 +4,12 @@ import type { Assignment } from '#content/course/course.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
+import { archived } from '#server/cohorts/assignment/hold-assignment.ts';
 import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listStudents } from '../gradebook/select-gradebook.ts';
-import { archived } from './adjust.ts';
 import { adjustmentMark, adjustmentsIn, gradeIn, isAdjustable, readLearners, type Learner } from './read-learners.ts';
 
 /** What a learner has in one assignment. */

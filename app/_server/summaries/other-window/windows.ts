@@ -15,6 +15,7 @@ import type { PointChange } from '#domain/grade/point-changes.ts';
 import { readEnrolments } from '#domain/work/access/enrolments.ts';
 import { extendClocks } from '#domain/work/exam/extend-clocks.ts';
 import type { OtherWindow } from '#prisma/generated/client.ts';
+import { archived, holdAssignment, notSet, type HeldAssignment } from '#server/cohorts/assignment/hold-assignment.ts';
 import {
   asUnconfirmed,
   readChanges,
@@ -43,7 +44,6 @@ import { database } from '#server/database.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { archived, holdAssignment, notSet, type HeldAssignment } from '../adjustment/adjust.ts';
 
 /** What the dialog shows. */
 export interface Windows {

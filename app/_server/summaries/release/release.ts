@@ -6,13 +6,13 @@ import { releaseLevels, type NewRelease, type ReleaseLevel } from '#contract/tea
 import { keepChange } from '#domain/change/keep-change.ts';
 import { listReleases, releaseColumns, type Release } from '#domain/work/access/closed-katas.ts';
 import type { ExamLearner } from '#domain/work/exam/room.ts';
+import { holdAssignment } from '#server/cohorts/assignment/hold-assignment.ts';
 import type { ManagedExam } from '#server/cohorts/assignment/select-course.ts';
 import { refusalToLead } from '#server/cohorts/cohort/managed.ts';
 import { byName } from '#server/cohorts/cohort/queries.ts';
 import { asCohort } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { holdAssignment } from '../adjustment/adjust.ts';
 
 export interface Names {
   /** The first few, in order. */

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { findAssignment } from '#content/course/course.ts';
 import { isExempt } from '#content/course/enrolment.ts';
-import { examDeadlineMs } from '#content/course/exam.ts';
+import { examDeadlineMs } from '#content/course/exam-deadline.ts';
 import type { ExamStarted } from '#contract/exam/start.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';

@@ -1,6 +1,6 @@
 /** Composes what the pages show of one writing. */
 import type { Assignment } from '#content/course/course.ts';
-import { homeworkRewarding } from '#content/course/keys.ts';
+import { homeworkRewarding, type Forfeit } from '#content/course/keys.ts';
 import { bareRubricOf, type Marks, type Rubric } from '#content/prose/rubric.ts';
 import { decidingReview } from '#content/standing/cohort-count.ts';
 import type { ExamDue } from '#domain/work/access/read-hidings.ts';
@@ -20,12 +20,6 @@ import { selectRubric } from './keys.ts';
 import { maySeeKey, mayReview, maySelfAssess, mustAskForKey } from './policy.ts';
 
 /** The writer has seen the key, which costs them points. */
-export interface Forfeit {
-  /** The first version that earns nothing: this one, or only its revision. */
-  of: 'this' | 'next';
-  cohorts: Pick<CohortView, 'id' | 'name'>[];
-}
-
 interface KeyView {
   /** Null while the actor may not see it. */
   rubric: Rubric | null;

@@ -1,6 +1,6 @@
 /** Why a text earns no points, for its writer and for its reviewer. Pure. */
+import type { Forfeit } from '#content/course/keys.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Forfeit } from '#server/work/writing/queries.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
 export const argumentForfeitWords =

@@ -6,6 +6,7 @@ import type { Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { gradesOf, type Grade } from '#content/course/grade.ts';
 import { now } from '#domain/clock.ts';
+import { queueTask } from '#domain/kata/queue-task.ts';
 import type { AssignmentRegrade, Prisma } from '#prisma/generated/client.ts';
 import { readEnrolments } from '../../access/enrolments.ts';
 import type { CohortReader, Unrestricted } from '../../access/reader.ts';
@@ -93,4 +94,12 @@ export async function applyRegrade(
     data: { state: 'applied', withLosses, appliedAt: now() },
   });
   await makeCount(transaction, regrade, counted);
+}
+
+/** Lets a cohort's applied regrades catch up once a learner joins, returns or begins to share. They judge nothing twice. */
+export async function resumeRegrades(transaction: Prisma.TransactionClient, cohortId: string): Promise<void> {
+  // Two learners may join at once, and a regrade has only one task.
+  const applied = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "AssignmentRegrade" where "cohortId" = ${cohortId}::uuid and state = 'applied' order by id for no key update`;
+  for (const { id } of applied) await queueTask(transaction, { kind: 'regrade', regradeId: id });
 }

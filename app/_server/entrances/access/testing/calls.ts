@@ -12,6 +12,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import * as assignment from '#server/cohorts/assignment/actions.ts';
 import * as cohort from '#server/cohorts/cohort/actions.ts';
 import { findAppointeeByEmail } from '#server/cohorts/cohort/actions.ts';
+import { makeCohortByForm } from '#server/cohorts/new-cohort/actions.ts';
 import * as extraTime from '#server/cohorts/extra-time/actions.ts';
 import * as incidents from '#server/cohorts/incident/actions.ts';
 import * as katas from '#server/cohorts/kata/actions.ts';
@@ -212,8 +213,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   },
   'record/makeOwnRecord': () => record.makeOwnRecord(),
   'record/withdrawOwnRecord': ({ record: token }) => record.withdrawOwnRecord(token),
-  'cohort/makeCohortByForm': ({ cohort: source }) =>
-    post(cohort.makeCohortByForm, { name: 'New', source, firstDay: '2027-09-06' }),
+  'new-cohort/makeCohortByForm': ({ cohort: source }) =>
+    post(makeCohortByForm, { name: 'New', source, firstDay: '2027-09-06' }),
   'cohort/joinCohortByForm': ({ joinCode }) => post(cohort.joinCohortByForm, { code: joinCode }),
   'cohort/leaveCohortByForm': ({ cohort: id }) => post(cohort.leaveCohortByForm, { cohort: id }),
   'cohort/answerSharingByForm': ({ cohort: id }) => post(cohort.answerSharingByForm, { cohort: id, shares: 'yes' }),

@@ -1,5 +1,4 @@
 /** What an instructor should know about an assignment's terms before saving them. Pure. Code is in backticks. */
-import { isUntimed } from '#content/course/course.ts';
 import { namesKata } from '#content/course/exam-words.ts';
 import { dateNames, type DateName, type Terms } from '#content/course/terms.ts';
 import { momentOf, oddHourOf, wallAt } from '#contract/teaching/moment-of.ts';
@@ -33,7 +32,8 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
   return [
     earlierNote(terms, editing),
     kata.prose === 'argument' &&
-      isUntimed(terms) &&
+      !terms.supervised &&
+      !terms.timed &&
       !terms.partial &&
       'A pass earns all the points. To give points for the argument too, tick “Partial credit”.',
     ...dateNames.map((name) => oddHourNote(terms[name], name, course.zone)),

@@ -5,9 +5,9 @@ import { twelveWeeks } from '#contract/teaching/twelve-weeks.ts';
 import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 import { missing, refused } from '#server/refusal.ts';
 import { firstDaySchema, setTwelveWeeks } from '../assignment/twelve-weeks.ts';
-import { makeCohort, type CohortDone } from './cohorts.ts';
-import { copyCohort } from './copy-course.ts';
-import type { Founder } from './policy.ts';
+import { makeCohort, type CohortDone } from '../cohort/cohorts.ts';
+import { copyCohort } from '../cohort/copy-course.ts';
+import type { Founder } from '../cohort/policy.ts';
 
 export const newCohortSchema = z.object({
   name: nameSchema,

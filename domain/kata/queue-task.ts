@@ -1,7 +1,7 @@
 /** Asks a worker to check an upload, or to regrade an assignment. */
 import { kataTaskWaits } from '#contract/folder/task.ts';
 import { jobChannel } from '#contract/job/queue.ts';
-import { now } from '#domain/clock.ts';
+import { now } from '../clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 
 /** It replaces the kata's check or the regrade's task, whose worker then stops. */
