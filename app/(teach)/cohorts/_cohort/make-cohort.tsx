@@ -67,4 +67,5 @@ export function MakeCohort({ action, sources, copy, name, hidden }: MakeCohortPr
 }
 
 const standardWords = 'The required katas, at one point each and without dates.';
-const copyWords = 'A copy has the assignments, incidents and notes on rules, but no people or other dates.';
+const copyWords =
+  'A copy has the assignments, incidents and notes on rules, but no people or other dates. An exam’s own kata then closes again in the earlier cohort, with its verdicts.';

@@ -4,6 +4,7 @@ import {
   exemptWords,
   inCohort,
   isUnscored,
+  lateRule,
   lateSum,
   outlookWords,
   pointsWords,
@@ -29,7 +30,7 @@ export function Points({ grade }: { grade: OwnGrade }) {
     );
   const words = isUnscored(grade) ? `${pointsWords(grade)} to earn` : pointsWords(grade);
   const outlook =
-    `${lateSum(grade)} ${whyNotCounted(grade)} ${isUnscored(grade) ? condition : outlookWords(grade)}`.trim();
+    `${lateSum(grade)} ${whyNotCounted(grade)} ${isUnscored(grade) ? condition : outlookWords(grade)} ${grade.lateness === 'overdue' ? lateRule(grade) : ''}`.trim();
   return (
     <p className={`flex flex-wrap items-center gap-x-1.5 ${look}`} data-points={grade.points}>
       {label !== null && <b className="min-w-0 wrap-anywhere">{listedNames([label])}: </b>}

@@ -90,7 +90,8 @@ export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: A
       <Dialog hanging title={entry ? 'Edit assignment' : 'Add assignment'} onClose={cancel} className="w-[54rem]">
         <form onSubmit={submit}>
           <p className="mt-1 text-13 text-ink-2">
-            {entry && `Its kata is ${kata.title}. `}Dates are in the time zone {zoneWords(course.zone)}.
+            {entry && `Its kata is ${kata.title}. To set another, remove it and add a new assignment. `}Dates are in the
+            time zone {zoneWords(course.zone)}.
           </p>
           <div className="mt-4 grid grid-cols-1 gap-4 wide:grid-cols-3">
             {!entry && (

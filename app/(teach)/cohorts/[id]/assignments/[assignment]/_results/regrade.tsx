@@ -122,7 +122,13 @@ function unjudgedWords({ unjudged }: Pick<Proposal, 'unjudged'>): string {
     .join(' ');
 }
 
-function Outcome({ moved, causes }: Proposal & { kind: 'judged' }) {
+function Outcome({ moved, causes, excluded }: Proposal & { kind: 'judged' }) {
+  const cautions = [
+    moved.some(({ from, to }) => to < from) &&
+      'If you apply only the gains, these learners keep points that the same code no longer gets, as in a make-up.',
+    excluded.length > 0 &&
+      'A rule that you leave out costs no points, but verdicts still show it. Before a make-up, upload a version without it.',
+  ];
   return (
     <>
       <PointChanges groups={moved} />
@@ -131,6 +137,7 @@ function Outcome({ moved, causes }: Proposal & { kind: 'judged' }) {
           {counted(learners, 'learner')} would lose points to the rule “<AuthorText>{title}</AuthorText>”.
         </p>
       ))}
+      <p className="mt-3 text-13 text-ochre empty:hidden">{cautions.filter(Boolean).join(' ')}</p>
     </>
   );
 }

@@ -12,15 +12,19 @@ export const levelWords: Record<ReleaseLevel, { label: string; note: string }> =
 
 /** The hall may see the room on a projector, so this names no kata. */
 export function statusWords(releases: readonly KataRelease[]): string {
-  const words = releases.map(({ level, byDates }) =>
-    byDates && level === 'points' ? 'After the last window' : levelWords[level].label,
-  );
+  const words = releases.map(({ level, byDates, isCopied }) => {
+    if (isCopied) return 'Points only, while a later copy of this cohort examines the kata';
+    return byDates && level === 'points' ? 'After the last window' : levelWords[level].label;
+  });
   return new Set(words).size === 1 ? words[0]! : 'Differs by kata';
 }
 
-/** How many learners wait for their verdicts. */
+/** How many learners wait for verdicts that an instructor can release. */
 export const countWaiting = (releases: readonly KataRelease[]): number =>
-  releases.reduce((sum, { level, byDates, finished }) => sum + (level === 'points' && !byDates ? finished : 0), 0);
+  releases.reduce(
+    (sum, { level, byDates, isCopied, finished }) => sum + (level === 'points' && !byDates && !isCopied ? finished : 0),
+    0,
+  );
 
 const listed = ({ names, count }: Names): string =>
   listedNames([...names, ...(count > names.length ? [`${count - names.length} more`] : [])]);

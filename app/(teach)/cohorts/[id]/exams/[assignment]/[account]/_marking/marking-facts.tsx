@@ -7,6 +7,7 @@ import type { Marking } from '#server/summaries/marking/select-marking.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
+import { AuthorText } from '#ui/text/with-code.tsx';
 
 export function MarkingFacts({ marking: { grade, attempt, otherKata, code } }: { marking: Marking }) {
   const last = code.kind === 'submitted' ? code.submission : null;
@@ -40,7 +41,15 @@ export function MarkingFacts({ marking: { grade, attempt, otherKata, code } }: {
       </dl>
       <div className="mt-3 grid gap-1 text-13 text-ink-2 empty:hidden">
         {grade.regraded && (
-          <p>Regraded from {counted(grade.regraded.from, 'point')}. The verdict below is the original one.</p>
+          <p className="wrap-anywhere">
+            Regraded from {counted(grade.regraded.from, 'point')}
+            {grade.regraded.ruleTitle && (
+              <>
+                , for breaking “<AuthorText>{grade.regraded.ruleTitle}</AuthorText>”
+              </>
+            )}
+            . The verdict below is the original one.
+          </p>
         )}
         {adjustment && (
           <p className="wrap-anywhere">
