@@ -34,10 +34,11 @@ function pageTable(figures: readonly PageFigures[]): string {
 
 const comparisonTable = (comparisons: readonly Comparison[], commit: string): string =>
   tableOf(
-    ['page', 'partial credit', 'all work changed', 'ms', commit, 'ratio'],
-    comparisons.map(({ page, partial, changed, ms, otherMs }) => [
+    ['page', 'partial credit', 'clock', 'all work changed', 'ms', commit, 'ratio'],
+    comparisons.map(({ page, partial, untimed, changed, ms, otherMs }) => [
       page,
       partial ? 'yes' : 'no',
+      untimed ? 'no' : 'yes',
       changed ? 'yes' : 'no',
       ms.toFixed(0),
       otherMs.toFixed(0),

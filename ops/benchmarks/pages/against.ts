@@ -13,6 +13,8 @@ export interface Comparison {
   page: string;
   /** Whether every assignment gives partial credit, in each version that has it. */
   partial: boolean;
+  /** Likewise, whether homework counts practice. A version without that counts only timed attempts. */
+  untimed: boolean;
   /** Whether every learner's work changed before each request. */
   changed: boolean;
   /** Medians. */
@@ -21,6 +23,11 @@ export interface Comparison {
 }
 
 const pages = ['/cohorts/ID', '/cohorts/ID/export/gradebook.csv', '/cohorts/ID/export/gradebook.xlsx'];
+const terms = [
+  { partial: false, untimed: false },
+  { partial: true, untimed: false },
+  { partial: true, untimed: true },
+];
 /** A page's time keeps falling for about this many requests after a start. */
 const firstRequests = 100;
 const warmUps = 5;
@@ -46,14 +53,18 @@ async function compare(own: RunningSite, other: RunningSite): Promise<Comparison
   for (let request = 0; request < firstRequests; request += 1)
     for (const site of [own, other]) await timePage(site, `/cohorts/${cohortId}`, instructorId, false);
   const comparisons: Comparison[] = [];
-  for (const partial of [false, true]) {
-    for (const site of [own, other]) await setPartial(site, partial);
+  for (const { partial, untimed } of terms) {
+    for (const site of [own, other]) {
+      await setTerm(site, 'partial', partial);
+      await setTerm(site, 'timed', !untimed);
+    }
     for (const changed of [false, true])
       for (const page of pages) {
         const time = (site: RunningSite) => timePage(site, page.replace('ID', cohortId), instructorId, changed);
         comparisons.push({
           page,
           partial,
+          untimed,
           changed,
           ...(await inTurns(
             () => time(own),
@@ -66,9 +77,9 @@ async function compare(own: RunningSite, other: RunningSite): Promise<Comparison
 }
 
 /** An earlier version may lack the column. */
-const setPartial = ({ database }: RunningSite, partial: boolean): Promise<number> =>
+const setTerm = ({ database }: RunningSite, column: string, value: boolean): Promise<number> =>
   database.$executeRawUnsafe(
-    `do $$ begin update "Assignment" set partial = ${partial}; exception when undefined_column then null; end $$`,
+    `do $$ begin update "Assignment" set ${column} = ${value}; exception when undefined_column then null; end $$`,
   );
 
 type Timing = () => Promise<number>;

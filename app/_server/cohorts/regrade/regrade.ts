@@ -1,22 +1,20 @@
 /** How an instructor regrades an assignment: they start a regrade, and later decide on its results. */
 import { z } from 'zod';
-import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import { assignmentKeySchema, type AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import { keepChanges, type NewChange } from '#domain/change/keep-change.ts';
-import { readCourse } from '#domain/course/read-course.ts';
 import { queueTask } from '#domain/kata/queue-task.ts';
 import { readDescription } from '#domain/kata/read-description.ts';
 import type { CohortReader } from '#domain/work/access/reader.ts';
 import { applyRegrade, previewRegrade, versionIn } from '#domain/work/regrade/assignment/regrades.ts';
 import { countWork } from '#domain/work/regrade/assignment/work.ts';
-import type { AssignmentRegrade, Prisma } from '#prisma/generated/client.ts';
+import type { AssignmentRegrade } from '#prisma/generated/client.ts';
 import { asCohort } from '#server/readers.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { holdCohort } from '../cohort/hold-cohort.ts';
+import { holdAssignment, type HeldAssignment } from '../assignment/hold-assignment.ts';
 import { refusalToLead } from '../cohort/managed.ts';
-import { isArchived, type Managed } from '../kata/manage.ts';
+import type { Managed } from '../kata/manage.ts';
 
 /** A regrade judges each submission once, one at a time, so this bounds its work. */
 const submissionsMax = 30_000;
@@ -33,38 +31,21 @@ export const decisionSchema = assignmentKeySchema.extend({
   apply: z.enum(['gains', 'both', 'nothing']),
 });
 
-interface Holding {
-  transaction: Prisma.TransactionClient;
-  reader: CohortReader;
-  course: Course;
-  assignment: Assignment;
-}
-
 /** Runs `change` if the actor leads the assignment's open cohort. Its course stays as it is meanwhile. */
-async function holdAssignment(
+const asLeader = async (
   actor: Actor,
   key: AssignmentKey,
-  change: (holding: Holding) => Promise<Managed>,
-): Promise<Managed> {
-  const refusal = await refusalToLead(actor, key.cohort);
-  if (refusal) return refusal;
-  return holdCohort(key.cohort, 'grades', async (transaction, isOpen) => {
-    if (!isOpen) return isArchived;
-    const course = await readCourse(transaction, key.cohort);
-    const assignment = findAssignment(course, key.assignment);
-    if (assignment === undefined) return refused('Assignment not found.');
-    return change({ transaction, reader: asCohort(key.cohort, transaction), course, assignment });
-  });
-}
+  change: (held: HeldAssignment) => Promise<Managed>,
+): Promise<Managed> => (await refusalToLead(actor, key.cohort)) ?? holdAssignment(key, change);
 
 /** It replaces a regrade that waits for a decision, and changes no points. */
 export const startRegrade = (actor: Actor, { excluded: asked, ...key }: z.output<typeof startSchema>) =>
-  holdAssignment(actor, key, async (holding) => {
-    const { transaction, reader, assignment } = holding;
+  asLeader(actor, key, async (held) => {
+    const { transaction, assignment } = held;
     const excluded = [...new Set(asked)];
-    const refusal = await refusalToExclude(holding, excluded);
+    const refusal = await refusalToExclude(held, excluded);
     if (refusal) return refusal;
-    const work = await countWork(reader, assignment);
+    const work = await countWork(asCohort(key.cohort, transaction), assignment);
     const count = work.values().reduce((sum, one) => sum + one, 0);
     if (count > submissionsMax)
       return refused(
@@ -84,7 +65,10 @@ export const startRegrade = (actor: Actor, { excluded: asked, ...key }: z.output
     return { kind: 'done', message: 'The regrade has begun.' };
   });
 
-async function refusalToExclude({ transaction, assignment }: Holding, excluded: string[]): Promise<Refused | null> {
+async function refusalToExclude(
+  { transaction, assignment }: HeldAssignment,
+  excluded: string[],
+): Promise<Refused | null> {
   if (excluded.length === 0) return null;
   const { own } = assignment.definition;
   if (!own) return refused('You can leave out only the rules of your own katas.');
@@ -102,7 +86,8 @@ export async function isOutdated({ database }: CohortReader, regrade: Assignment
 }
 
 export const decideRegrade = (actor: Actor, { regrade: id, apply, ...key }: z.output<typeof decisionSchema>) =>
-  holdAssignment(actor, key, async ({ transaction, reader, course, assignment }) => {
+  asLeader(actor, key, async ({ transaction, course, assignment }) => {
+    const reader = asCohort(key.cohort, transaction);
     const [regrade] = await transaction.$queryRaw<AssignmentRegrade[]>`
       select * from "AssignmentRegrade" where id = ${id}::uuid and "cohortId" = ${key.cohort}::uuid
         and assignment = ${assignment.id} and state = 'proposed' for update`;

@@ -228,3 +228,13 @@ it('homework without a clock shows no times, and speaks of no time limit', async
   expect(await text()).toContain('No judged submission 1 learner');
   expect(await text()).not.toContain('Time to pass');
 });
+
+it('the site refuses to regrade more than 30,000 submissions @slow', async () => {
+  const { instructor, key, adas } = await mendedTerm();
+  await database().$executeRaw`
+    insert into "Submission" (id, "accountId", kata, "attemptId", language, source)
+    select gen_random_uuid(), "accountId", kata, "attemptId", language, source
+    from "Submission", generate_series(1, 30000) where id = ${adas.id}::uuid`;
+  const { message } = await startRegrade(instructor, { ...key, excluded: [] });
+  expect(message).toContain('a regrade judges at most 30,000');
+});
