@@ -73,7 +73,7 @@ test('an instructor sets an exam, runs the room and exports the points that each
 
   await test.step('the instructor sets homework and an exam on one kata', async () => {
     await room.goto(`/cohorts/${cohortId}/course`);
-    await course.add(kata, { Points: '10' });
+    await course.add(kata, { Points: '10', 'Against the clock': true });
     await expect(course.row(kata)).toBeVisible();
     await course.add(kata, {
       Title: 'Midterm',

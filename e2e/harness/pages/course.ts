@@ -36,6 +36,7 @@ export class CoursePage {
 
   async fill(fields: Fields): Promise<void> {
     for (const [label, value] of Object.entries(fields)) {
+      if (label === 'Against the clock') await this.unfold();
       if (typeof value === 'boolean') await this.field(label).setChecked(value);
       else if (/^[\d-]{10}T/.test(value))
         await this.fill({ [label]: value.slice(0, 10), [`${label} at`]: value.slice(11) });

@@ -1,5 +1,5 @@
 /** Gives another version's empty database the same class, as far as its schema can hold it. */
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { Database } from '#prisma/client.ts';
 
 /** A running site writes these itself. */
 const ownTables = [
@@ -14,7 +14,7 @@ const ownTables = [
 ];
 const rowsAtOnce = 1000;
 
-export async function copyRows(from: PrismaClient, to: PrismaClient): Promise<void> {
+export async function copyRows(from: Database, to: Database): Promise<void> {
   // A table comes after those that its foreign keys lead to.
   const tables = await to.$queryRaw<{ name: string; columns: string }[]>`
     with recursive chain (child, length) as (
@@ -30,11 +30,7 @@ export async function copyRows(from: PrismaClient, to: PrismaClient): Promise<vo
   await to.$executeRaw`vacuum analyze`;
 }
 
-const copyTable = (
-  from: PrismaClient,
-  to: PrismaClient,
-  { name, columns }: { name: string; columns: string },
-): Promise<void> =>
+const copyTable = (from: Database, to: Database, { name, columns }: { name: string; columns: string }): Promise<void> =>
   from.$transaction(async (reading) => {
     // The transaction is idle while the other database inserts.
     await reading.$executeRaw`set local idle_in_transaction_session_timeout = 0`;
@@ -42,9 +38,10 @@ const copyTable = (
     for (;;) {
       const rows = await reading.$queryRawUnsafe<{ row: string }[]>(`fetch ${rowsAtOnce} from copied`);
       if (rows.length === 0) return;
-      await to.$executeRawUnsafe(
-        `insert into ${name} (${columns}) select ${columns} from json_populate_recordset(null::${name}, $1::text::json)`,
-        `[${rows.map(({ row }) => row).join()}]`,
-      );
+      // Prisma would keep each statement with its values, which fills the heap.
+      await to.$send({
+        text: `insert into ${name} (${columns}) select ${columns} from json_populate_recordset(null::${name}, $1::text::json)`,
+        values: [`[${rows.map(({ row }) => row).join()}]`],
+      });
     }
   });
