@@ -43,27 +43,25 @@ export async function readWork(
     return byLearner.size > 0 ? read({ ...versions, byLearner }) : null;
   };
 
-  const [passes, practicePasses, writings] = await Promise.all([
-    readPasses(versions),
-    untimed.length > 0 ? readPracticePasses(versions) : null,
+  const [passes, writings] = await Promise.all([
+    (untimed.length > 0 ? readEveryPass : readPasses)(versions),
     readWritings(versions),
   ]);
+  const sharing = assignments.filter(givesShares);
   const marksArguments = assignments.some(({ markedText }) => markedText === 'argument');
-  const needsEveryFailure = (id: string): boolean =>
-    [passes, practicePasses].some((some) => {
-      const own = some?.get(id);
-      if (own === undefined) return false;
-      return holdsIn(enrolled, id, hasLesserPass, own) || (marksArguments && arguedElsewhere(own, writings.get(id)!));
-    });
 
   // Only now, so that a submission which fails meanwhile is read either as waiting or with its stages.
-  const [failures, practiceFailures, everyFailure, examined] = await Promise.all([
-    assignments.some(givesShares) ? readFailures(versions) : null,
-    untimed.some(givesShares) ? readPracticeFailures(versions) : null,
-    readFor(untimed.length > 0 ? readEveryFailure : readEveryTimedFailure, needsEveryFailure),
+  const lists = await Promise.all([
+    sharing.some(({ timed }) => timed) ? readTimedFailures(versions) : null,
+    sharing.some(isUntimed) ? readUntimedFailures(versions) : null,
+    sharing.length > 0
+      ? readFor(sharing.some(isUntimed) ? readEveryFailure : readEveryTimedFailure, (id) =>
+          holdsIn(enrolled, id, hasLesserPass, passes.get(id)!),
+        )
+      : null,
+    marksArguments ? readFor(readArguedFailures, (id) => arguedElsewhere(passes.get(id)!, writings.get(id)!)) : null,
     assignments.some(({ supervised }) => supervised) ? readExamined(versions) : null,
   ]);
-  const lists = [practicePasses, failures, practiceFailures, everyFailure, examined];
   const work = new Map<string, readonly WorkItem[]>(
     [...passes].map(([id, own]) => [id, workItems(own, writings.get(id)!, ...lists.map((list) => list?.get(id)))]),
   );
@@ -102,11 +100,18 @@ const hasLesserPass = remembered((passes: Rows, { assignments }: Course, scopes:
 );
 
 /** With a better argument, an attempt that failed may earn more than one that passed. */
-const arguedElsewhere = (passes: Rows, writings: Texts): boolean =>
-  writings.some(
-    ({ kind, kata, attemptId }) =>
-      kind === 'argument' && passes.some((pass) => pass.kata === kata && pass.attemptId !== attemptId),
-  );
+const arguedElsewhere = remembered((passes: Rows, writings: Texts): boolean =>
+  writings.some(({ kind, kata, attemptId, atMs }) => {
+    if (kind !== 'argument') return false;
+    const own = passes.filter((pass) => pass.kata === kata);
+    // A pass that counts whenever the argument does beats its own attempt's failures in that language.
+    const beatsFailures = (pass: Row): boolean =>
+      pass.attemptId === attemptId &&
+      pass.outcome === 'passed' &&
+      pass.atMs <= Math.min(atMs, pass.standardMs ?? pass.deadlineMs ?? Infinity);
+    return own.some(({ language }) => !own.some((pass) => pass.language === language && beatsFailures(pass)));
+  }),
+);
 
 /**
  * The queries keep only an attempt's first submission with each result. Without a clock, that one may be too early
@@ -146,7 +151,7 @@ const withRepeated = remembered((work: readonly WorkItem[], rows: Rows) =>
 const submissionColumns = Prisma.sql`a."accountId", a.kata, a.incident, ${attemptItemColumns}, ${submissionItemColumns}`;
 
 const hasClock = Prisma.sql`a.mode <> 'practice'`;
-const isPractice = Prisma.sql`a.mode = 'practice'`;
+const anyAttempt = Prisma.sql`true`;
 
 /** No index serves `state <> 'done'`, so that would read every submission. */
 const mayPass = Prisma.sql`(s.outcome in ('passed', 'internal-error') or s.state in ('queued', 'running'))`;
@@ -165,7 +170,7 @@ const passesIn = (attempts: Prisma.Sql) =>
   );
 
 export const readPasses = passesIn(hasClock);
-const readPracticePasses = passesIn(isPractice);
+const readEveryPass = passesIn(anyAttempt);
 
 /** The condition of the index `Submission_shares_idx`. */
 const earnsAShare = Prisma.sql`"judgedPart" is null and progress is not null
@@ -185,7 +190,15 @@ const submissionsOf = (ids: Prisma.Sql): Prisma.Sql =>
   Prisma.sql`unnest(${ids}) as learner ("accountId") join "Submission" s using ("accountId")`;
 
 const readEveryTimedFailure = rowsByLearner<Row>((ids) => failuresAmong(submissionsOf(ids), hasClock));
-const readEveryFailure = rowsByLearner<Row>((ids) => failuresAmong(submissionsOf(ids), Prisma.sql`true`));
+const readEveryFailure = rowsByLearner<Row>((ids) => failuresAmong(submissionsOf(ids), anyAttempt));
+
+const readArguedFailures = rowsByLearner<Row>((ids) =>
+  failuresAmong(
+    Prisma.sql`(select distinct "attemptId" from "Writing" where "accountId" = any(${ids}) and kind = 'argument') as argued
+      join "Submission" s using ("attemptId")`,
+    anyAttempt,
+  ),
+);
 
 /**
  * Leaves out a language's failures if it has one of these `passes`, unless the learner had left a cohort by then. That
@@ -202,11 +215,11 @@ const failuresWithout = (passes: Prisma.Sql, attempts: Prisma.Sql) =>
       ${failuresAmong(Prisma.sql`unpassed join "Submission" s using ("accountId", kata, language)`, attempts)}`,
   );
 
-const readFailures = failuresWithout(
+const readTimedFailures = failuresWithout(
   Prisma.sql`${hasClock} and s."createdAt" <= coalesce(a."standardDeadlineAt", a."deadlineAt")`,
   hasClock,
 );
-const readPracticeFailures = failuresWithout(Prisma.sql`true`, isPractice);
+const readUntimedFailures = failuresWithout(anyAttempt, anyAttempt);
 
 /** Skips no submission that could earn points. */
 const readRepeated = rowsByLearner<Row>(

@@ -5,7 +5,7 @@
 import writeExcelFile, { type Cell } from 'write-excel-file/node';
 import { isFirstOfKata } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
-import { totalOf } from '#content/course/points.ts';
+import { possibleIn, totalOf } from '#content/course/points.ts';
 import { pointsOf } from '#content/course/score.ts';
 import type { Lateness } from '#content/course/window.ts';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -14,7 +14,7 @@ import { presentName, zoneWords } from '#contract/teaching/zones.ts';
 import { columnStemOf } from '../export/column-stem.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
-import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
+import { isGraded, type Gradebook, type GradebookRow, type GradedRow } from './gradebook.ts';
 import { awaitsReview, exportedTotalOf, marksOf } from './marks.ts';
 
 /** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */
@@ -69,11 +69,16 @@ function plainColumns({ assignments, zone, rows }: Gradebook, more: readonly Col
   ];
 }
 
-const possibleColumn = ({ assignments }: Gradebook): Column => ({
-  name: 'points_possible',
-  heading: 'Possible\nafter exemptions',
-  cellOf: (row) => totalOf(assignments.filter((_, index) => !(isGraded(row) && row.grades[index]!.exempt))),
-});
+function possibleColumn({ assignments }: Gradebook): Column {
+  const usual = totalOf(assignments);
+  return {
+    name: 'points_possible',
+    heading: 'Possible\nafter exemptions',
+    cellOf: (row) => (hasExemption(row) ? possibleIn(row.grades) : usual),
+  };
+}
+
+const hasExemption = (row: GradebookRow): row is GradedRow => isGraded(row) && row.grades.some(({ exempt }) => exempt);
 
 /**
  * Scripts look for the phrases about the whole row, so those come first and stand alone between commas. A title or a name
@@ -118,7 +123,7 @@ const lineHeight = 16;
 /** A workbook's cells have types, so no spreadsheet has to guess what an id or a date is. */
 export async function plainWorkbook(gradebook: Gradebook): Promise<Uint8Array<ArrayBuffer>> {
   // The total's heading has everybody's maximum, unless somebody is exempt.
-  const hasExempt = gradebook.rows.some((row) => isGraded(row) && row.grades.some(({ exempt }) => exempt));
+  const hasExempt = gradebook.rows.some(hasExemption);
   const columns = [...plainColumns(gradebook), ...(hasExempt ? [possibleColumn(gradebook)] : [])];
   const rows = gradebook.rows.map((row) => columns.map((column) => column.cellOf(row)));
   const cellsIn = (index: number) => rows.map((row) => row[index]!);
