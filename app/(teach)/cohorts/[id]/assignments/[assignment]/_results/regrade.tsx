@@ -125,7 +125,7 @@ function unjudgedWords({ unjudged }: Pick<Proposal, 'unjudged'>): string {
 function Outcome({ moved, causes, excluded }: Proposal & { kind: 'judged' }) {
   const cautions = [
     moved.some(({ from, to }) => to < from) &&
-      'If you apply only the gains, these learners keep points that the same code no longer gets, as in a make-up.',
+      'If you apply only the gains, those who would lose keep points that the same code gets no more, as in a make-up.',
     excluded.length > 0 &&
       'A rule that you leave out costs no points, but verdicts still show it. Before a make-up, upload a version without it.',
   ];
