@@ -10,6 +10,7 @@ const policies = policiesFor({ id: randomUUID(), addresses: [], spellings: [], i
 /** Columns that look as if they could lead to a person, and need no policy. */
 const harmless = [
   'Cohort.linkSecret',
+  'OwnIncident.keyId',
   'Launch.frame',
   'Draft.tab',
   'LeisureDraft.tab',
