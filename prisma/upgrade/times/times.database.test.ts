@@ -216,7 +216,10 @@ test.for(['db15bef', '418128f', '0bcd02d5'])('mending gives every row of %s its 
   await mend(shifted);
   await start(right);
   // Each upgrade draws its own.
-  for (const url of [right, shifted]) await query(url, 'update "Cohort" set "linkSecret" = id');
+  for (const url of [right, shifted]) {
+    await query(url, 'update "Cohort" set "linkSecret" = id');
+    await query(url, 'update "OwnIncident" set "keyId" = id');
+  }
   const ofTheUpgrade = { 'public._prisma_migrations': expect.anything(), [`${queueSchema}.queue`]: expect.anything() };
   expect(await allRows(shifted)).toEqual({ ...(await allRows(right)), ...ofTheUpgrade });
 });
