@@ -56,7 +56,7 @@ export function onKata(exam: Assignment, slug: string | null | undefined): Assig
 }
 
 /** The exam on the kata of the learner's sitting to come, or else of their latest. Pass it the course's own assignment. */
-export function askedOf(exam: Assignment, learner: Enrolment, nowMs: number): Assignment {
+export function askedExam(exam: Assignment, learner: Enrolment, nowMs: number): Assignment {
   const { state } = examOf(exam, learner, nowMs);
   return onKata(exam, 'sitting' in state ? state.sitting.kata : otherExamWindow(exam, learner)?.otherKata);
 }

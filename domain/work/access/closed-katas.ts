@@ -1,6 +1,6 @@
 /**
  * The own katas that stay closed to a learner after an exam. An instructor releases them, unless the exam is from before
- * releases, so that its dates decide. Whatever is released, a later copy of the cohort may still need the kata secret.
+ * releases, so that its dates decide. A later copy of the cohort can keep even a released kata closed.
  */
 import type { Wait } from '#content/kata-definition/kata.ts';
 import { momentOf } from '#contract/teaching/moment-of.ts';

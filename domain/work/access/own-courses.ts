@@ -1,7 +1,7 @@
 /** A person's cohorts with their courses and exams, and which of those exams' katas they may know. */
 import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
-import { askedOf, examOf, knowsKata, type OwnExam } from '#content/course/exam.ts';
+import { askedExam, examOf, knowsKata, type OwnExam } from '#content/course/exam.ts';
 import { remembered } from '#content/course/remembered.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
@@ -64,7 +64,7 @@ export const ownCourses = (memberships: readonly OwnMembership[], nowMs = now().
 
 /** Each exam has the kata that it asks of this learner, so that none of their pages needs to know of the usual one. */
 function withAskedKatas(course: OwnCourse, nowMs: number): OwnCourse {
-  const assignments = course.assignments.map((one) => (one.supervised ? askedOf(one, course.enrolment, nowMs) : one));
+  const assignments = course.assignments.map((one) => (one.supervised ? askedExam(one, course.enrolment, nowMs) : one));
   return assignments.every((one, index) => one === course.assignments[index]) ? course : { ...course, assignments };
 }
 

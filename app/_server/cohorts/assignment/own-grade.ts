@@ -150,7 +150,7 @@ function ownGrade(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
 }
 
 function shownRegrade({ regraded, points, earned }: Grade, kata: string | null, reader: Reader): OwnGrade['regraded'] {
-  // An instructor's own figure stands, whatever the work earns.
+  // An instructor's adjustment replaces what the work earns.
   if (!regraded || points !== earned) return undefined;
   // An earlier sitting may have asked another kata.
   const { kata: judged, ...shown } = regraded;

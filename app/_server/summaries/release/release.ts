@@ -1,7 +1,7 @@
 /** Releases an exam's verdicts and its kata for practice, or takes that back. Only a cohort's own katas are ever closed. */
 import { otherExamsOn, type Assignment } from '#content/course/course.ts';
 import { isExempt } from '#content/course/enrolment.ts';
-import { askedOf, examOf, onKata, type ExamState } from '#content/course/exam.ts';
+import { askedExam, examOf, onKata, type ExamState } from '#content/course/exam.ts';
 import { releaseLevels, type NewRelease, type ReleaseLevel } from '#contract/teaching/release.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { listReleases, releaseColumns, type Release } from '#domain/work/access/closed-katas.ts';
@@ -49,7 +49,7 @@ export async function listKataReleases(
     .filter(({ enrolment }) => enrolment.leftMs === null && !isExempt(exam.id, enrolment))
     .map(({ name, enrolment }) => ({
       name,
-      kata: askedOf(exam, enrolment, nowMs).kata,
+      kata: askedExam(exam, enrolment, nowMs).kata,
       state: examOf(exam, enrolment, nowMs).state.kind,
     }));
   const sittings = learners.map(({ enrolment }) => enrolment.sittings.filter((one) => one.assignment === exam.id));

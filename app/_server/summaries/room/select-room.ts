@@ -1,7 +1,7 @@
 /** Reads an exam's room, in a fixed number of queries. */
 import type { Assignment, Course } from '#content/course/course.ts';
 import { isExempt } from '#content/course/enrolment.ts';
-import { askedOf, earnsByStages, examOf, otherExamWindow, type OwnExam } from '#content/course/exam.ts';
+import { askedExam, earnsByStages, examOf, otherExamWindow, type OwnExam } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { stagesIn } from '#content/kata-files/material.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
@@ -116,7 +116,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
   const learners = await readExamLearners(asCohort(cohortId), id, course.zone);
   const examined = learners.filter(({ enrolment }) => enrolment.sittings.some(isOfExam));
   const accounts = examined.map((learner) => learner.id);
-  const asked = learners.map(({ enrolment }) => askedOf(assignment, enrolment, nowMs));
+  const asked = learners.map(({ enrolment }) => askedExam(assignment, enrolment, nowMs));
   const [graded, waiting, sections, stagesOf, stored, unjoined, releases] = await Promise.all([
     readGrades(asCohort(cohortId), accounts, { course }),
     listWaitingBrowsers(asCohort(cohortId)),

@@ -12,7 +12,7 @@ import { isSittingIn, sharesGrades } from '../../access/sharing.ts';
 const { sql } = Prisma;
 
 /**
- * The submissions `s`, with their attempts `a`. Homework takes them whatever their date, language and mode, because other
+ * The submissions `s`, with their attempts `a`. Homework takes those of any date, language and mode, because other
  * dates or an edit may yet make them count.
  */
 function workOf(cohort: CohortReader, { id, kata, supervised }: Assignment): Prisma.Sql {
