@@ -32,14 +32,27 @@ test('a late pass in practice earns its percentage, and an exemption leaves the 
   const page = await (await anotherBrowser()).newPage();
   await signIn(page.context(), installation, account);
   await signIn(learner.context(), installation, other);
+  const course = new CoursePage(page);
+  const controls = course.form.locator('form').locator('input, select, button, summary').visible();
 
-  await test.step('the form shows sixteen controls, and folds the languages and the clock', async () => {
-    const course = new CoursePage(page);
+  await test.step('the outage kata’s form shows thirteen controls, and sums up the rest', async () => {
     await page.goto(`/cohorts/${cohortId}/course`);
+    await page.getByRole('button', { name: 'Add assignment' }).click();
+    await course.field('Kata').selectOption('outage-postmortem');
+    await course.fill({ Due: daysOn(7) });
+    await expect(controls).toHaveCount(13);
+    await course.unfold();
+    await course.fill({ 'Partial credit': true, 'Late work earns': '50' });
+    await expect(course.form).toContainText('Work counts by its marks, with or without a clock, and at 50% if late');
+    await takeScreenshots(page, 'homework-form-outage');
+    await course.form.getByRole('button', { name: 'Cancel' }).click();
+  });
+
+  await test.step('a coding kata’s form shows sixteen controls, and folds the languages and the clock', async () => {
     await page.getByRole('button', { name: 'Add assignment' }).click();
     await course.field('Kata').selectOption('raft-election');
     await course.fill({ Title: 'Week 2', Points: '20', Due: daysOn(-2), 'Late work earns': '75 %' });
-    await expect(course.form.locator('form').locator('input, select, button, summary').visible()).toHaveCount(16);
+    await expect(controls).toHaveCount(16);
     await takeScreenshots(page, 'homework-form');
     await course.unfold();
     await expect(course.field('Against the clock')).not.toBeChecked();

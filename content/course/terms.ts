@@ -28,8 +28,8 @@ export interface Field {
   time?: string;
   /** If this is false, the form leaves the term out, and it is stored with its default. */
   applies?: (terms: Ticks, kata: TermsKata) => boolean;
-  /** The form shows it only on request. */
-  folded?: true;
+  /** If this is true, the form shows the term only on request. */
+  folded?: (kata: TermsKata) => boolean;
   /** The form no longer offers it, except to turn it off. */
   retired?: true;
   /** The change log says only that it changed. */
@@ -44,6 +44,9 @@ function term<Schema extends z.ZodType>(schema: Schema, field: Field): Schema {
 }
 
 const hasCode = (_: Ticks, kata: TermsKata): boolean => kata.languages.length > 0;
+const always = (): boolean => true;
+/** A written kata's form has no languages to fold, so it stays short by folding more. */
+const ifWritten = (kata: TermsKata): boolean => kata.languages.length === 0;
 const inExam = ({ supervised }: Ticks): boolean => supervised;
 const inHomework = ({ supervised }: Ticks): boolean => !supervised;
 
@@ -67,13 +70,14 @@ export const termsSchema = z.object({
     label: 'Partial credit',
     input: 'tick',
     hint: 'Code earns a share per stage, up to the first that falls short. Any goals then count one by one. Written work earns its marks.',
+    folded: ifWritten,
     applies: (_, kata) => Boolean(kata.stages?.length) || kata.prose !== undefined,
   }),
   /** Empty for all, which also admits languages that are added later. */
   languages: term(z.array(languageSchema).max(languages.length).readonly().default([]), {
     label: 'Languages',
     input: 'languages',
-    folded: true,
+    folded: always,
     applies: hasCode,
   }),
   supervised: term(z.boolean().default(false), {
@@ -98,6 +102,7 @@ export const termsSchema = z.object({
       input: 'number',
       unit: '%',
       hint: 'Of the points that it gains after the due time.',
+      folded: ifWritten,
       applies: ({ supervised, due }) => !supervised && due !== null,
     },
   ),
@@ -105,7 +110,7 @@ export const termsSchema = z.object({
     label: 'Against the clock',
     input: 'tick',
     hint: 'Only timed attempts count, and clocks needs two passes.',
-    folded: true,
+    folded: always,
     applies: inHomework,
   }),
   examMinutes: term(whole(1, 480, 'Enter the minutes as a whole number from 1 to 480.').nullable().default(null), {
@@ -161,6 +166,8 @@ export const termsFrom = (valueOf: (name: TermName) => unknown): Terms =>
 
 export const isApplying = (name: TermName, terms: Ticks, kata: TermsKata): boolean =>
   fieldOf(name).applies?.(terms, kata) ?? true;
+
+export const isFolded = (name: TermName, kata: TermsKata): boolean => fieldOf(name).folded?.(kata) ?? false;
 
 /** Resets each term that does not apply. A term depends only on those before it. */
 export const applying = (given: Terms, kata: TermsKata): Terms =>

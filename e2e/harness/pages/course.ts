@@ -44,7 +44,7 @@ export class CoursePage {
     }
   }
 
-  /** Shows the languages and the clock. */
+  /** Shows the folded terms. */
   async unfold(): Promise<void> {
     await this.form.getByText(/^Work counts/).click();
   }

@@ -3,7 +3,7 @@
 import { useId, useState, type SubmitEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { Dialog } from '#ui/controls/dialog.tsx';
-import { fieldOf, isApplying, termNames, type TermName, type Terms } from '#content/course/terms.ts';
+import { fieldOf, isApplying, isFolded, termNames, type TermName, type Terms } from '#content/course/terms.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { withOr } from '#contract/text/lists.ts';
 import { zoneWords } from '#contract/teaching/zones.ts';
@@ -39,10 +39,16 @@ const optionsOf = (katas: readonly ListedKata[]) =>
   ));
 
 /** Sums up the folded terms. */
-function countingWords({ supervised, timed, languages }: Terms, kata: ListedKata): string {
+function countingWords(terms: Terms, kata: ListedKata): string {
+  const { timed, languages, partial, latePercent } = terms;
+  const isInside = (name: TermName) => isApplying(name, terms, kata) && isFolded(name, kata);
   const names = withOr(languages.map((one) => languageTraits[one].name)) || 'any language';
-  const clock = timed ? 'against the clock' : 'with or without a clock';
-  const conditions = [kata.languages.length > 0 && `in ${names}`, !supervised && clock];
+  const conditions = [
+    isInside('languages') && `in ${names}`,
+    isInside('partial') && (partial ? 'by its marks' : 'once accepted'),
+    isInside('timed') && (timed ? 'against the clock' : 'with or without a clock'),
+    isInside('latePercent') && (latePercent === null ? 'and in full if late' : `and at ${latePercent}% if late`),
+  ];
   return `Work counts ${conditions.filter(Boolean).join(', ')}`;
 }
 
@@ -75,7 +81,7 @@ export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: A
     event.preventDefault();
     flushSync(() => {
       setTried(true);
-      if (faults.some(({ term }) => fieldOf(term).folded)) setUnfolded(true);
+      if (faults.some(({ term }) => isFolded(term, kata))) setUnfolded(true);
     });
     if (faults.length > 0) return event.currentTarget.querySelector<HTMLElement>('[aria-invalid]')?.focus();
     const subject = entry ? { assignment: entry.id, seen: entry.terms } : { kata: kata.slug };
@@ -105,7 +111,7 @@ export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: A
                 </Select>
               </div>
             )}
-            {shown.filter((name) => !fieldOf(name).folded).map(fieldFor)}
+            {shown.filter((name) => !isFolded(name, kata)).map(fieldFor)}
           </div>
           <div className="verdict-folds">
             <Fold
@@ -115,7 +121,7 @@ export function AssignmentDialog({ course, katas, entry, firstKata, onClose }: A
               onToggle={({ currentTarget }) => setUnfolded(currentTarget.open)}
             >
               <div className="grid grid-cols-1 gap-4 pt-1 pb-4">
-                {shown.filter((name) => fieldOf(name).folded).map(fieldFor)}
+                {shown.filter((name) => isFolded(name, kata)).map(fieldFor)}
               </div>
             </Fold>
           </div>
