@@ -31,7 +31,8 @@ const terms = [
 /** A page's time keeps falling for about this many requests after a start. */
 const firstRequests = 100;
 const warmUps = 5;
-const requests = 20;
+/** With 20, garbage collection moved a median by up to a fifth. */
+const requests = 80;
 
 export async function comparePages(commit: string, log: (line: string) => void): Promise<Comparison[]> {
   const sites: RunningSite[] = [];
@@ -86,7 +87,9 @@ type Timing = () => Promise<number>;
 
 async function inTurns(own: Timing, other: Timing): Promise<Pick<Comparison, 'ms' | 'otherMs'>> {
   const rounds = [];
-  for (let round = 0; round < warmUps + requests; round += 1) rounds.push({ ms: await own(), otherMs: await other() });
+  // Each version goes first in half of the rounds, because a server is still collecting garbage after its answer.
+  for (let round = 0; round < warmUps + requests; round += 1)
+    rounds.push(round % 2 ? { ms: await own(), otherMs: await other() } : { otherMs: await other(), ms: await own() });
   const timed = rounds.slice(warmUps);
   return { ms: medianOf(timed.map(({ ms }) => ms))!, otherMs: medianOf(timed.map(({ otherMs }) => otherMs))! };
 }
