@@ -45,7 +45,8 @@ async function readKeySeenAt(viewer: Viewer, accountId: string, { kind, kata, in
   if (kind === 'explanation') return null;
   const [{ at }] = await viewer.database.$queryRaw<[{ at: Date | null }]>`
     select ${keySeenAt} as at
-    from (values (${accountId}::uuid, ${kind}::text, ${kata}::text, ${incident}::text)) as w ("accountId", kind, kata, incident)`;
+    from (values (${accountId}::uuid, ${kind}::"WritingKind", ${kata}::text, ${incident}::text, 'infinity'::timestamptz))
+      as w ("accountId", kind, kata, incident, "createdAt")`;
   return at;
 }
 
