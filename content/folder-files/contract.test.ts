@@ -23,6 +23,7 @@ test.each([
   ['another headline', { rules: { live: rule, right: { ...rule, headline: 'Wrong', explanation: 'Why not?' } } }],
   ['another place in the catalogue', { $schema: 'a', slug: 'shop', shortTitle: 'Shop', summary: 'Sell.', minutes: 9 }],
   ['other references', { source: 'A book', concepts: ['quorums'], sequelOf: 'raft-log' }],
+  ['a place on the map', { track: 'consensus', buildsOn: ['raft-log'] }],
   ['a comment and another order', { operations: { get: { doc: 'Reads.', reply: 'integer' }, put } }],
   ['faults in another order', { faults: ['reordering', 'loss'] }],
   ['one rule fewer', { rules: { right: rule } }],

@@ -8,8 +8,8 @@ import type { Program } from './parse-mutants.ts';
 
 /** The fields that must stay equal. Parameters and groups have an order, but faults and operations do not. */
 function fixedFields(description: Description) {
-  const { $schema, format, slug, title, shortTitle, summary, minutes, source, concepts, sequelOf, ...binding } =
-    description;
+  const { $schema, format, slug, title, shortTitle, summary, minutes, source, concepts, ...placed } = description;
+  const { sequelOf, track, buildsOn, ...binding } = placed;
   // `keepsContract` lets these become more lenient.
   const { settleMs, rules, scenes, ...fixed } = binding;
   const { operations, outputs, faults, groups = {} } = fixed;

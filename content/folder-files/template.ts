@@ -39,8 +39,9 @@ export function withSlug(files: FolderFiles, slug: string): FolderFiles {
   const { text, execution } = openingParts(parsedText(renamed, 'opening.md'));
   if (execution[0])
     renamed.set('opening.md', `${text.source.slice(0, execution[0].position!.start.offset).trimEnd()}\n`);
-  // Only our katas have a place in the learning order, so the copy continues none.
-  const fields = { $schema: './generated/kata.schema.json', slug, sequelOf: undefined };
+  // Only our katas have a place on the map.
+  const unplaced = { sequelOf: undefined, track: undefined, buildsOn: undefined };
+  const fields = { $schema: './generated/kata.schema.json', slug, ...unplaced };
   return renamed.set('kata.json', Object.entries(fields).reduce(withField, renamed.get('kata.json')!));
 }
 

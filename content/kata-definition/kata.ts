@@ -2,6 +2,7 @@
  * A kata's public definition. Browsers receive it and `grade` loads it, so it holds plain data and no secrets. The
  * suite, solutions, mutants and rubrics live beside it, and it never imports them.
  */
+import type { TrackId } from '#contract/folder/tracks.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { EntryId } from '../concepts/concept.ts';
 import type { BonusDistinction, KataRequirement } from './requirement.ts';
@@ -18,14 +19,18 @@ export interface Kata {
   own?: Ownership;
   /**
    * The slug of the kata whose problem this one repeats on a real service. The two are then one family. A variant
-   * follows its kata in the catalogue and shares its number, and it is never `required`.
+   * follows its kata in the catalogue, and it is never `required`.
    */
   variantOf?: string;
   /**
    * The slug of the kata that this one continues with a new problem. A sequel follows that kata's variants in the
-   * catalogue and shares its number, but is no part of its family: a pass of one says nothing about the other.
+   * catalogue, but is no part of its family: a pass of one says nothing about the other.
    */
   sequelOf?: string;
+  /** Its place on the map. A variant hangs on its kata instead, and an own kata stands only in its course. */
+  track?: TrackId;
+  /** The slugs of the katas that it helps to have solved, apart from `sequelOf`. They advise, and lock nothing. */
+  buildsOn?: readonly string[];
   title: string;
   /** A word or two, for chart labels. A variant's is the name of its service. */
   shortTitle: string;

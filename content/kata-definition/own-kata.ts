@@ -6,8 +6,8 @@ import { visibleText, visibleTitle, withoutTypesetting } from '../words/visible-
 import { folderKata, goalIds, type Described } from './folder-kata.ts';
 import type { Kata } from './kata.ts';
 
-/** An own kata continues none of ours, so that it changes no number and no next step. */
-export type Listing = Omit<Described, 'slug' | 'sequelOf'>;
+/** An own kata has no place on the map, so that it changes no track and no next step. */
+export type Listing = Omit<Described, 'slug' | 'sequelOf' | 'track' | 'buildsOn'>;
 
 /** A title also names assignments, files and mails, whose filters would show a soft hyphen's code point. */
 const plainTitle = (title: string): string => visibleText(withoutTypesetting(title)).trim() || visibleText(title);

@@ -7,6 +7,7 @@ import { budgetScopes, costNames } from '../verdict/budget.ts';
 import { getsOperation } from './groups.ts';
 import { costStepMs, nodeIdMax, nodesMax, sceneLimits, scenesMax } from './limits.ts';
 import { faultNames } from './stages.ts';
+import { trackIds } from './tracks.ts';
 import { findValueType } from './value-type.ts';
 
 /** The version of the folder's layout, of this file and of the kit's interface. */
@@ -143,6 +144,9 @@ export const fieldsSchema = z.strictObject({
   concepts: z.array(id).max(5).default([]),
   /** The slug of a kata of ours that this one continues. */
   sequelOf: id.optional(),
+  /** Where a kata of ours stands on the map, and the slugs of those that it helps to have solved. */
+  track: z.enum(trackIds).optional(),
+  buildsOn: z.array(id).max(3).optional(),
 
   /** Whether the folder's own starters replace the generated ones. Its stages then earn their shares only by holding. */
   ownStarter: z.literal(true, 'must be true, or left out').optional(),

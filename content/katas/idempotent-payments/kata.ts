@@ -4,6 +4,7 @@ export const handlerLimit: LineLimit = { function: 'handlePayment', under: 30 };
 
 export const kata: Kata = {
   slug: 'idempotent-payments',
+  track: 'transactions',
   title: 'Idempotent payments API',
   shortTitle: 'Payments',
   summary: 'Move money once, however often the request arrives.',

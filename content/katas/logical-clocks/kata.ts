@@ -2,6 +2,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 
 export const kata: Kata = {
   slug: 'logical-clocks',
+  track: 'time',
   title: 'Lamport and vector clocks',
   shortTitle: 'Clocks',
   summary: 'Work out what caused what, on computers whose clocks disagree.',

@@ -2,6 +2,8 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 
 export const kata: Kata = {
   slug: 'outage-postmortem',
+  track: 'failures',
+  buildsOn: ['raft-election'],
   title: 'Outage postmortem',
   shortTitle: 'Postmortem',
   summary: 'Explain a real outage in textbook terms.',

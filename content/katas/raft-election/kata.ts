@@ -2,6 +2,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 
 export const kata: Kata = {
   slug: 'raft-election',
+  track: 'consensus',
   title: 'Raft leader election',
   shortTitle: 'Raft',
   summary: 'Make servers agree on who is in charge, despite crashes and lost messages.',

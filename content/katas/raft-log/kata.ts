@@ -2,6 +2,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 
 export const kata: Kata = {
   slug: 'raft-log',
+  track: 'consensus',
   sequelOf: 'raft-election',
   title: 'Raft log replication',
   shortTitle: 'Raft log',

@@ -35,7 +35,7 @@ test.each(templateSlugs)('a copy of %s differs only in its slug, and in no langu
   newKata(folder, from);
   const original = parseFolder(readFolder(templateIn(root, from)));
   const copy = parseFolder(readFolder(folder));
-  const { sequelOf, ...kept } = original.description;
+  const { sequelOf, track, buildsOn, ...kept } = original.description;
   expect(copy.description).toEqual({ ...kept, $schema: './generated/kata.schema.json', slug: 'week-three' });
   const sources = (kata: typeof copy) =>
     programsOf(kata)
