@@ -1,5 +1,5 @@
 /**
- * A record of completion holds its reviewers' names as they were on the day. The text's id and the moment of its
+ * A learner's record holds its reviewers' names as they were on the day. The text's id and the moment of its
  * acceptance tell whose a name is, so a former name goes and a namesake's stays.
  */
 import { Prisma } from '#prisma/generated/client.ts';

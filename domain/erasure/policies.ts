@@ -98,7 +98,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     },
     {
       column: 'CompletionRecord.evidence',
-      label: 'Records of completion that name them as a reviewer',
+      label: 'Records of completion or of a track that name them as a reviewer',
       treatment: 'rewritten',
       where: namesReviewer(id),
       rewrite: (transaction) => unnameReviewer(transaction, id),
@@ -121,7 +121,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     own('LeisureDraft', 'Unsent texts'),
     own('Spotting', 'Spotting answers'),
     own('Win', 'Wins in Break it'),
-    own('CompletionRecord', 'Records of completion'),
+    own('CompletionRecord', 'Records of completion or of a track'),
     own('SavedRemark', 'Saved remarks'),
 
     // Their places, their ways in, and working state.

@@ -44,7 +44,7 @@ const subcommands: Record<string, Subcommand> = {
   async restore(database, { id, name }) {
     const restored = await restoreAccount(database, id, null);
     return restored
-      ? `${name} can sign in again with their old password. Their record of completion stays withdrawn.`
+      ? `${name} can sign in again with their old password. Their records stay withdrawn.`
       : `${name} has not been removed; nothing to restore.`;
   },
 };

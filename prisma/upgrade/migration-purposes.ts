@@ -69,4 +69,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270108160000_fair_terms': 'Adds homework without a clock, late credit, exemptions and the release of exams.',
   '20270108170000_assignment_regrades':
     'Lets instructors regrade an assignment, and keeps the results beside the verdicts.',
+  '20270108200000_track_records': 'Lets learners create a record of each track that they finish.',
 };

@@ -22,7 +22,7 @@ export function AccountDetails({ name, email, role }: { name: string; email: str
           maxLength={80}
           autoFocus
           defaultValue={name}
-          hint="Shown to your instructors and on any new records of completion."
+          hint="Shown to your instructors and on any new records."
         />
       </Detail>
       <Detail term="Email" value={email} act="Change email" action={changeEmailByForm} startsOpen={isBackFromProvider}>

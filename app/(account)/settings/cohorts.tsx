@@ -11,9 +11,7 @@ export function Cohorts({ places }: { places: readonly DescribedMembership[] }) 
   return (
     <>
       {places.length === 0 && (
-        <p className="mb-3 text-ink-2">
-          Only you can see your work, except for any records of completion you share by link.
-        </p>
+        <p className="mb-3 text-ink-2">Only you can see your work, except for any records you share by link.</p>
       )}
       {places.map((place) => (
         <CohortPlace key={place.id} place={place} onDone={(message) => setTold({ message })} />

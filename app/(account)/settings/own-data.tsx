@@ -32,8 +32,8 @@ export async function OwnData({ actor }: { actor: Actor }) {
       )}
       <h3 className="mt-3 text-14 text-ink">Erasing your account</h3>
       <p className="wrap-anywhere">
-        Erasure deletes your account, work, grades and records of completion for good. Your reviews and comments on
-        other people’s work stay, without your name. An operator
+        Erasure deletes your account, work, grades and records for good. Your reviews and comments on other people’s
+        work stay, without your name. An operator
         {operators.length > 0 && !actor.operator && (
           <>
             {' '}

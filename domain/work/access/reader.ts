@@ -30,7 +30,7 @@ export interface CohortReader extends Connection {
 }
 
 type Purpose =
-  /** Makes a learner's record of completion, or checks it for anybody who has its link. */
+  /** Makes a learner's record of completion or of a track, or checks it for anybody who has its link. */
   | 'record'
   /** Judges and ends everybody's work, and shows it to nobody. A notice by mail names only its recipient's own. */
   | 'worker'

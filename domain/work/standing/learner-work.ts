@@ -155,7 +155,7 @@ export async function selectLastExam(viewer: Viewer, cohortId: string, accountId
 /** The SHA-256 of each text as hex, by its id. A hash proves a text without revealing it. */
 export type TextHashes = ReadonlyMap<string, string>;
 
-/** What a record of completion states, and what it is checked against. */
+/** What a learner's record states, and what it is checked against. */
 export async function readRecordedWork(
   reader: Unrestricted,
   accountId: string,

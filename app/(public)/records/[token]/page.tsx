@@ -3,13 +3,14 @@ import { headers } from 'next/headers';
 import { notFound } from 'next/navigation';
 import { cache } from 'react';
 import { countInWords } from '#content/standing/count-in-words.ts';
+import { capitalised } from '#content/words/reading.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { addressOf } from '#server/requests/limit/address.ts';
 import { inWords } from '#server/requests/limit/in-words.ts';
 import { linkToken } from '#server/requests/request/link-token.ts';
 import { optionalActor } from '#server/requests/session/session.ts';
 import { publicUrl } from '#server/settings.ts';
-import { selectSharedRecord } from '#server/summaries/record/records.ts';
+import { selectSharedRecord, type CheckedRecord } from '#server/summaries/record/records.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';
 import { RecordSheet } from './_record/record-sheet.tsx';
 
@@ -24,18 +25,20 @@ const selectOnce = cache(async (token: string) => {
   return selectSharedRecord(linkToken(token), addressOf((await headers()).get('x-forwarded-for')));
 });
 
-const describe = (count: string): string =>
-  `${count[0]!.toUpperCase()}${count.slice(1)} completed exercises in distributed systems, with the evidence for each.`;
+function describe(record: CheckedRecord): Metadata {
+  const name = visibleText(record.name);
+  const counted = (exercises: readonly unknown[], done: string): string =>
+    `${capitalised(countInWords(exercises))} ${done} exercises in distributed systems, with the evidence for each.`;
+  return record.kind === 'track'
+    ? { title: `Record of the track “${record.title}”: ${name}`, description: counted(record.katas, 'solved') }
+    : { title: `Record of completion: ${name}`, description: counted(record.requirements, 'completed') };
+}
 
 /** The link is the secret, so search engines must not index it and linked pages must not learn it. */
 export async function generateMetadata({ params }: Params): Promise<Metadata> {
   const shared = await selectOnce((await params).token);
   return {
-    title: 'Record of completion',
-    ...(shared.kind === 'valid' && {
-      title: `Record of completion: ${visibleText(shared.record.name)}`,
-      description: describe(countInWords(shared.record.requirements)),
-    }),
+    ...(shared.kind === 'valid' ? describe(shared.record) : { title: 'Record' }),
     robots: { index: false, follow: false, nocache: true },
     referrer: 'no-referrer',
   };

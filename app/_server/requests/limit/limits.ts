@@ -87,8 +87,8 @@ export const limits = {
   wins: createLimiter('win', 30, minuteSeconds),
   /** Moves that the site plays for a browser whose worker fails. */
   positions: createLimiter('position', 240, minuteSeconds),
-  /** Requests to create a completion record. */
-  records: createLimiter('record', 10, hourSeconds),
+  /** Requests to create a record. A learner may replace all six in one visit. */
+  records: createLimiter('record', 20, hourSeconds),
   /**
    * Invalid links to completion records. There are 2¹²⁸ tokens, so this spares the database rather than guarding a
    * secret.

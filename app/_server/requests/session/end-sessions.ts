@@ -29,7 +29,7 @@ export async function endSessions(database: PrismaClient, accountId: string): Pr
 }
 
 /**
- * Removes an account, withdraws its completion record and deletes its standalone drafts and tokens. `by` is null for a
+ * Removes an account, withdraws its records and deletes its standalone drafts and tokens. `by` is null for a
  * terminal command. Returns false if there is no such account, or if `by` is no longer an operator.
  */
 export async function removeAndEndSessions(

@@ -87,7 +87,7 @@ async function issue(learner: Actor): Promise<string> {
 /** Whether a record holds, and who accepted its analyses and sentences. Null stands for the learner. */
 async function readRecord(token: string): Promise<{ holds: boolean; by: (string | null)[] }> {
   const shared = await selectSharedRecord(token, randomUUID());
-  if (shared.kind !== 'valid') throw new Error(shared.kind);
+  if (shared.kind !== 'valid' || shared.record.kind !== 'completion') throw new Error(shared.kind);
   const entries = shared.record.requirements.flatMap((requirement) => requirement.entries);
   const by = entries.flatMap(({ entry }) => (entry.kind === 'attempt' ? [] : [entry.writing.accepted!.by]));
   return { holds: shared.record.holds, by };

@@ -176,8 +176,13 @@ export const ownLists: Readonly<Record<string, (viewer: Viewer) => Rows>> = {
   // Without their tokens: passing the file on must not share the links.
   recordsOfCompletion: ({ id: accountId }) =>
     database().completionRecord.findMany({
-      where: { accountId },
+      where: { accountId, track: null },
       select: { name: true, evidence: true, issuedAt: true, withdrawnAt: true },
+    }),
+  trackRecords: ({ id: accountId }) =>
+    database().completionRecord.findMany({
+      where: { accountId, track: { not: null } },
+      select: { track: true, name: true, evidence: true, issuedAt: true, withdrawnAt: true },
     }),
 };
 

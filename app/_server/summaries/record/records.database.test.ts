@@ -30,8 +30,8 @@ it('a record is created once, opens for anyone with its link, and shows a name b
   expect(Buffer.from(tokens[0]!, 'base64url')).toHaveLength(16);
   const shared = await selectSharedRecord(tokens[0]!, 'there');
   expect(shared).toMatchObject({ kind: 'valid', record: { name: 'Somebody', holds: true } });
-  const entries = shared.kind === 'valid' ? shared.record.requirements.map((one) => one.entries.length) : [];
-  expect(entries).toEqual([2, 1, 1, 2, 4]);
+  const requirements = [2, 1, 1, 2, 4].map((count) => ({ entries: Array<object>(count).fill({}) }));
+  expect(shared).toMatchObject({ record: { kind: 'completion', requirements } });
   expect(JSON.stringify(shared)).not.toContain(actor.email);
 });
 
@@ -41,7 +41,7 @@ it('a record says which entries have changed and which are gone', async () => {
   const token = await make(actor);
   const checks = async () => {
     const shared = await selectSharedRecord(token, 'there');
-    if (shared.kind !== 'valid') throw new Error(shared.kind);
+    if (shared.kind !== 'valid' || shared.record.kind !== 'completion') throw new Error(shared.kind);
     const all = shared.record.requirements.flatMap(({ entries }) => entries.map(({ check }) => check));
     return { holds: shared.record.holds, not: all.filter((check) => check !== 'holds') };
   };

@@ -1,9 +1,12 @@
-/** Completion records: a learner creates or withdraws theirs, and anyone with the link reads it. */
+/** Records of completion and of tracks: a learner creates or withdraws theirs, and anyone with a link reads it. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
+import { tracksOf } from '#content/kata-definition/tracks.ts';
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { standard, standingOf } from '#content/standing/standard.ts';
+import { trackIds, type TrackId } from '#contract/folder/tracks.ts';
 import { now } from '#domain/clock.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { unrestricted } from '#domain/work/access/reader.ts';
 import { lockReviewers, readRecordedWork } from '#domain/work/standing/learner-work.ts';
 import { database } from '#server/database.ts';
@@ -13,37 +16,46 @@ import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { checkEntry, recordSnapshot, snapshotSchema, type EntryCheck, type RecordEntry } from './snapshot.ts';
+import { trackSnapshot, trackSnapshotSchema, type SolvedKata } from './track-snapshot.ts';
 
 export type RecordMade =
   | { kind: 'made'; token: string }
-  /** A valid record exists, and a learner can have only one at a time. */
+  /** A valid record exists, and a learner can have only one of each at a time. */
   | { kind: 'already-made'; token: string }
   | Refused;
 
 /**
- * Snapshots the current standing. Refuses unless all five requirements are met. Two concurrent calls create one record.
+ * Snapshots the track with this id, or without one the completion standard. Refuses unless that is finished. Two
+ * concurrent calls create one record.
  */
-export const makeRecord = (learner: Caller): Promise<RecordMade> =>
-  answerJson({ schema: z.undefined(), limit: 'records', act: issue }, learner, undefined);
+export const makeRecord = (learner: Caller, track?: unknown): Promise<RecordMade> =>
+  answerJson(
+    { schema: z.enum(trackIds).optional(), invalid: 'That track doesn’t exist.', limit: 'records', act: issue },
+    learner,
+    track,
+  );
 
-async function issue(learner: Actor): Promise<RecordMade> {
+async function issue(learner: Actor, trackId: TrackId | undefined): Promise<RecordMade> {
   const reviewers = await lockReviewers(database(), learner.id);
   const { work, hashes } = await readRecordedWork(unrestricted(database(), 'record'), learner.id);
-  const snapshot = recordSnapshot(standingOf(work), hashes);
+  // Only an own kata's verdicts can await an exam's release, and no track has an own kata.
+  const track = tracksOf(publicKatas.all).find(({ id }) => id === trackId);
+  const snapshot = track ? trackSnapshot(track, work, hashes) : recordSnapshot(standingOf(work), hashes);
+  const condition = track ? 'solved every kata in this track' : `met all ${countInWords(standard)} requirements`;
+  const about = { accountId: learner.id, track: trackId ?? null };
   return database().$transaction(async (transaction) => {
     await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for no key update`;
     const valid = await transaction.completionRecord.findFirst({
-      where: { accountId: learner.id, withdrawnAt: null },
+      where: { ...about, withdrawnAt: null },
       select: { token: true },
     });
     if (valid !== null) return { kind: 'already-made', ...valid };
-    if (snapshot === null)
-      return refused(`You can create a record once you’ve met all ${countInWords(standard)} requirements.`);
+    if (snapshot === null) return refused(`You can create a record once you’ve ${condition}.`);
     if ((await lockReviewers(transaction, learner.id)) < reviewers)
       return refused('One of your reviews has just changed. Try again.');
     const { token } = await transaction.completionRecord.create({
       data: {
-        accountId: learner.id,
+        ...about,
         token: randomBytes(16).toString('base64url'),
         name: learner.name,
         evidence: snapshot,
@@ -70,15 +82,32 @@ async function withdraw(learner: Actor, token: string): Promise<RecordWithdrawn>
   return refused(missing.record);
 }
 
-export interface CheckedRecord {
+export interface CheckedEntry {
+  entry: RecordEntry;
+  check: EntryCheck;
+}
+
+interface Checked {
   name: string;
   issuedAt: Date;
   /** When it was checked against the stored work. */
   checkedAt: Date;
   /** Whether every entry holds. */
   holds: boolean;
-  requirements: { number: number; sentence: string; entries: { entry: RecordEntry; check: EntryCheck }[] }[];
 }
+
+export interface CompletionRecord extends Checked {
+  kind: 'completion';
+  requirements: { number: number; sentence: string; entries: CheckedEntry[] }[];
+}
+
+export interface TrackRecord extends Checked {
+  kind: 'track';
+  title: string;
+  katas: (Omit<SolvedKata, 'entries'> & { entries: CheckedEntry[] })[];
+}
+
+export type CheckedRecord = CompletionRecord | TrackRecord;
 
 export type SharedRecord =
   | { kind: 'valid'; record: CheckedRecord }
@@ -106,20 +135,36 @@ export async function selectSharedRecord(token: string, address: string): Promis
   await limits.recordsByAddress.giveBack(address);
   // Checking the owner also covers a record created just as they were removed, or from before removal withdrew records.
   if (row.withdrawnAt !== null || row.account.removedAt !== null) return { kind: 'withdrawn' };
-  const { requirements } = snapshotSchema.parse(row.evidence);
   const { work, hashes } = await readRecordedWork(unrestricted(database(), 'record'), row.accountId);
-  const checked = requirements.map((one) => ({
-    ...one,
-    entries: one.entries.map((entry) => ({ entry, check: checkEntry(entry, work, hashes) })),
-  }));
-  const holds = checked.every(({ entries }) => entries.every(({ check }) => check === 'holds'));
-  const { name, issuedAt } = row;
-  return { kind: 'valid', record: { name, issuedAt, checkedAt: now(), holds, requirements: checked } };
+  const withChecks = <Section extends { entries: RecordEntry[] }>({ entries, ...section }: Section) => ({
+    ...section,
+    entries: entries.map((entry) => ({ entry, check: checkEntry(entry, work, hashes) })),
+  });
+  const about = { name: row.name, issuedAt: row.issuedAt, checkedAt: now() };
+  if (row.track === null) {
+    const requirements = snapshotSchema.parse(row.evidence).requirements.map(withChecks);
+    return { kind: 'valid', record: { kind: 'completion', ...about, holds: allHold(requirements), requirements } };
+  }
+  const stored = trackSnapshotSchema.parse(row.evidence);
+  const katas = stored.katas.map(withChecks);
+  return { kind: 'valid', record: { kind: 'track', ...about, holds: allHold(katas), title: stored.title, katas } };
 }
 
-/** The learner's own valid record, or null. */
-export async function selectOwnRecord({ id }: { id: string }): Promise<{ token: string; issuedAt: Date } | null> {
-  const [record] = await database().$select<{ token: string; issuedAt: Date }[]>`
-    select token, "issuedAt" from "CompletionRecord" where "accountId" = ${id}::uuid and "withdrawnAt" is null`;
-  return record ?? null;
+const allHold = (sections: readonly { entries: CheckedEntry[] }[]): boolean =>
+  sections.every(({ entries }) => entries.every(({ check }) => check === 'holds'));
+
+export interface OwnRecord {
+  /** Null for the record of completion. */
+  track: string | null;
+  token: string;
+  issuedAt: Date;
 }
+
+/** The learner's own valid records. */
+export const listOwnRecords = ({ id }: { id: string }): Promise<OwnRecord[]> =>
+  database().$select<OwnRecord[]>`
+    select track, token, "issuedAt" from "CompletionRecord" where "accountId" = ${id}::uuid and "withdrawnAt" is null`;
+
+/** The learner's own valid record of completion, or null. */
+export const selectOwnRecord = async (learner: { id: string }): Promise<OwnRecord | null> =>
+  (await listOwnRecords(learner)).find(({ track }) => track === null) ?? null;

@@ -26,10 +26,13 @@ const writing = z.object({
 
 const attempt = z.object({ id: z.uuid(), number: z.int(), mode });
 
-/** Set in records that say "within the limit". Those from earlier versions show the time used, and stay as they are. */
+/**
+ * Set if the work was in time. A record of completion lists no other, so an entry there that lacks it is from an earlier
+ * version, and goes on showing the time used.
+ */
 const withinLimit = z.literal(true).optional();
 
-const entry = z.discriminatedUnion('kind', [
+export const entrySchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('attempt'),
     kata: z.string(),
@@ -59,11 +62,11 @@ const entry = z.discriminatedUnion('kind', [
 
 /** Older records also store `pastedPercent`. Parsing drops it, because only instructors may see it. */
 export const snapshotSchema = z.object({
-  requirements: z.array(z.object({ number: z.int(), sentence: z.string(), entries: z.array(entry) })),
+  requirements: z.array(z.object({ number: z.int(), sentence: z.string(), entries: z.array(entrySchema) })),
 });
 
 export type Snapshot = z.infer<typeof snapshotSchema>;
-export type RecordEntry = z.infer<typeof entry>;
+export type RecordEntry = z.infer<typeof entrySchema>;
 export type RecordWriting = z.infer<typeof writing>;
 
 /** Returns null unless every requirement is met. Throws if a writing has no hash. */
@@ -78,7 +81,13 @@ export function recordSnapshot(standing: Standing, hashes: TextHashes): Snapshot
   };
 }
 
-function recordEntry(evidence: Evidence, hashes: TextHashes): RecordEntry {
+/** For a pass or an accepted analysis. A second analysis of one incident does not count, but was in time. */
+export const isInTime = ({ counting }: Evidence): boolean =>
+  counting.kind !== 'does-not-count' || counting.why === 'same-incident';
+
+/** Throws if a writing has no hash. */
+export function recordEntry(evidence: Evidence, hashes: TextHashes): RecordEntry {
+  const inTime = isInTime(evidence) && { withinLimit: true as const };
   switch (evidence.kind) {
     case 'attempt': {
       const { submission, argument } = evidence;
@@ -89,7 +98,7 @@ function recordEntry(evidence: Evidence, hashes: TextHashes): RecordEntry {
         submission: submission.id,
         at: submission.at.toISOString(),
         usedMs: submission.usedMs,
-        withinLimit: true,
+        ...inTime,
         language: submission.language,
         ...(submission.part !== null && { part: submission.part }),
         suite: submission.suite!,
@@ -100,7 +109,7 @@ function recordEntry(evidence: Evidence, hashes: TextHashes): RecordEntry {
     case 'analysis': {
       const { incident, usedMs } = evidence;
       const about = { kata: evidence.writing.kata, incident, usedMs, attempt: recordAttempt(evidence) };
-      return { kind: 'analysis', ...about, withinLimit: true, writing: recordWriting(evidence.writing, hashes) };
+      return { kind: 'analysis', ...about, ...inTime, writing: recordWriting(evidence.writing, hashes) };
     }
     case 'explanation':
       return { kind: 'explanation', kata: evidence.kata, writing: recordWriting(evidence.writing!, hashes) };

@@ -1,4 +1,4 @@
-/** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
+/** A record for a reader who has never seen this site, such as an employer. Pure. */
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { standard } from '#content/standing/standard.ts';

@@ -1,16 +1,16 @@
-/** A record of completion as a document: a page of paper, black on white when printed. */
+/** A record as a document: a page of paper, black on white when printed. */
 import { CircleCheck, Info } from 'lucide-react';
-import { countInWords } from '#content/standing/count-in-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { CheckedRecord } from '#server/summaries/record/records.ts';
+import type { CheckedEntry, CheckedRecord } from '#server/summaries/record/records.ts';
 import type { RecordEntry } from '#server/summaries/record/snapshot.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { PrintButton } from '#ui/controls/print-button.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Seal } from '#ui/standing/ring.tsx';
-import { EntryHashes, EntryLine } from './entry-line.tsx';
-import { whatWasAsked, whoAssessed, whoIssued } from './plain-words.ts';
+import { entryHashes, entryName } from './entry-words.ts';
+import { isUnchecked, whoIssued } from './plain-words.ts';
+import { sheetWords } from './sheet-words.ts';
 import './record-sheet.css';
 
 const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
@@ -20,8 +20,9 @@ const keyOf = (entry: RecordEntry): string => (entry.kind === 'attempt' ? entry.
 
 /** `site` is the installation's public URL. */
 export function RecordSheet({ record, site }: { record: CheckedRecord; site: string }) {
-  const { name, issuedAt, checkedAt, holds, requirements } = record;
-  const entries = requirements.flatMap((one) => one.entries.map(({ entry }) => entry));
+  const { name, issuedAt, checkedAt, holds } = record;
+  const { label, summary, notes, sections } = sheetWords(record);
+  const entries = sections.flatMap(({ lines }) => lines.map(({ entry }) => entry));
   const Glyph = holds ? CircleCheck : Info;
   return (
     <>
@@ -33,24 +34,22 @@ export function RecordSheet({ record, site }: { record: CheckedRecord; site: str
       <main id="main" className="page record">
         <div className="record-head">
           <div className="min-w-0">
-            <p className="text-13 text-ink-2">Quorum Dojo, record of completion</p>
+            <p className="text-13 text-ink-2">Quorum Dojo, {label}</p>
             <h1 className="mt-1 font-serif text-36 break-words max-wide:text-26">
               <bdi>{visibleText(name)}</bdi>
             </h1>
           </div>
-          <Seal requirements={requirements} />
+          {record.kind === 'completion' && <Seal requirements={record.requirements} />}
         </div>
-        <p className="record-summary">
-          has completed {countInWords(requirements)} exercises in distributed systems: software that must stay correct
-          when computers and networks fail.
-        </p>
+        <p className="record-summary">{summary}</p>
         <p className="mt-2 font-medium wrap-anywhere">
           Issued on {day.format(issuedAt)} by {whoIssued(site)}.
         </p>
-        <p className="mt-2 text-ink-2">
-          Each piece of code passed an automatic test of hundreds of simulated runs. {whoAssessed(entries)} The site
-          does not check identity or supervise attempts.
-        </p>
+        {notes.map((note) => (
+          <p key={note} className="mt-2 text-ink-2">
+            {note}
+          </p>
+        ))}
         <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`}>
           <Glyph {...smallIcon} />
           <span>
@@ -60,18 +59,18 @@ export function RecordSheet({ record, site }: { record: CheckedRecord; site: str
           </span>
         </p>
         <ol className="record-requirements">
-          {requirements.map(({ number, sentence, entries: evidence }) => (
+          {sections.map(({ number, title, task, lines }) => (
             <li key={number}>
               <h2>
                 <span className="number" aria-hidden="true">
                   {number}
                 </span>
-                {whatWasAsked(number)?.title ?? sentence}
+                {title}
               </h2>
-              <p className="task">{whatWasAsked(number)?.task}</p>
+              <p className="task">{task}</p>
               <ul>
-                {evidence.map(({ entry, check }) => (
-                  <EntryLine key={keyOf(entry)} entry={entry} check={check} />
+                {lines.map((line) => (
+                  <EntryLine key={keyOf(line.entry)} {...line} />
                 ))}
               </ul>
             </li>
@@ -85,12 +84,35 @@ export function RecordSheet({ record, site }: { record: CheckedRecord; site: str
             </p>
             <dl>
               {entries.map((entry) => (
-                <EntryHashes key={keyOf(entry)} entry={entry} />
+                <div key={keyOf(entry)}>
+                  <dt>{entryName(entry)}</dt>
+                  <dd className="font-mono" translate="no">
+                    {entryHashes(entry)}
+                  </dd>
+                </div>
               ))}
             </dl>
           </Fold>
         </div>
       </main>
     </>
+  );
+}
+
+function EntryLine({ entry, check, facts }: CheckedEntry & { facts: string }) {
+  return (
+    <li data-check={check}>
+      <p>
+        {facts}
+        {isUnchecked(entry) && ' without a key: nobody checked it'}
+      </p>
+      {check !== 'holds' && (
+        <p className="text-ochre">
+          {check === 'differs'
+            ? 'This entry no longer matches this site’s records.'
+            : 'This entry isn’t in this site’s records.'}
+        </p>
+      )}
+    </li>
   );
 }

@@ -1,11 +1,12 @@
-/** One piece of evidence: its description, and its hashes for the fold at the foot of the record. */
+/** Says what one piece of evidence was, and gives its hashes for the fold at the foot of a record. Pure. */
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
-import type { EntryCheck, RecordEntry, RecordWriting } from '#server/summaries/record/snapshot.ts';
+import type { RecordEntry, RecordWriting } from '#server/summaries/record/snapshot.ts';
+import type { SolvedKata } from '#server/summaries/record/track-snapshot.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
-import { isUnchecked } from './plain-words.ts';
 
 /** An attempt's mode, worded for use inside a sentence. */
 const modeWords = { practice: 'practice', timed: 'timed', 'from-memory': 'from memory' } as const;
@@ -14,41 +15,12 @@ const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', y
 const dayOf = (iso: string): string => day.format(new Date(iso));
 const { titleOf } = publicKatas;
 
-export function EntryLine({ entry, check }: { entry: RecordEntry; check: EntryCheck }) {
-  return (
-    <li data-check={check}>
-      <p>
-        {factsOf(entry)}
-        {isUnchecked(entry) && ' without a key: nobody checked it'}
-      </p>
-      {check !== 'holds' && (
-        <p className="text-ochre">
-          {check === 'differs'
-            ? 'This entry no longer matches this site’s records.'
-            : 'This entry isn’t in this site’s records.'}
-        </p>
-      )}
-    </li>
-  );
-}
-
-export function EntryHashes({ entry }: { entry: RecordEntry }) {
-  return (
-    <div>
-      <dt>{nameOf(entry)}</dt>
-      <dd className="font-mono" translate="no">
-        {hashesOf(entry)}
-      </dd>
-    </div>
-  );
-}
-
-function nameOf(entry: RecordEntry): string {
+export function entryName(entry: RecordEntry): string {
   if (entry.kind === 'explanation') return `${titleOf(entry.kata)}, sentence`;
   return `${entry.kind === 'attempt' ? titleOf(entry.kata) : incidentName(entry.incident)}, attempt ${entry.attempt.number}`;
 }
 
-function factsOf(entry: RecordEntry): string {
+export function completionFacts(entry: RecordEntry): string {
   switch (entry.kind) {
     case 'attempt': {
       const { attempt, at, usedMs, part, argument } = entry;
@@ -58,17 +30,44 @@ function factsOf(entry: RecordEntry): string {
         return `${titleOf(entry.kata)}${part ? ` (${partOnly(part)})` : ''}: passed${recalled} within the limit on ${dayOf(at)}${argued}`;
       }
       const how = [modeWords[attempt.mode], part && partOnly(part)].filter(Boolean).join(', ');
-      return `${nameOf(entry)}, ${how}, passed ${dayOf(at)} in ${clockText(usedMs)} min${argued}`;
+      return `${entryName(entry)}, ${how}, passed ${dayOf(at)} in ${clockText(usedMs)} min${argued}`;
     }
     case 'analysis': {
       const { attempt, usedMs, writing } = entry;
       if (entry.withinLimit)
         return `${incidentName(entry.incident)}: analysed within the limit on ${dayOf(writing.at)}${acceptedWords(writing)}`;
-      return `${nameOf(entry)}, ${modeWords[attempt.mode]}, ${writing.words} words in ${clockText(usedMs)} min, submitted ${dayOf(writing.at)}${acceptedWords(writing)}`;
+      return `${entryName(entry)}, ${modeWords[attempt.mode]}, ${writing.words} words in ${clockText(usedMs)} min, submitted ${dayOf(writing.at)}${acceptedWords(writing)}`;
     }
     case 'explanation':
       return `${titleOf(entry.kata)}, ${entry.writing.words} words, submitted ${dayOf(entry.writing.at)}${acceptedWords(entry.writing)}`;
   }
+}
+
+/** It gives neither the time used nor the limit, because either could reveal that the holder has extra time. */
+export function trackFacts(entry: RecordEntry, { revised, afterKey }: Omit<SolvedKata, 'entries'>): string {
+  switch (entry.kind) {
+    case 'attempt': {
+      const language = Object.entries(languageTraits).find(([id]) => id === entry.language)?.[1].name ?? entry.language;
+      const part = entry.part ? ` (${partOnly(entry.part)})` : '';
+      return `Passed${part} in ${language} on ${dayOf(entry.at)}, ${clockWords(entry)}`;
+    }
+    case 'analysis': {
+      const { incident, writing } = entry;
+      const when = revised
+        ? `${clockWords(entry)}, then revised on ${dayOf(writing.at)}`
+        : `on ${dayOf(writing.at)}, ${clockWords(entry)}`;
+      const key = afterKey ? ', after seeing the answer key' : '';
+      return `${incidentName(incident)}: analysed ${when}${key}${acceptedWords(writing)}`;
+    }
+    case 'explanation':
+      return completionFacts(entry);
+  }
+}
+
+function clockWords({ attempt: { mode }, withinLimit }: Exclude<RecordEntry, { kind: 'explanation' }>): string {
+  if (mode === 'practice') return 'as practice, without a clock';
+  const how = mode === 'timed' ? 'against the clock' : 'from memory';
+  return `${how}, ${withinLimit ? 'within the limit' : 'but after the limit'}`;
 }
 
 function acceptedWords({ accepted }: RecordWriting): string {
@@ -77,7 +76,7 @@ function acceptedWords({ accepted }: RecordWriting): string {
   return `, accepted ${dayOf(accepted.at)}${by}`;
 }
 
-function hashesOf(entry: RecordEntry): string {
+export function entryHashes(entry: RecordEntry): string {
   switch (entry.kind) {
     case 'attempt': {
       const argument = entry.argument ? ` · text ${entry.argument.hash.slice(0, 16)}` : '';
