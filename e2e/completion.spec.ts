@@ -121,7 +121,7 @@ test('submissions and reviews take a learner’s standing from empty to complete
     await accept(instructor, 1);
     await expect(instructor.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     await page.goto('/');
-    await expect(page.getByRole('heading', { name: 'You have met the standard' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'You have met the completion standard' })).toBeVisible();
     await expectMet(5);
     await takeScreenshots(page, 'standing-met', expectAccessible);
   });

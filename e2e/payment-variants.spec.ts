@@ -65,10 +65,10 @@ test('a learner steps through a failover on Redis, and their pass counts for Flu
   await takeScreenshots(page, 'redis-passed', expectAccessible);
 
   await page.goto('/standing');
-  await expect(page.locator('[data-kata=raft-election]')).toContainText('Another way: in Python');
-  const payments = page.locator('[data-kata=idempotent-payments]');
-  await expect(payments.locator('[data-step=another-way]')).toHaveAttribute('data-reached', 'true');
-  await expect(payments.getByRole('list', { name: 'Earned' })).toContainText('Bonus: Claim recovery');
+  const fluent = page.getByRole('region', { name: 'Fluent' });
+  await expect(fluent.locator('[data-kata=raft-election]')).toContainText('Pass it against the clock in Python');
+  await expect(fluent).toContainText('1 of 4 katas done');
+  await expect(fluent.locator('[data-kata=idempotent-payments]')).toHaveCount(0);
 
   const context = await anotherBrowser();
   await signIn(context, installation, other);

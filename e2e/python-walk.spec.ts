@@ -122,7 +122,7 @@ test('Progress leads a learner who met the standard to Python, and on to Fluent 
   database,
 }) => {
   const workbench = new Workbench(page);
-  const katas = page.getByRole('region', { name: 'Katas' });
+  const fluent = page.getByRole('region', { name: 'Fluent' });
   const pass = async (kata: string) => {
     await expect(workbench.choice('Python')).toBeChecked();
     await expect(workbench.choice(/^Timed/)).toBeChecked();
@@ -142,12 +142,12 @@ test('Progress leads a learner who met the standard to Python, and on to Fluent 
   for (const kata of ['raft-election', 'idempotent-payments']) {
     await page.goto('/standing');
     await takeScreenshots(page, 'python-repeat');
-    await katas.locator(`[data-kata=${kata}]`).getByRole('link', { name: 'in Python' }).click();
+    await fluent.locator(`[data-kata=${kata}]`).getByRole('link', { name: 'in Python' }).click();
     await expect(page).toHaveURL(new RegExp(`/katas/${kata}`));
     await pass(kata);
   }
   await page.goto('/standing');
-  await expect(katas.getByText('Fluent', { exact: true })).toHaveCount(4);
+  await expect(fluent).toContainText('You are Fluent');
   await takeScreenshots(page, 'python-fluent');
 });
 

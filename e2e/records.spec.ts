@@ -1,4 +1,5 @@
 import { mkdirSync } from 'node:fs';
+import { catalogue } from '#content/catalogue.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -73,9 +74,8 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
     const running = { accountId: account.id, endedAt: null };
     await database.attempt.updateMany({ where: running, data: { endedAt: new Date(), end: 'handed_in' } });
     const cohort = await makeCohort(database, other, account);
-    const standing = page.getByRole('region', { name: 'The standard' });
-    await page.goto('/');
-    await expect(page.getByText(/^Your cohort:/)).toContainText(cohortName);
+    const standing = page.getByRole('region', { name: 'The completion standard' });
+    await page.goto('/standing');
     await expect(standing).toContainText(new RegExp(`5 of 5.*3 of 5 in .${cohortName}.*6 texts are awaiting review`));
 
     const teaching = await anotherBrowser();
@@ -98,7 +98,8 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
 
     await page.reload();
     await expect(standing).toContainText(/5 of 5.*3 of 5.*5 texts are awaiting review. 1 text needs a new version/);
-    await takeScreenshots(page, 'home-two-counts', expectAccessible);
+    await takeScreenshots(page, 'standing-two-counts', expectAccessible);
+    await page.goto('/');
     await page.getByRole('link', { name: 'Read feedback', exact: true }).click();
     await expect(page.getByText('Say why two leaders are impossible.')).toBeVisible();
     await expect(page.getByText('your check still stands')).toBeVisible();
@@ -126,4 +127,33 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
       expect((await reader.request.get(`/records/${token}`)).status()).toBe(404);
   });
   await elsewhere.close();
+});
+
+test('a learner finishes a track without a clock, and creates its record by keyboard', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
+  await meetAllButOnePass(database, account);
+  const solved = catalogue.filter(
+    ({ track, slug }) => (track === 'failures' || slug === 'paxos') && slug !== 'outage-postmortem',
+  );
+  for (const { slug } of solved)
+    await storeJudged(database, await someAttempt(database, account.id, { kata: slug }), passedVerdict);
+  await page.goto('/standing#records');
+  await takeScreenshots(page, 'standing-half', expectAccessible, { thorough: true });
+  const track = page.getByRole('region', { name: 'Failures', exact: true });
+  await track.getByRole('button', { name: 'Create record' }).press('Enter');
+  await expect(track.getByRole('link', { name: 'Your record' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByText(/^This is not the site’s record of completion/)).toBeVisible();
+  await expect(page.locator('[data-check=holds]')).toHaveCount(4);
+  await takeScreenshots(page, 'track-record', expectAccessible);
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
+
+  await page.goto('/standing');
+  await track.getByRole('button', { name: 'Withdraw' }).press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Withdraw record' }).press('Enter');
+  await expect(track.getByRole('button', { name: 'Create record' })).toBeFocused();
 });

@@ -77,7 +77,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     });
     await page.reload();
     await expect(first).toContainText('Solved, not yet in time');
-    await expect(reached).toHaveText([/^Solved/]);
+    await expect(first.getByRole('link', { name: 'Timed, 20 min' })).toBeVisible();
     await first.getByText('Your work').click();
     await expect(first.getByRole('listitem')).toHaveText([/Attempt 2.*in overtime/, /Attempt 1.*in practice/]);
   });
@@ -106,7 +106,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     });
     await page.reload();
     await expect(page.getByRole('img', { name: /^1 of 5 requirements met/ })).toBeVisible();
-    await expect(reached).toHaveText([/^Solved/, /^In time/, /^From memory/]);
+    await expect(page.getByRole('region', { name: 'What to repeat' })).toContainText('Lamport and vector clocks');
     await first.getByText('Your work').click();
     const line = first.getByRole('listitem').first();
     await expect(line).toContainText('Attempt 5: from memory, TypeScript, within the limit');

@@ -49,7 +49,7 @@ test('in a cohort a pass opens the levels, and wins show in the list, the standi
     await expect(section.getByRole('link', { name: 'Play level 3' })).toHaveAttribute('href', `/break-it/${kata}/3`);
     await takeScreenshots(page, 'levels', expectAccessible, { thorough: true });
     await page.getByRole('link', { name: 'Progress' }).click();
-    await expect(page.getByRole('main')).toContainText(`Break it: 2 of ${levels.length}`);
+    await expect(page.getByRole('heading', { name: 'What to repeat' })).toBeVisible();
     await page.keyboard.type('gb');
     await expect(page).toHaveURL('/break-it');
   });

@@ -54,6 +54,8 @@ export const isFluent = (work: Work, katas: readonly Kata[]): boolean =>
 /** The next pass that Fluent needs in one family. */
 export interface MissingPass {
   kata: Kata;
+  /** One more `incident`, one more timed `attempt` in any language, or a second `way`: a language or a service. */
+  needs: 'incident' | 'attempt' | 'way';
   /** Any one of them will do. Each `title` names a pass: “Raft leader election in Python”. */
   ways: readonly NextBestStep[];
 }
@@ -63,22 +65,24 @@ export function missingForFluent(work: Work, katas: readonly Kata[]): MissingPas
   if (!offersFluent(katas)) return [];
   return katas
     .filter((kata) => kata.required && !hasAnotherWay(work, kata, katas))
-    .map((kata) => ({ kata, ways: waysOn(work, kata, katas) }));
+    .map((kata) => ({ kata, ...waysOn(work, kata, katas) }));
 }
 
-function waysOn(work: Work, kata: Kata, katas: readonly Kata[]): NextBestStep[] {
-  if (kata.languages.length === 0) return [stepInto(kata, 'timed analyses of two different incidents')];
-  if (timesInTime(work, kata) === 0) return [stepInto(kata, 'a timed pass of this kata')];
-  if (waysPassed(work, kata, katas) >= 2) return [stepInto(kata, 'a pass of this kata in a second timed attempt')];
+function waysOn(work: Work, kata: Kata, katas: readonly Kata[]): Omit<MissingPass, 'kata'> {
+  const only = (needs: MissingPass['needs'], needed: string) => ({ needs, ways: [stepInto(kata, needed)] });
+  if (kata.languages.length === 0) return only('incident', 'timed analyses of two different incidents');
+  if (timesInTime(work, kata) === 0) return only('attempt', 'a timed pass of this kata');
+  if (waysPassed(work, kata, katas) >= 2) return only('attempt', 'a pass of this kata in a second timed attempt');
   const passed = languagesPassed(work, kata);
   const unused = kata.languages.filter((language) => !passed.has(languageTraits[language].family));
   const inLanguages = [...Map.groupBy(unused, (language) => languageTraits[language].family).values()];
-  return [
+  const ways = [
     ...inLanguages.map(([language]) => inLanguage(kata, language!)),
     ...variantsOf(kata, katas).map((variant) =>
       stepInto(variant, `a timed pass of the same problem ${onService(variant)}`),
     ),
   ];
+  return { needs: 'way', ways };
 }
 
 function inLanguage(kata: Kata, language: Language): NextBestStep {

@@ -68,8 +68,8 @@ it('the last analysis announces the standard on its own page', async () => {
   const learner = await someActor();
   const { analyses } = await completeAlone(learner);
   await database().review.updateMany({ where: { writingId: analyses[0] }, data: { createdAt: new Date() } });
-  expect((await readWriting(learner, analyses[0]!)).each('h2')).toContain('You have met the standard');
-  expect((await readWriting(learner, analyses[1]!)).each('h2')).not.toContain('You have met the standard');
+  expect((await readWriting(learner, analyses[0]!)).each('h2')).toContain('You have met the completion standard');
+  expect((await readWriting(learner, analyses[1]!)).each('h2')).not.toContain('You have met the completion standard');
 });
 
 it('a learner in a cohort sees the key only once the work is accepted', async () => {

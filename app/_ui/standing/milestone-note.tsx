@@ -19,12 +19,12 @@ export function MilestoneNote({ reached, record = null, className = '' }: Milest
     <section aria-label="Achievement" className={`flex items-center gap-4 rounded-2 bg-ai-soft px-5 py-4 ${className}`}>
       <Award size={36} strokeWidth={1.25} className="flex-none text-ai" aria-hidden="true" />
       <div className="min-w-0">
-        <h2>{fluent ? 'You are Fluent' : 'You have met the standard'}</h2>
+        <h2>{fluent ? 'You are Fluent' : 'You have met the completion standard'}</h2>
         <p className="mt-0.5 text-ink-2">
-          {fluent && 'You have solved every required kata another way. '}
+          {fluent && 'You have solved every required kata in two ways. '}
           {reached.includes('standard') && (
             <>
-              All {countInWords(standard)} requirements {fluent && 'of the standard '}are met.{' '}
+              All {countInWords(standard)} requirements {fluent && 'of the completion standard '}are met.{' '}
               <Link href={record === null ? '/standing#record' : `/records/${record}`}>
                 {record === null ? 'Get' : 'View'} your record of completion
               </Link>
