@@ -17,6 +17,7 @@ goesWrong: >-
   reader is a door unit. Three decisions turned one comma into 90 closed gyms: no gym received the list first, no unit
   kept yesterday’s, and the fix depended on the very thing that was broken.
 
+startWith: outage-postmortem
 incidents: [cloudflare-2023-10-30, cloudflare-2023-11-02, firefox-addons-2019-05-04, aws-s3-2017-02-28]
 
 source:

@@ -50,6 +50,8 @@ export interface GlossaryEntry {
   /** Its file's name. */
   id: EntryId;
   name: string;
+  /** Further words by which "Go to" finds it. */
+  keywords?: readonly string[];
   /** Two to four sentences. */
   definition: string;
   /**
@@ -57,6 +59,12 @@ export interface GlossaryEntry {
    * name would answer the postmortem kata's questions.
    */
   goesWrong: string;
+  /** The slug of the best first kata among those that name it. */
+  startWith: string;
+  /** The slug of a kata whose opening shows this very idea. An opening that merely involves it would mislead. */
+  pictureFrom?: string;
+  /** Slugs of up to four postmortem incidents worth reading with this concept in mind. It is a selection, not a key. */
+  incidents: readonly string[];
   /** The original source. */
   source: { what: string; where: string };
   confusedWith: readonly { id: EntryId; difference: string }[];
@@ -67,7 +75,5 @@ export interface Concept extends GlossaryEntry {
   id: ConceptId;
   /** Completes "It applies when …": what a story must contain to show this concept. */
   atWorkWhere: string;
-  /** Slugs of up to four postmortem incidents worth reading with this concept in mind. It is a selection, not a key. */
-  incidents: readonly string[];
   confusedWith: readonly { id: ConceptId; difference: string }[];
 }

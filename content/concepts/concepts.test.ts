@@ -3,7 +3,7 @@ import { catalogue } from '../catalogue.ts';
 import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
 import { conceptId, conceptIds, isConceptId } from './concept.ts';
 import { conceptOf, concepts } from './concepts.ts';
-import { furtherEntries, glossary } from './glossary.ts';
+import { furtherEntries, glossary, glossaryEntry, katasShowing } from './glossary.ts';
 
 const words = (text: string) => text.trim().split(/\s+/).length;
 const sentences = (text: string) => [...new Intl.Segmenter('en', { granularity: 'sentence' }).segment(text)].length;
@@ -28,7 +28,26 @@ test('an unknown concept id is rejected', () => {
   }
 });
 
-describe.each(glossary)('$name', ({ id, name, definition, goesWrong, confusedWith, source }) => {
+test('a concept lists its best start, then the kata in its picture, and variants last', () => {
+  expect(katasShowing(glossaryEntry('partitions'), catalogue).map(({ slug }) => slug)).toMatchObject([
+    'quorum-register',
+    'primary-backup',
+    'raft-election',
+    ...Array.from({ length: 5 }, () => expect.any(String)),
+    'election-on-etcd',
+    'election-on-zookeeper',
+  ]);
+});
+
+test('a further entry lists only incidents whose answer key speaks of it', () => {
+  const signs: Record<string, RegExp> = { leases: /\bleases\b/, sharding: /\bshard/, 'state-machines': /same state/ };
+  for (const { id, incidents } of furtherEntries)
+    for (const slug of incidents) expect(JSON.stringify(keyOf(slug)), `${id}: ${slug}`).toMatch(signs[id]!);
+});
+
+describe.each(glossary)('$name', (entry) => {
+  const { id, name, definition, goesWrong, confusedWith, source, startWith, pictureFrom } = entry;
+
   test('the concept is defined in two to four sentences', () => {
     expect(sentences(definition)).toBeGreaterThanOrEqual(2);
     expect(sentences(definition)).toBeLessThanOrEqual(4);
@@ -53,8 +72,10 @@ describe.each(glossary)('$name', ({ id, name, definition, goesWrong, confusedWit
     for (const { difference } of confusedWith) expect(difference, name).toMatch(/^[A-Z“].*[.]$/);
   });
 
-  test('the concept is drilled by a kata of the catalogue', () => {
-    expect(catalogue.filter((kata) => kata.concepts.includes(id))).not.toEqual([]);
+  test('the concept starts with a kata on the map, and takes any picture from a coding kata that names it', () => {
+    const katas = katasShowing(entry, catalogue);
+    expect(katas[0]).toMatchObject({ slug: startWith, track: expect.any(String) });
+    if (pictureFrom) expect(katas.find(({ slug }) => slug === pictureFrom)?.languages).toContain('typescript');
   });
 
   test('the concept retells no incident from the catalogue', () => {

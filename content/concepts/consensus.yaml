@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Consensus
+keywords: [agreement]
 
 definition: >-
   Several nodes settle on one value: no two decide differently, the chosen value was proposed by someone, and every node
@@ -18,6 +19,8 @@ goesWrong: >-
   same thing first. A decision needs a second step: a value counts only when a majority has accepted it in the same
   numbered round.
 
+startWith: raft-election
+pictureFrom: paxos
 incidents: [etcd-2022-04, roblox-2021-10-28, cloudflare-2020-11-02]
 
 source:

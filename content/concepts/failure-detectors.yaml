@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Failure detectors
+keywords: [heartbeats]
 
 definition: >-
   A mechanism that guesses which nodes have failed, from missing heartbeats or failing probes. It trades completeness
@@ -18,6 +19,8 @@ goesWrong: >-
   be slower to find a van that has really broken down; which of the two errors costs more is a decision, and nobody had
   made it.
 
+startWith: failure-detector
+pictureFrom: failure-detector
 incidents: [stripe-2019-07-10, facebook-2021-10-04, cloudflare-2023-10-30, github-2012-12-22]
 
 source:

@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Failure models
+keywords: [Byzantine, crash]
 
 definition: >-
   A statement of the faults a design tolerates. A component may crash and stay silent, crash and come back without its
@@ -17,6 +18,7 @@ goesWrong: >-
   for unrelated reasons. The remedy is not a fifth machine from the same batch but disks of a different age and make,
   and an honest sentence in the design about what two of four is supposed to survive.
 
+startWith: exactly-once-link
 incidents: [aws-s3-2017-02-28, roblox-2021-10-28, facebook-2021-10-04, cloudflare-2025-11-18]
 
 source:

@@ -17,6 +17,7 @@ goesWrong: >-
   wherever the answer lives. The team doubles the database’s memory, which changes nothing. Asking once for all 300
   items brings the page back to under a second.
 
+startWith: exactly-once-link
 incidents: [aws-2021-12-07, aws-kinesis-2020-11-25, github-2018-10-21]
 
 source:

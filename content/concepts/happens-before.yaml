@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Happens-before and Lamport clocks
+keywords: [causality, logical clocks]
 
 definition: >-
   Event a happened before b if one process did a and later b, if a is the sending and b the receipt of a message, or if
@@ -17,6 +18,8 @@ goesWrong: >-
   complains. No clock was wrong, since none was used. The pharmacy’s counter should have gone above 310 on reading the
   request; then any merge by number would have kept every answer after its question.
 
+startWith: logical-clocks
+pictureFrom: logical-clocks
 incidents: [github-2018-10-21]
 
 source:

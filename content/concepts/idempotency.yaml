@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Delivery and idempotency
+keywords: [idempotent, exactly once]
 
 definition: >-
   A request without a reply may or may not have been carried out, and the caller cannot tell. Retrying risks doing it
@@ -17,6 +18,8 @@ goesWrong: >-
   The fix is a key, created when the guest first presses the button and sent with every retry: the provider, which has
   seen it before, returns the first charge instead of making a second.
 
+startWith: idempotent-payments
+pictureFrom: idempotent-payments
 incidents: []
 
 source:

@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Leader election, terms, fencing
+keywords: [split brain]
 
 definition: >-
   One node at a time is chosen to act for all, and each choice opens a new numbered term with at most one leader. In
@@ -19,6 +20,8 @@ goesWrong: >-
   number, and the gate refused any command with a lower one than it had already seen, the old programme would have ended
   there.
 
+startWith: raft-election
+pictureFrom: raft-election
 incidents: [stripe-2019-07-10, github-2012-12-22, aws-dynamodb-2025-10-19]
 
 source:

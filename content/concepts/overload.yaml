@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Timeouts, retries, overload
+keywords: [backoff, retry, load shedding]
 
 definition: >-
   A system that is asked for more than it can do gets slower, its callers give up and ask again, and the repeated work
@@ -17,6 +18,7 @@ goesWrong: >-
   up before their turn comes. By one o’clock there are fewer visitors than on a quiet day, and still not one ticket is
   sold. It ends when the site turns everyone away for two minutes. Nothing was fixed: the queue was emptied.
 
+startWith: outage-postmortem
 incidents: [aws-2021-12-07, google-cloud-2025-06-12, cloudflare-2023-11-02, aws-dynamodb-2025-10-19]
 
 source:

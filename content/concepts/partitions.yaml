@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Network partitions
+keywords: [CAP theorem]
 
 definition: >-
   A partition splits nodes into groups that work but cannot reach each other. While it lasts, a node that is asked must
@@ -18,6 +19,8 @@ goesWrong: >-
   does not remove it: with the other site out of reach, a site can refuse the sale, sell from its own allocation, or
   sell twice and settle later. The airline had chosen the third, without knowing that it had chosen.
 
+startWith: quorum-register
+pictureFrom: primary-backup
 incidents: [github-2018-10-21, pagerduty-2013-04-13]
 
 source:

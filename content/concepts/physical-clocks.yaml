@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Physical clocks and skew
+keywords: [NTP, drift]
 
 definition: >-
   Clocks drift, are stepped forwards and back, and disagree with each other by an amount that is only ever estimated. A
@@ -17,6 +18,7 @@ goesWrong: >-
   queue forms down to the third level. Both machines work and the network is idle; the rule compared two clocks as if
   they were one, with a margin that was only enough for the first few weeks.
 
+startWith: lease-lock
 incidents: [cloudflare-leap-2017-01-01, cloudflare-1111-2023-10-04, firefox-addons-2019-05-04, medalla-2020-08-14]
 
 source:

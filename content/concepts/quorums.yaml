@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Quorums and membership
+keywords: [majority]
 
 definition: >-
   A quorum is a group large enough to act for the whole, chosen so that groups that must learn from each other share a
@@ -18,6 +19,8 @@ goesWrong: >-
   that was updated. One pair disarms the halls for cleaning; the other three record them as armed. Every group had the
   number it needed. They were counting against different lists, and nothing forced the two groups to share a post.
 
+startWith: quorum-register
+pictureFrom: quorum-register
 incidents: [pagerduty-2013-04-13, medalla-2020-08-14, github-2018-10-21]
 
 source:

@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Replication and consistency
+keywords: [eventual consistency]
 
 definition: >-
   Several copies of the same data, and the rules for what a read of one of them may return. Synchronous copies add
@@ -17,6 +18,8 @@ goesWrong: >-
   copies all apply the change within a second, so failing over is useless. The fix for the first problem is reading your
   own writes from the main copy; for the second, it is a backup that someone has tested.
 
+startWith: quorum-register
+pictureFrom: raft-log
 incidents: [gitlab-2017-01-31, github-2018-10-21, etcd-2022-04, google-cloud-2025-06-12]
 
 source:

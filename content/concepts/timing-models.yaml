@@ -1,6 +1,7 @@
 # An entry of the glossary. concept.ts explains the fields.
 
 name: Timing models
+keywords: [asynchronous, partial synchrony]
 
 definition: >-
   What a design may assume about delays. In a synchronous system every message and every step takes at most a known
@@ -17,6 +18,8 @@ goesWrong: >-
   The other waits its 100 milliseconds and starts; the first wakes, still in the middle of its own start. Both feed
   paper. The limit of 100 was an observation that had been promoted to a law.
 
+startWith: failure-detector
+pictureFrom: failure-detector
 incidents: [aws-2021-12-07, roblox-2021-10-28, aws-dynamodb-2025-10-19]
 
 source:

@@ -17,6 +17,8 @@ goesWrong: >-
   matters, since neither surgeon had seen the other’s. With a counter per tablet the server would have found each
   version ahead of the other in one place, kept both, and asked.
 
+startWith: logical-clocks
+pictureFrom: logical-clocks
 incidents: [github-2018-10-21]
 
 source:

@@ -5,7 +5,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { judgedKatas } from '#content/catalogue.ts';
+import { catalogue, judgedKatas } from '#content/catalogue.ts';
+import { trackOf } from '#content/kata-definition/tracks.ts';
 import { findDescription } from '#content/kata-files/find-description.ts';
 import { folderRules } from '#content/kata-files/folder-texts.ts';
 import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
@@ -44,8 +45,16 @@ await runCommand(async () => {
   writeFileSync(join(folder, 'stages.json'), JSON.stringify(Object.fromEntries(stages)));
   // Written here rather than with the other texts, because only the suites know the rules that it names.
   writeFileSync(join(folder, 'wild.ts'), moduleSource({ wild: readWild(root, Object.fromEntries(rules)) }));
+  writeFileSync(join(folder, 'kata-names.ts'), moduleSource({ kataNames: kataNames() }));
   writeWordList(folder);
 });
+
+/** What "Go to" searches. Browsers may not load the catalogue, whose descriptions state the katas' rules. */
+const kataNames = () =>
+  catalogue.map((kata) => {
+    const { slug, title, shortTitle, concepts } = kata;
+    return { slug, title, shortTitle, concepts, track: trackOf(kata, catalogue) };
+  });
 
 /**
  * Lists the suite's rules in order, then its static checks, then the bonuses. Throws if a listed rule isn't exported.

@@ -31,7 +31,7 @@ export default async function ConceptsPage() {
         <h2 id="further" className="text-20">
           Further concepts
         </h2>
-        <p className="mt-1 text-ink-2">The optional katas build on these. The quiz leaves them out.</p>
+        <p className="mt-1 text-ink-2">Katas teach these too, but the quiz leaves them out.</p>
         <ul className="mt-4 border-t border-line-strong">
           {furtherEntries.map((entry) => (
             <EntryRow key={entry.id} entry={entry} />

@@ -20,8 +20,11 @@ export default async function LearnPage() {
       <KeepFresh />
       <main id="main" tabIndex={-1} className="page outline-none">
         <h1>Learn</h1>
-        <p className="mt-1 text-ink-2">Meet the ideas without writing code. Everything here is optional.</p>
-        <div className="mt-8 grid grid-cols-[minmax(0,1fr)_320px] gap-16 max-wide:grid-cols-1 max-wide:gap-10">
+        <p className="mt-1 text-ink-2">
+          Go from a concept to its kata, or <a href="#break-it">break a faulty program</a>. Everything here is optional.
+        </p>
+        <div className="mt-8 grid grid-cols-2 gap-16 max-wide:grid-cols-1 max-wide:gap-10">
+          <ConceptsSection account={actor.id} />
           <section aria-labelledby="break-it">
             <h2 id="break-it" className="text-20">
               Break it
@@ -35,7 +38,6 @@ export default async function LearnPage() {
               <KataSection key={kata.kata} of={kata} suggested={kata === suggested} />
             ))}
           </section>
-          <ConceptsSection account={actor.id} />
         </div>
       </main>
     </>

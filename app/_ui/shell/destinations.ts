@@ -6,10 +6,15 @@ export interface Destination {
   /** What kind of place it is, shown beside it. */
   kind: string;
   href: string;
+  /** A kata's track, to show and match. */
+  track?: string;
+  /** Further words that find it. */
+  keywords?: readonly string[];
   /** Its shortcut, shown as keys. */
   keys?: readonly string[];
 }
 
+/** A cohort's own kata that the reader may use. Ours are in subjects.ts. */
 export interface OpenKata {
   slug: string;
   title: string;
@@ -50,7 +55,7 @@ export const teachingPages = ({ instructs, waiting }: Teaching): { title: string
 export const isWithin = (path: string, { href, covers = [] }: { href: string; covers?: readonly string[] }): boolean =>
   [href, ...covers].some((page) => `${path}/`.startsWith(`${page}/`));
 
-/** Everywhere this person can go, in the order in which an empty query lists it. */
+/** This person's pages and own katas, in the order in which an empty query lists it. */
 export function destinationsFor(katas: readonly OpenKata[], operator: boolean, teaching: Teaching): Destination[] {
   const taught = teachingPages(teaching);
   return [
@@ -71,11 +76,20 @@ export function destinationsFor(katas: readonly OpenKata[], operator: boolean, t
   ];
 }
 
-/** The destinations whose title or kind contains every typed word. Titles that start with the query come first. */
+/** In lower case, without hyphens, and with one spelling for “-ise” and “-ize”. */
+const plain = (text: string): string => text.toLowerCase().replaceAll(/[-–]/g, ' ').replaceAll('iz', 'is').trim();
+
+/** The destinations that have every typed word, ranked by how near to the start of their title the words are. */
 export function matching(destinations: readonly Destination[], query: string): Destination[] {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
-  const begins = (destination: Destination) => destination.title.toLowerCase().startsWith(query.trim().toLowerCase());
-  return destinations
-    .filter(({ title, kind }) => words.every((word) => `${title} ${kind}`.toLowerCase().includes(word)))
-    .toSorted((a, b) => Number(begins(b)) - Number(begins(a)));
+  const typed = plain(query);
+  const hasAll = (...texts: string[]) => typed.split(/\s+/).every((word) => plain(texts.join(' ')).includes(word));
+  const rankOf = ({ title, kind, track = '', keywords = [] }: Destination) =>
+    [
+      plain(title) === typed,
+      plain(title).startsWith(typed),
+      hasAll(title),
+      hasAll(title, kind, track),
+      hasAll(title, kind, track, ...keywords),
+    ].indexOf(true);
+  return destinations.filter((one) => rankOf(one) >= 0).toSorted((one, other) => rankOf(one) - rankOf(other));
 }

@@ -1,23 +1,38 @@
 'use client';
 /**
- * "Go to": type a few letters of a kata or page, choose with the arrow keys, and press Enter. It does without cmdk,
- * which with Radix adds 23 kB gzipped to every page, and in version 1.1.1 tells screen readers of no selection until an
- * arrow key is pressed.
+ * "Go to": type a few letters of a kata, concept or page, choose with the arrow keys, and press Enter. It does without
+ * cmdk, which with Radix adds 23 kB gzipped to every page, and in version 1.1.1 tells screen readers of no selection
+ * until an arrow key is pressed.
  */
 import { Search } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { type KeyboardEvent, useId, useState } from 'react';
+import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { Modal } from '../controls/modal.tsx';
 import { shortcutOf } from '../keyboard/shortcut.ts';
 import { smallIcon } from '../signs/icon.ts';
 import { type Destination, matching } from './destinations.ts';
+
+const statusWords = { loading: 'Loading…', failed: 'Katas and concepts couldn’t be loaded. Reload the page.' };
+
+function useSubjects() {
+  const [subjects, setSubjects] = useState<readonly Destination[] | keyof typeof statusWords>('loading');
+  useEffect(() => {
+    import('./subjects.ts').then(
+      (loaded) => setSubjects(loaded.subjects),
+      () => setSubjects('failed'),
+    );
+  }, []);
+  return subjects;
+}
 
 export function GoTo({ destinations, onClose }: { destinations: readonly Destination[]; onClose: () => void }) {
   const id = useId();
   const router = useRouter();
   const [query, setQuery] = useState('');
   const [chosen, setChosen] = useState(0);
-  const found = matching(destinations, query);
+  const subjects = useSubjects();
+  const isLoaded = typeof subjects !== 'string';
+  const found = matching(isLoaded ? [...destinations, ...subjects] : destinations, query);
 
   const go = (destination: Destination | undefined) => {
     if (!destination) return;
@@ -29,7 +44,11 @@ export function GoTo({ destinations, onClose }: { destinations: readonly Destina
     if (key === undefined || found.length === 0) return;
     event.preventDefault();
     if (key === 'Enter') go(found[chosen]);
-    else setChosen((chosen + (key === 'ArrowDown' ? 1 : -1) + found.length) % found.length);
+    else {
+      const next = (chosen + (key === 'ArrowDown' ? 1 : -1) + found.length) % found.length;
+      setChosen(next);
+      document.getElementById(`${id}-${next}`)?.scrollIntoView({ block: 'nearest' });
+    }
   };
 
   return (
@@ -39,7 +58,7 @@ export function GoTo({ destinations, onClose }: { destinations: readonly Destina
         <input
           data-first-focus
           className="h-12 min-w-0 flex-1 bg-transparent text-16 text-ink outline-none placeholder:text-ink-3"
-          placeholder="Kata or page"
+          placeholder="Kata, concept or page"
           role="combobox"
           aria-label="Go to"
           aria-expanded="true"
@@ -68,17 +87,18 @@ export function GoTo({ destinations, onClose }: { destinations: readonly Destina
             onClick={() => go(destination)}
           >
             <span className="min-w-0 flex-1 truncate">{destination.title}</span>
+            {destination.track && <span className="text-12 text-ink-3 max-wide:hidden">{destination.track}</span>}
             {destination.keys?.map((key) => (
               <kbd key={key} translate="no">
                 {key}
               </kbd>
             ))}
-            <span className="w-10 text-right text-12 text-ink-3">{destination.kind}</span>
+            <span className="w-12 text-right text-12 text-ink-3">{destination.kind}</span>
           </li>
         ))}
       </ul>
-      <p role="status" className={found.length === 0 ? 'px-4 pb-4 text-13 text-ink-2' : 'sr-only'}>
-        {found.length === 0 ? 'No results' : `${found.length} ${found.length === 1 ? 'result' : 'results'}`}
+      <p role="status" className={found.length === 0 || subjects === 'failed' ? 'px-4 pb-4 text-13 text-ink-2' : 'sr-only'}>
+        {isLoaded ? `${found.length || 'No'} ${found.length === 1 ? 'result' : 'results'}` : statusWords[subjects]}
       </p>
     </Modal>
   );

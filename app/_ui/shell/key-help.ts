@@ -7,7 +7,7 @@ export interface KeyHelp {
 }
 
 export const everywhere: readonly KeyHelp[] = [
-  { keys: ['Ctrl', 'K'], does: 'Go to a kata or page' },
+  { keys: ['Ctrl', 'K'], does: 'Go to a kata, concept or page' },
   { keys: ['?'], does: 'Show keyboard shortcuts' },
   ...mainPages.map(({ key, title }) => ({ keys: ['G', key], does: `Go to ${title} (press in sequence)` })),
 ];

@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Atomic commit
+keywords: [two-phase commit, 2PC]
 
 definition: >-
   In an atomic commit, several nodes either all commit a transaction or all abort it, and any one of them may refuse.
@@ -13,6 +14,10 @@ goesWrong: >-
   hotel’s system decides that the booking must have failed, and sells the room. The traveller lands at midnight with a
   valid ticket and nowhere to sleep. The time-out looked prudent, but silence could not tell the hotel which way the
   decision had gone.
+
+startWith: atomic-commit
+pictureFrom: atomic-commit
+incidents: []
 
 source:
   what: >-

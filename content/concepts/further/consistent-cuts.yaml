@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Consistent cuts
+keywords: [Chandy–Lamport, snapshots]
 
 definition: >-
   A cut divides each node’s events into before and after. It is consistent if no message is received before the cut but
@@ -14,6 +15,10 @@ goesWrong: >-
   ladders from a shop that had not yet counted to one that already had, and they appear on neither. Head office cancels
   an order for drills, and reports the ladders as stolen. Every list was right when it was written, but together they
   describe no possible moment.
+
+startWith: global-snapshot
+pictureFrom: global-snapshot
+incidents: []
 
 source:
   what: >-

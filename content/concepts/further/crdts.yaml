@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: CRDTs
+keywords: [conflict-free replicated data types]
 
 definition: >-
   A conflict-free replicated data type lets each copy accept updates alone, and guarantees that copies with the same
@@ -13,6 +14,10 @@ goesWrong: >-
   without a signal, he ticks off the bread. At home, a minute earlier, she has added their daughter’s medicine. When he
   comes up to the street, the phones compare times, and his list replaces hers. Both now show the same list, and neither
   shows a conflict. The medicine is gone, though nobody removed it: his phone had never seen it.
+
+startWith: shopping-cart
+pictureFrom: shopping-cart
+incidents: []
 
 source:
   what: >-

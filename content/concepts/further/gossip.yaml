@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Gossip
+keywords: [epidemic, anti-entropy]
 
 definition: >-
   In gossip, each node tells a few others what it knows, again and again, until all know it. With random partners, the
@@ -14,6 +15,9 @@ goesWrong: >-
   transmissions, and the channel is never quiet. Readings collide and are sent again, and the batteries last nine days
   instead of a year. A pilot who asks for the depth gets a figure from an hour ago. Each buoy hears every reading dozens
   of times, and needed it once.
+
+startWith: efficient-broadcast
+incidents: []
 
 source:
   what: >-

@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Isolation
+keywords: [serializability, serializable, two-phase locking, 2PL]
 
 definition: >-
   Isolation limits what concurrent transactions see of each other. Under serializability, the result is as if they had
@@ -14,6 +15,10 @@ goesWrong: >-
   new current account and the old savings, and finds five thousand pounds missing. It freezes both accounts and alerts
   the trustees. By morning the books balance to the penny, and nobody can find the loss. No money vanished: the report
   saw half of a transfer.
+
+startWith: shard-transfers
+pictureFrom: shard-transfers
+incidents: []
 
 source:
   what: >-

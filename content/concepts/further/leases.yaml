@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Leases
+keywords: [locks, fencing tokens]
 
 definition: >-
   A lease is a right that expires, such as a lock for ten seconds. If its holder crashes or is cut off, the others only
@@ -14,6 +15,10 @@ goesWrong: >-
   minute when the answer arrives. The grantor’s minute ends twenty seconds sooner, and it hands the sprinklers to the
   second controller. One now opens the valves that the other closes, and the hammering bursts a pipe. Both clocks were
   perfect. They only began to count at different moments.
+
+startWith: lease-lock
+pictureFrom: lease-lock
+incidents: [aws-dynamodb-2025-10-19]
 
 source:
   what: >-

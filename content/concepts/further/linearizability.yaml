@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Linearizability
+keywords: [linearizable, strong consistency]
 
 definition: >-
   An object is linearizable if each operation seems to take effect at one moment between its request and its reply.
@@ -14,6 +15,10 @@ goesWrong: >-
   that has not yet heard of the release, so he reads that the evening is sold out, and books a restaurant. All three
   servers agree a few seconds later. But the phone call ordered the two reads, and the later one returned the older
   plan.
+
+startWith: quorum-register
+pictureFrom: primary-backup
+incidents: []
 
 source:
   what: >-

@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Sharding
+keywords: [consistent hashing, shards]
 
 definition: >-
   Sharding divides data among nodes, so that each holds and serves only a part. The placement should be even, and should
@@ -12,6 +13,10 @@ goesWrong: >-
   engineer adds a tenth to give the cache some room. The divisor changes, and nine photos in ten now belong on a machine
   that has never seen them. Almost every request misses the cache and goes to the archive, which was sized for one
   request in twenty. The site is down for the afternoon. All the photos were still in memory, on the wrong machines.
+
+startWith: sharded-store
+pictureFrom: sharded-store
+incidents: [aws-kinesis-2020-11-25, stripe-2019-07-10]
 
 source:
   what: >-

@@ -1,6 +1,7 @@
 # A further entry of the glossary. concept.ts explains the fields.
 
 name: Replicated state machines
+keywords: [state machine replication]
 
 definition: >-
   If copies of a deterministic program start alike and apply the same commands in the same order, they stay alike. A log
@@ -14,6 +15,10 @@ goesWrong: >-
   has just restarted from a snapshot taken between the two, which holds the balances but not the answered requests. It
   applies the top-up again. From then on, the card’s balance depends on which server a till asks, although all three
   logs are identical.
+
+startWith: replicated-store
+pictureFrom: replicated-store
+incidents: [etcd-2022-04]
 
 source:
   what: >-

@@ -19,33 +19,34 @@ function conceptFiles(root: string, folder: string, ids: readonly EntryId[] = co
   return files;
 }
 
-/** `others` are the ids that the entry may be confused with. */
-const entryFields = <Id extends EntryId>(others: readonly Id[]) => ({
+/** `others` are the ids that the entry may be confused with, and `incidents` the slugs that it may recommend. */
+const entryFields = <Id extends EntryId>(others: readonly Id[], incidents: readonly string[]) => ({
   name: text,
+  keywords: distinctList(text).exactOptional(),
   definition: text,
   goesWrong: text,
+  startWith: id,
+  pictureFrom: id.exactOptional(),
+  incidents: distinctList(z.enum(incidents)).max(4),
   source: z.strictObject({ what: text, where: text }),
   confusedWith: z
     .array(z.strictObject({ id: z.enum(others), difference: text }))
     .superRefine((list, context) => refuseRepeats(column(list, 'id'), context)),
 });
 
-/** `incidents` are the slugs that an entry may recommend. */
 export const readGlossary = (root: string, incidents: readonly string[]): Concept[] =>
   conceptFiles(root, 'content/concepts').map((file, index) => {
     const own = conceptIds[index]!;
-    const schema = z.strictObject({
-      ...entryFields(conceptIds.filter((other) => other !== own)),
-      atWorkWhere: text,
-      incidents: distinctList(z.enum(incidents)).max(4),
-    });
+    const others = conceptIds.filter((other) => other !== own);
+    const schema = z.strictObject({ ...entryFields(others, incidents), atWorkWhere: text });
     return { id: own, ...readYaml(root, file, schema) };
   });
 
-export const readFurtherEntries = (root: string): GlossaryEntry[] =>
+export const readFurtherEntries = (root: string, incidents: readonly string[]): GlossaryEntry[] =>
   conceptFiles(root, 'content/concepts/further', furtherIds).map((file, index) => {
     const own = furtherIds[index]!;
-    const schema = z.strictObject(entryFields(entryIds.filter((other) => other !== own)));
+    const others = entryIds.filter((other) => other !== own);
+    const schema = z.strictObject(entryFields(others, incidents));
     return { id: own, ...readYaml(root, file, schema) };
   });
 

@@ -21,7 +21,7 @@ export function readModules(root: string): Record<string, Record<string, unknown
   const slugs = incidents.map(({ slug }) => slug);
   return {
     'public/concepts.ts': { concepts: readGlossary(root, slugs) },
-    'public/further-entries.ts': { furtherEntries: readFurtherEntries(root) },
+    'public/further-entries.ts': { furtherEntries: readFurtherEntries(root, slugs) },
     'public/questions.ts': { questions },
     'public/choices.ts': { choices },
     'public/incidents.ts': { incidents },

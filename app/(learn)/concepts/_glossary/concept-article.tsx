@@ -1,10 +1,11 @@
-/** A concept's definition, a story of it going wrong, and the concepts it is confused with. */
+/** A concept's definition, its picture, a story of it going wrong, and the concepts it is confused with. */
+import type { ReactNode } from 'react';
 import { type GlossaryEntry, isConceptId } from '#content/concepts/concept.ts';
 import { glossaryEntry } from '#content/concepts/glossary.ts';
 import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 import { Link } from '#ui/controls/link.tsx';
 
-export function ConceptArticle({ concept }: { concept: GlossaryEntry }) {
+export function ConceptArticle({ concept, picture }: { concept: GlossaryEntry; picture: ReactNode }) {
   const { id, name, definition, goesWrong, confusedWith } = concept;
   return (
     <article>
@@ -18,6 +19,7 @@ export function ConceptArticle({ concept }: { concept: GlossaryEntry }) {
         {name}
       </h1>
       <p className="prose mt-4">{definition}</p>
+      {picture}
       <h2 className="mt-8 mb-2 text-14">How it goes wrong</h2>
       <p className="prose">{goesWrong}</p>
       <h2 className="mt-8 mb-2 text-14">Often confused with</h2>

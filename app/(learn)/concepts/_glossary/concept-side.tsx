@@ -1,9 +1,8 @@
-/** A concept's katas, incidents and original source, and the learner's accuracy at spotting it. */
-import { type GlossaryEntry, isConceptId } from '#content/concepts/concept.ts';
-import { conceptOf } from '#content/concepts/concepts.ts';
+/** A concept's katas, outages and original source, and the learner's accuracy at spotting it. */
+import type { GlossaryEntry } from '#content/concepts/concept.ts';
 import type { ConceptAccuracy } from '#content/concepts/spotting-results.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { SpottingLink } from '../../spotting/_drill/spotting-link.tsx';
@@ -12,28 +11,33 @@ interface ConceptSideProps {
   /** The learner's id. */
   account: string;
   concept: GlossaryEntry;
+  /** The best start first. */
+  katas: readonly Kata[];
   /** Undefined for a further entry, which the quiz leaves out. */
   accuracy: ConceptAccuracy | undefined;
 }
 
-export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
-  const { id, source } = concept;
-  const katas = publicKatas.all.filter((kata) => kata.concepts.includes(id));
+export function ConceptSide({ account, concept, katas, accuracy }: ConceptSideProps) {
+  const { incidents, source } = concept;
   return (
     <aside aria-label="About this concept" className="grid content-start gap-6">
       <section aria-labelledby="katas">
         <h2 id="katas" className="border-b border-line-strong pb-1.5 text-14">
-          Related katas
+          Katas that show it
         </h2>
         <ul className="lines">
-          {katas.map(({ slug, title }) => (
+          {katas.map(({ slug, title, summary }, index) => (
             <li key={slug}>
-              <Link href={`/katas/${slug}`}>{title}</Link>
+              <span>
+                <Link href={`/katas/${slug}`}>{title}</Link>
+                {index === 0 && katas.length > 1 && <b className="ml-1 text-12"> Start here</b>}
+                <span className="block text-12 text-ink-3">{summary}</span>
+              </span>
             </li>
           ))}
         </ul>
       </section>
-      {isConceptId(id) && <RelatedIncidents incidents={conceptOf(id).incidents} />}
+      {incidents.length > 0 && <Outages incidents={incidents} />}
       <section aria-labelledby="source">
         <h2 id="source" className="border-b border-line-strong pb-1.5 text-14">
           Original source
@@ -56,15 +60,12 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
   );
 }
 
-function RelatedIncidents({ incidents }: { incidents: readonly string[] }) {
+function Outages({ incidents }: { incidents: readonly string[] }) {
   return (
     <section aria-labelledby="incidents">
       <h2 id="incidents" className="border-b border-line-strong pb-1.5 text-14">
-        Related incidents
+        Outages that show it
       </h2>
-      {incidents.length === 0 ? (
-        <p className="mt-2 text-13 text-ink-3">No incident in the catalogue hinges on this concept.</p>
-      ) : (
         <ul className="lines">
           {incidents.map((slug) => (
             <li key={slug}>
@@ -75,7 +76,6 @@ function RelatedIncidents({ incidents }: { incidents: readonly string[] }) {
             </li>
           ))}
         </ul>
-      )}
     </section>
   );
 }

@@ -21,10 +21,10 @@ export const selectKatas = async (reader: Reader): Promise<KnownKatas> =>
 /** The same for the reader's own pages, on which an operator has no use for other cohorts' katas. */
 export const selectPersonalKatas = (reader: Reader): Promise<KnownKatas> => selectKatas({ ...reader, operator: false });
 
-/** The katas that "Go to" offers. */
+/** The own katas that "Go to" offers. It loads ours itself. */
 export async function listOpenKatas(reader: Reader): Promise<Pick<Kata, 'slug' | 'title'>[]> {
   return (await selectPersonalKatas(reader)).all
-    .filter((kata) => mayUseKata(kata).kind === 'allowed')
+    .filter((kata) => kata.own && mayUseKata(kata).kind === 'allowed')
     .map(({ slug, title }) => ({ slug, title }));
 }
 

@@ -1,5 +1,5 @@
 'use client';
-/** Steps through a correct execution. It never plays by itself. Without scripts, and on paper, it shows every step. */
+/** Steps through a correct execution. It never plays by itself. Without scripts, and on paper, it shows every event. */
 import { useMemo } from 'react';
 import type { OpeningExample } from '#content/opening/opening.ts';
 import { leadToStart } from '#ui/attempt/start/ways-to-start.tsx';
@@ -12,9 +12,11 @@ import type { Drawings } from './layouts.ts';
 interface PlayerProps extends Pick<OpeningExample, 'caption' | 'steps'> {
   /** From `drawingsOf`. */
   drawings: string;
+  /** Set if the page has the kata's start form, to which the last event then leads. */
+  leadsToStart?: boolean;
 }
 
-export function Player({ caption, steps, drawings }: PlayerProps) {
+export function Player({ caption, steps, drawings, leadsToStart }: PlayerProps) {
   const { layouts, logs } = useMemo(() => JSON.parse(drawings) as Drawings, [drawings]);
   const stepping = useSteps(steps.length);
   const { event } = steps[stepping.index]!;
@@ -39,8 +41,7 @@ export function Player({ caption, steps, drawings }: PlayerProps) {
       <StepBar
         stepping={stepping}
         sentences={sentences}
-        atEnd="Now write it"
-        onEnd={leadToStart}
+        {...(leadsToStart && { atEnd: 'Now write it', onEnd: leadToStart })}
         className="bottom-0 bg-panel wide:sticky"
       />
       <ol className="hidden list-decimal space-y-1 border-t border-line py-3 pr-4 pl-9 print:block noscript:block">

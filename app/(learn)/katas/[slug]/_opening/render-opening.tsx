@@ -29,7 +29,7 @@ async function renderIdea(kata: Kata): Promise<ReactElement> {
   const material = await readMaterial(database(), kata);
   const { opening, example } = material;
   const player = example && (
-    <Player caption={example.caption} steps={example.steps} drawings={drawingsOf(example, slug)} />
+    <Player caption={example.caption} steps={example.steps} drawings={drawingsOf(example, slug)} leadsToStart />
   );
   // A folder may have no opening.md.
   const text = opening ? <Markdown text={opening.paragraphs.join('\n\n')} /> : renderOpeningText(material);

@@ -13,18 +13,18 @@ export interface ShownLevel extends Omit<FoundLevel, 'access'> {
 
 /** The list shows the player's own wins, so in class the last level leads nowhere. */
 export function onwardPath({ kata, next, task }: ShownLevel, inClass: boolean): string | null {
-  if (next === null) return inClass ? null : '/learn';
+  if (next === null) return inClass ? null : `/learn#${kata}`;
   return `/break-it/${kata}/${next.number}${task === null || task === kata ? '' : `?from=${task}`}`;
 }
 
-export function Trail({ level: { name, number, count } }: { level: ShownLevel }) {
+export function Trail({ level: { kata, name, number, count } }: { level: ShownLevel }) {
   return (
     <>
       <div className="contents max-wide:hidden">
         <Brand compact />
       </div>
       <nav className="crumbs grow" aria-label="Breadcrumb">
-        <Link href="/learn" className="flex h-control items-center gap-1">
+        <Link href={`/learn#${kata}`} className="flex h-control items-center gap-1">
           <ChevronLeft {...icon} className="wide:hidden" />
           Learn
         </Link>
