@@ -38,7 +38,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
     await page.goto('/katas/outage-postmortem');
     const idea = page.getByRole('region', { name: 'The idea' });
     await expect(idea.getByRole('list', { name: 'The eight fallacies' }).getByRole('listitem')).toHaveCount(8);
-    await idea.getByRole('button', { name: 'Next step' }).click();
+    await idea.getByRole('button', { name: 'Next question' }).click();
     await idea.getByText('Failure models', { exact: true }).click();
     await expect(idea.getByText('A statement of the faults a design tolerates.')).toBeVisible();
     await takeScreenshots(page, 'analysis-choose', expectAccessible);

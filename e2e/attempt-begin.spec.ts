@@ -178,7 +178,7 @@ test('a beginner steps through the idea, wins the first level and comes back to 
   await expect(page.locator('main .btn-primary')).toHaveText([/^Start practice/]);
   await takeScreenshots(page, 'opening', expectAccessible, { thorough: true });
   const before = await figure.boundingBox();
-  await figure.getByRole('button', { name: 'Next step' }).click();
+  await figure.getByRole('button', { name: 'Next event' }).click();
   for (const key of ['Enter', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
   await expect(figure.getByRole('status')).toContainText(/^4 of/);
   expect(await figure.boundingBox()).toEqual(before);
@@ -195,7 +195,7 @@ test('a beginner steps through the idea, wins the first level and comes back to 
   await expect(page.getByRole('button', { name: 'Start practice' })).toBeInViewport();
   await page.getByText('The whole task').click();
   await takeScreenshots(page, 'task');
-  for (let step = 1; step < 8; step += 1) await figure.getByRole('button', { name: 'Next step' }).click();
+  for (let step = 1; step < 8; step += 1) await figure.getByRole('button', { name: 'Next event' }).click();
   await figure.getByRole('button', { name: 'Now write it' }).click();
   await new Workbench(page).untilReady();
   await expect(page).toHaveURL('/katas/election-on-etcd');

@@ -87,7 +87,7 @@ test('a learner asks from a verdict by keyboard, and reads the answer without le
   expect(await database.submission.count({ where: { accountId: account.id } }), 'Ctrl ↵ submitted no code').toBe(1);
 });
 
-test('a question on a step reaches the instructor there, and its answer waits at home @full', async ({
+test('a question on an event reaches the instructor there, and its answer waits at home @full', async ({
   signedIn: page,
   teacher,
   store,
@@ -97,12 +97,12 @@ test('a question on a step reaches the instructor there, and its answer waits at
   test.slow();
   const verdict = verdictShowing('raft-election', twoLeaders, twoLeadersCited);
   const id = await store(verdict);
-  const thread = (at: Page) => at.getByRole('article', { name: 'Conversation on a step' });
+  const thread = (at: Page) => at.getByRole('article', { name: 'Conversation on an event' });
   const current = (at: Page) => at.locator('li[aria-current=step]');
   await page.goto('/katas/raft-election');
   await new Workbench(page).untilReady();
   await page.getByRole('link', { name: 'Step through' }).click();
-  await expect(button(page, 'Ask about this step')).toBeVisible();
+  await expect(button(page, 'Ask about this event')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('n');
   await expect(field(page, 'Your question')).toBeFocused();
@@ -113,13 +113,13 @@ test('a question on a step reaches the instructor there, and its answer waits at
   await page.keyboard.press('Home');
   await page.getByRole('region', { name: 'Comments', exact: true }).getByRole('button', { name: /^Node/ }).click();
   await field(page, 'Your reply').press('Escape');
-  await expect(button(page, 'Ask about this step')).toBeFocused();
+  await expect(button(page, 'Ask about this event')).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(button(page, 'Ask for help')).toBeVisible();
 
   await teacher.goto(`/cohorts/${cohort}/learners/${account.id}`);
   await takeScreenshots(teacher, 'learner-asks', expectAccessible);
-  await teacher.getByRole('link', { name: 'On a step of Raft leader election' }).click();
+  await teacher.getByRole('link', { name: 'On an event of Raft leader election' }).click();
   await expect(current(teacher)).toContainText('though it had voted for 0');
   await store(verdict);
   await page.reload();
@@ -132,7 +132,7 @@ test('a question on a step reaches the instructor there, and its answer waits at
     await expect(thread(page)).toContainText('When do you save?');
     await expect(thread(page)).toBeFocused();
     await takeScreenshots(page, 'step-in-dialog', expectAccessible);
-    await page.getByRole('link', { name: 'Go to step' }).click();
+    await page.getByRole('link', { name: 'Go to event' }).click();
     await expect(current(page)).toContainText('though it had voted for 0');
     await field(page, 'Your reply').fill('After sending. Is that too late?');
     await button(page, 'Send reply').click();

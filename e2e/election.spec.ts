@@ -33,7 +33,7 @@ test('a learner sees a leader outlive its lease, steps through it, and runs a fi
   await page.keyboard.press('Home');
   await expect(current).toContainText('Starts');
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /^Step 2 of/);
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /^Event 2 of/);
   await page.keyboard.press('Escape');
   await expect(workbench.editor).toBeVisible();
 

@@ -37,9 +37,9 @@ execution(
   async ({ signedIn: page, address }) => {
     await page.goto(`${address}?at=99`);
     await expect(page.getByRole('heading', { name: headline })).toBeVisible();
-    await expect.poll(() => page.title()).toContain(`${headline}, step by step`);
+    await expect.poll(() => page.title()).toContain(`${headline}, event by event`);
     await expect(current(page)).toContainText('Receives a message');
-    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, broken rule');
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Event 2 of 2, tick 3, broken rule');
     await takeScreenshots(page, 'execution', expectAccessible, { bothLooks: true });
     await page.emulateMedia({ forcedColors: 'active' });
     await expectAccessible(page);
@@ -54,10 +54,10 @@ execution(
     await page.reload();
     await expect(current(page)).toContainText('Process 2');
     await page.keyboard.press('v');
-    await expect(page.getByRole('heading', { name: 'After step 4, at tick 3' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'After event 4, at tick 3' })).toBeVisible();
 
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.getByRole('button', { name: 'Back one step' }).click();
+    await page.getByRole('button', { name: 'Previous event' }).click();
     await page.getByRole('button', { name: /^Process 0/, expanded: false }).click();
     await expect(current(page)).toBeVisible();
     await page.getByRole('button', { name: 'State' }).click();
@@ -183,7 +183,7 @@ execution('an instructor shows an execution full screen without a keyboard', asy
   await page.getByRole('button', { name: 'Full screen' }).click();
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeHidden();
   await expect(page.getByRole('heading', { name: headline })).toBeVisible();
-  await page.getByRole('button', { name: 'Back one step' }).click();
+  await page.getByRole('button', { name: 'Previous event' }).click();
   // Ticks 1 and 2 are not causes, so the step skips them.
   await expect(page.getByText('tick 0', { exact: true })).toBeVisible();
   await page.getByRole('slider').press('PageDown');
@@ -216,11 +216,11 @@ execution('every shortcut works in an election’s viewer @slow', async ({ signe
 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('slider').fill('3');
-  await page.getByRole('button', { name: 'Copy link to this step' }).click();
+  await page.getByRole('button', { name: 'Copy link to this event' }).click();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copied).toContain(`${new URL(page.url()).pathname}?at=3`);
   await page.goto(await copied());
-  await expect(page.getByRole('heading', { name: 'After step 4, at 162 ms' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'After event 4, at 162 ms' })).toBeVisible();
   await expectAccessible(page);
 });
 

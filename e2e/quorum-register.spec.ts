@@ -68,7 +68,7 @@ test('two bugs under one rule get two names, which the learner beats and the ins
   const cohortId = await makeCohort(database, instructor, account);
   await database.assignment.create({ data: { cohortId, kata, title: 'Register', points: 12 } });
   await page.goto(`/katas/${kata}`);
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Next event' }).click();
   await takeScreenshots(page, 'quorum-register-opening', expectAccessible);
 
   const headlines = {

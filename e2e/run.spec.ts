@@ -24,7 +24,7 @@ test('Run shows fifty events and their concurrent pairs, repeatedly, and submits
     await report.getByRole('button', { name: 'Step through' }).click();
     await expect(page.locator('#claim')).toContainText('The clocks rose');
     await page.keyboard.press('End');
-    await expect(page.getByRole('heading', { name: 'After step 50, at tick 49' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'After event 50, at tick 49' })).toBeVisible();
     await page.keyboard.press('Escape');
   });
 

@@ -168,6 +168,13 @@ test('a shortcut opens the glossary, and each concept has its own page', async (
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Quorums and membership');
   await expect(page.getByText('You haven’t been asked about this concept yet.')).toBeVisible();
   await takeScreenshots(page, 'concept', expectAccessible, { thorough: true });
-  await page.goto('/concepts/leases');
-  await expect(page.getByRole('complementary').getByRole('heading')).toHaveText(['Related katas', 'Original source']);
+
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox', { name: 'Go to' }).fill('linearisability');
+  await expect(page.getByRole('option').first()).toContainText('Linearizability');
+  await takeScreenshots(page, 'go-to', expectAccessible);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL('/concepts/linearizability');
+  await page.getByRole('button', { name: 'Next event' }).press('Enter');
+  await expect(page.getByRole('figure').getByRole('status')).toContainText('2 of');
 });

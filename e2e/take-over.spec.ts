@@ -40,7 +40,7 @@ const takeOver = (page: Page) => page.getByRole('button', { name: 'Play from her
 const afterMoves = (page: Page, moves: number) => page.locator(`.game[data-moves="${moves}"]`);
 const brokenRules = (page: Page) => page.getByRole('group', { name: 'Broken rules' });
 
-raft('the author plays on from a step, and Esc returns to that step', async ({ signedIn: page, store }) => {
+raft('the author plays on from an event, and Esc returns to that event', async ({ signedIn: page, store }) => {
   const { keyboard } = page;
   const slider = page.getByRole('slider');
   await page.goto(`${await store()}/${twoLeaders}`);
@@ -65,7 +65,7 @@ raft('the author plays on from a step, and Esc returns to that step', async ({ s
   await expect(brokenRules(page).getByText('one leader per term')).toBeHidden();
   await keyboard.press('Enter');
   await expect(afterMoves(page, 1)).toBeVisible();
-  // The viewer would go to its first step.
+  // The viewer would go to its first event.
   await keyboard.press('Home');
   await keyboard.press('Escape');
   await expect(slider).toBeFocused();

@@ -44,6 +44,33 @@ test('a browser’s translator leaves code, keys, ids, rule names, state and quo
   expect(unmarked, 'Add translate="no"').toEqual([]);
 });
 
+/** A file's strings and JSX text, apart from single words, which are ids, paths or classes. */
+function phrases(path: string, text: string): string[] {
+  const found: string[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node) || ts.isJsxText(node)) found.push(node.text);
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile(path, text, ts.ScriptTarget.Latest));
+  return found.filter((one) => /\s|^[A-Z]/.test(one)).map((one) => one.trim());
+}
+
+test('the viewer, the players and comments speak of events, and of a step only if it is a lesson’s', () => {
+  const steps = files
+    .filter(({ path }) =>
+      /^_ui\/(execution|opening|conversation|shell)\/|\/(_opening|submissions|break-it)\//.test(path),
+    )
+    .flatMap(({ path, text }) => phrases(path, text))
+    .filter((phrase) => /\bsteps?\b(?! through|-)/i.test(phrase));
+  // The viewer also shows the example of a lesson's step: "Step 3 at work".
+  expect(steps.toSorted()).toEqual([
+    'A short execution that shows what this step added.',
+    'Passed step',
+    'Passed step',
+    'Step',
+  ]);
+});
+
 test('every event stream closes in a hidden tab, because only `followStream` opens one', () => {
   expect(filesWith(/new EventSource/)).toEqual(['_ui/browser/event-stream.ts']);
 });

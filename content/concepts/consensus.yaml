@@ -16,7 +16,7 @@ goesWrong: >-
   it saw, sends its choice to the others, and adopts the first proposal that reaches it. All messages arrive, but in
   different orders, and two controllers clear the eastbound train while one clears the westbound. No controller failed
   and nobody was cut off. Adopting the first proposal you hear is not a decision, since nothing makes everyone hear the
-  same thing first. A decision needs a second step: a value counts only when a majority has accepted it in the same
+  same thing first. A decision needs a second phase: a value counts only when a majority has accepted it in the same
   numbered round.
 
 startWith: raft-election

@@ -31,5 +31,5 @@ confusedWith:
       once it does not.
   - id: overload
     difference: >-
-      Both may end in slowness. Overload is more work than the system can handle; with a fallacy, each step is fast and
+      Both may end in slowness. Overload is more work than the system can handle; with a fallacy, each call is fast and
       there are simply too many of them in a row.

@@ -5,7 +5,7 @@ keywords: [causality, logical clocks]
 
 definition: >-
   Event a happened before b if one process did a and later b, if a is the sending and b the receipt of a message, or if
-  a chain of such steps leads from a to b. A Lamport clock is one counter per process that goes up with each event and,
+  a chain of such pairs leads from a to b. A Lamport clock is one counter per process that goes up with each event and,
   on receipt, jumps above the number received, so that causes always carry smaller numbers than their effects. The
   converse does not hold: a smaller number does not prove causation.
 

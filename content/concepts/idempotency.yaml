@@ -36,5 +36,5 @@ confusedWith:
     difference: Duplicate records from a repeated request are two effects of one intent, not two copies of one record.
   - id: failure-models
     difference: >-
-      The model says a process may crash between two steps. For delivery, that means the effect and the record of it
+      The model says a process may crash between two actions. For delivery, that means the effect and the record of it
       must be atomic.

@@ -6,7 +6,7 @@ keywords: [backoff, retry, load shedding]
 definition: >-
   A system that is asked for more than it can do gets slower, its callers give up and ask again, and the repeated work
   makes it slower still. Growing waits (backoff), random waits (jitter) and limits on retries keep callers from marching
-  in step; refusing excess work (shedding) and short queues keep the work that is accepted worth finishing. A failure is
+  in unison; refusing excess work (shedding) and short queues keep the work that is accepted worth finishing. A failure is
   metastable when this loop keeps it going after its trigger has gone, so that only less load ends it.
 
 atWorkWhere: work that is repeated, synchronised or already abandoned takes the capacity that useful work needs

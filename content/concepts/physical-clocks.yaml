@@ -29,7 +29,7 @@ source:
 
 confusedWith:
   - id: timing-models
-    difference: A clock says what the time is, a timing model how long a message or a step may take.
+    difference: A clock says what the time is, a timing model how long a message or a computation may take.
   - id: happens-before
     difference: >-
       Causal order needs counters, not time. Physical clocks matter when you need the actual time of day or a duration.

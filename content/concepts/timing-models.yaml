@@ -4,7 +4,7 @@ name: Timing models
 keywords: [asynchronous, partial synchrony]
 
 definition: >-
-  What a design may assume about delays. In a synchronous system every message and every step takes at most a known
+  What a design may assume about delays. In a synchronous system every message and every computation takes at most a known
   time; in an asynchronous one there is no bound at all; in a partially synchronous one a bound exists but is unknown,
   or holds only from some unknown moment on. Sound protocols never let safety depend on a bound, and promise progress
   only while one holds.

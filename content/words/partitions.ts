@@ -38,16 +38,21 @@ export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
   return sides.map((side) => side.toSorted((a, b) => a - b)).toSorted((a, b) => a[0]! - b[0]!);
 }
 
-/** "0 | 1 2". If the nodes are still connected: "2 can’t send", "2 can’t receive", "0 → 2 cut". */
+/**
+ * Names the smaller side: "0, 1 cut off". If the nodes are still connected: "2 can’t send", "2 can’t receive",
+ * "0 cut off from 2", "0 can’t reach 2".
+ */
 export function partitionInWords({ id: name }: Pick<Names, 'id'>, { sides, cuts }: Partition): string {
-  if (sides.length > 1) return sides.map((side) => inRanges(side.map(name)).join(' ')).join(' | ');
+  if (sides.length > 2) return `split ${sides.length} ways`;
+  const [smaller, larger] = sides.toSorted((one, other) => one.length - other.length);
+  if (smaller && larger) return `${inRanges(smaller.map(name)).join(', ')} cut off`;
   const count = (end: 'from' | 'to', node: number) => cuts.filter((cut) => cut[end] === node).length;
   const { from, to } = cuts[0]!;
   if (cuts.length > 1 && count('from', from) === cuts.length) return `${name(from)} can’t send`;
   if (cuts.length > 1 && count('to', to) === cuts.length) return `${name(to)} can’t receive`;
   const both = cuts.length === 2 && cuts.some((other) => other.from === to && other.to === from);
-  if (both) return `${name(from)} | ${name(to)}`;
-  return cuts.length === 1 ? `${name(from)} → ${name(to)} cut` : 'links cut';
+  if (both) return `${name(from)} cut off from ${name(to)}`;
+  return cuts.length === 1 ? `${name(from)} can’t reach ${name(to)}` : 'links cut';
 }
 
 /** The first event after each moment at which a link was cut or healed. */

@@ -50,11 +50,12 @@ await runCommand(async () => {
 });
 
 /** What "Go to" searches. Browsers may not load the catalogue, whose descriptions state the katas' rules. */
-const kataNames = () =>
-  catalogue.map((kata) => {
+function kataNames() {
+  return catalogue.map((kata) => {
     const { slug, title, shortTitle, concepts } = kata;
     return { slug, title, shortTitle, concepts, track: trackOf(kata, catalogue) };
   });
+}
 
 /**
  * Lists the suite's rules in order, then its static checks, then the bonuses. Throws if a listed rule isn't exported.

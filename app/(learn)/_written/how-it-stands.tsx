@@ -25,8 +25,8 @@ export function HowItStands({ writing, bare = false }: { writing: WritingDetail;
       <KeyNotes writing={writing} bare={bare} />
       {writing.used?.mode === 'practice' && writing.state.kind === 'accepted' && (
         <p className="mt-2 text-13 text-ink-2">
-          You wrote this in practice{writing.pointsIn.length > 0 && ', which is enough for your homework'}. The standard
-          asks for timed work.
+          You wrote this in practice{writing.pointsIn.length > 0 && ', which is enough for your homework'}. The
+          completion standard asks for timed work.
         </p>
       )}
       {writing.followedBy && !bare && (
@@ -48,7 +48,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             Not finished in time
           </Status>
           <p className="mt-1 text-13 text-ink-2">
-            Time ran out, and your text is saved as it stood. The standard needs a finished one.
+            Time ran out, and your text is saved as it stood. The completion standard needs a finished one.
           </p>
           {incident && (
             <p className="mt-3">

@@ -10,7 +10,7 @@ type Why = Extract<WritingState, { kind: 'missed' }>['why'];
 
 const reasons: Record<Why, string> = {
   claims: `${barSentence} Only the first submission counts. Read the feedback beneath each of your answers, then try an incident that is new to you.`,
-  seen: 'You had already seen this incident’s model answers, or submitted an analysis of it. The standard needs an incident that is new to you.',
+  seen: 'You had already seen this incident’s model answers, or submitted an analysis of it. The completion standard needs an incident that is new to you.',
   copy: 'It is nearly the same text as your analysis of another incident.',
 };
 

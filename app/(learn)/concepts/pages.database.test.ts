@@ -37,7 +37,7 @@ it('a concept shows its kata’s example, unless an attempt from memory hides th
   const read = (id: string) => readPage(ConceptPage, learner, { params: { id } });
   const page = await read('consensus');
   expect(page.text).toMatch(/A promise stops a rival.*Next event.*Write it yourself in the kata Paxos/);
-  expect(page.text).toContain('Raft leader election Start here Make servers agree');
+  expect(page.text).toMatch(/Katas that show it Raft leader election Start here ?Make servers agree/);
 
   await startClock(learner, 'paxos', 'from_memory');
   const { html, targets } = await read('consensus');

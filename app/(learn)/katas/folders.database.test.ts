@@ -27,7 +27,7 @@ it('a folder’s opening is a text with links to the glossary, and an execution 
   expect(page.each('h2').slice(0, 2)).toEqual(['The idea', 'Task']);
   expect(page.targets).toContain('/concepts/quorums');
   expect(page.text).toContain('Kata 5');
-  expect(page.text).toContain('Next step');
+  expect(page.text).toContain('Next event');
 });
 
 it('an attempt from memory hides a folder’s prompt and its fine print', async () => {

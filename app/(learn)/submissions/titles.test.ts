@@ -29,7 +29,7 @@ it('a title names both sides of a comparison, and an execution’s submission', 
     /submission 3 of attempt 1 and submission 3 of attempt 2/,
   );
   expect(executionTitle('one-vote-per-term', third)).toMatch(
-    /^one-vote-per-term, step by step: submission 3 of attempt 2 · Raft/,
+    /^one-vote-per-term, event by event: submission 3 of attempt 2 · Raft/,
   );
 });
 

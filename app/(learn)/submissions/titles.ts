@@ -58,4 +58,4 @@ export const attemptCrumbs = (
 export const executionTitle = (execution: string, name: TitledName | null): string =>
   name === null
     ? 'Execution'
-    : titled(`${setApart(visibleText(withoutTypesetting(execution)))}, step by step: ${place(name)}`, name);
+    : titled(`${setApart(visibleText(withoutTypesetting(execution)))}, event by event: ${place(name)}`, name);

@@ -39,7 +39,7 @@ export function codingOffers(kata: OfferedKata, points: OpenPoints): Offer[] {
 const practiceLine = (points: OpenPoints): string =>
   points === 'untimed'
     ? 'It earns your points.'
-    : `A pass earns the step “solved”${needsClock(points) ? ', but no points' : ''}.`;
+    : `A pass earns the mark “solved”${needsClock(points) ? ', but no points' : ''}.`;
 
 function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
   const forPoints = 'A pass within the limit goes towards your points.';

@@ -50,7 +50,7 @@ export function Checklist({ title, steps }: ChecklistProps) {
           </li>
         ))}
       </ol>
-      <p className="mt-3 text-12 text-ink-3">Steps are ticked off automatically.</p>
+      <p className="mt-3 text-12 text-ink-3">These are ticked off automatically.</p>
     </section>
   );
 }

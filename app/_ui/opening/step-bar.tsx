@@ -1,12 +1,12 @@
 'use client';
-/** A player's buttons and the current step's sentence. Without scripts it is hidden, so the page must list the steps. */
+/** A player's buttons and the current sentence. Without scripts it is hidden, so the page must list the sentences. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useAwake } from '../browser/use-awake.ts';
 import { Button } from '../controls/button.tsx';
 import { smallIcon } from '../signs/icon.ts';
 
-/** The first step follows the last. */
+/** The first sentence follows the last. */
 export function useSteps(count: number, first = 0) {
   const [index, setIndex] = useState(first);
   return {
@@ -19,16 +19,17 @@ export function useSteps(count: number, first = 0) {
 
 interface StepBarProps {
   stepping: ReturnType<typeof useSteps>;
-  /** One for each step. */
   sentences: readonly ReactNode[];
-  /** The forward button's label at the last step. */
+  /** The forward button's label, and below it the one at the last sentence. */
+  next?: string;
   atEnd?: string;
-  /** What that button then does, instead of going back to the first step. */
+  /** What that button then does, instead of going back to the first sentence. */
   onEnd?(): void;
   className?: string;
 }
 
-export function StepBar({ stepping, sentences, atEnd = 'From the start', onEnd, className = '' }: StepBarProps) {
+export function StepBar(props: StepBarProps) {
+  const { stepping, sentences, next = 'Next event', atEnd = 'From the start', onEnd, className = '' } = props;
   const { index, isLast, back, forward } = stepping;
   const awake = useAwake();
   const onKeyDown = (event: KeyboardEvent) => {
@@ -59,7 +60,7 @@ export function StepBar({ stepping, sentences, atEnd = 'From the start', onEnd, 
         disabled={!awake}
         className="min-w-37 border-ai text-ai max-wide:flex-1"
       >
-        {isLast ? atEnd : 'Next step'}
+        {isLast ? atEnd : next}
         <ChevronRight {...smallIcon} />
       </Button>
       <div className="grid *:[grid-area:1/1] max-wide:w-full wide:ml-2 wide:flex-1 wide:items-center">

@@ -79,7 +79,7 @@ export function destinationsFor(katas: readonly OpenKata[], operator: boolean, t
 /** In lower case, without hyphens, and with one spelling for “-ise” and “-ize”. */
 const plain = (text: string): string => text.toLowerCase().replaceAll(/[-–]/g, ' ').replaceAll('iz', 'is').trim();
 
-/** The destinations that have every typed word, ranked by how near to the start of their title the words are. */
+/** The destinations that have every typed word, with matches in the title first, then in the track, then in keywords. */
 export function matching(destinations: readonly Destination[], query: string): Destination[] {
   const typed = plain(query);
   const hasAll = (...texts: string[]) => typed.split(/\s+/).every((word) => plain(texts.join(' ')).includes(word));
@@ -89,6 +89,7 @@ export function matching(destinations: readonly Destination[], query: string): D
       plain(title).startsWith(typed),
       hasAll(title),
       hasAll(title, kind, track),
+      keywords.some((keyword) => hasAll(keyword)),
       hasAll(title, kind, track, ...keywords),
     ].indexOf(true);
   return destinations.filter((one) => rankOf(one) >= 0).toSorted((one, other) => rankOf(one) - rankOf(other));

@@ -97,7 +97,10 @@ export function GoTo({ destinations, onClose }: { destinations: readonly Destina
           </li>
         ))}
       </ul>
-      <p role="status" className={found.length === 0 || subjects === 'failed' ? 'px-4 pb-4 text-13 text-ink-2' : 'sr-only'}>
+      <p
+        role="status"
+        className={found.length === 0 || subjects === 'failed' ? 'px-4 pb-4 text-13 text-ink-2' : 'sr-only'}
+      >
         {isLoaded ? `${found.length || 'No'} ${found.length === 1 ? 'result' : 'results'}` : statusWords[subjects]}
       </p>
     </Modal>

@@ -32,7 +32,7 @@ consensus:
     - who decided instead, if there was no such mechanism
 
 prevention:
-  text: It turns two concepts into steps of a runbook.
+  text: It turns two concepts into actions in a runbook.
   lookFor:
     - who does what, and when
-    - only steps that would have changed this outage
+    - only actions that would have changed this outage

@@ -187,13 +187,13 @@ consensus:
 prevention:
   question: Which of the 15 concepts would you cite in a runbook to prevent a recurrence?
   terms: |-
-    A runbook lists the steps that a team follows to run and repair a system. The concepts are the usual names for common
+    A runbook lists the actions that a team takes to run and repair a system. The concepts are the usual names for common
     problems and remedies.
   claim: The two concepts that would help most
   picks: 2
   guidance: |-
-    The list “The 15 concepts”, below the checks, explains them. For each of your two, give the one step it adds to the runbook: who does
-    what, when, and how you would notice if it were skipped. Leave out any step that wouldn’t have changed this outage, however sensible it is.
+    The list “The 15 concepts”, below the checks, explains them. For each of your two, give the one action it adds to the runbook: who does
+    what, when, and how you would notice if it were skipped. Leave out any action that wouldn’t have changed this outage, however sensible it is.
   words:
     from: 80
     to: 250

@@ -17,7 +17,7 @@
 - rules: [commit-own-term]
   what: >-
     A new leader in NATS also raised its commit index for entries from earlier terms, which on rare occasions could
-    leave servers out of step.
+    leave servers disagreeing.
   where: NATS, pull request 7955
   url: https://github.com/nats-io/nats-server/pull/7955
 

@@ -43,11 +43,11 @@
     - id: failure-models
       why: >-
         Everyone knew that a robot can be switched off at any moment. The point is what that means for the order of the
-        two steps.
+        two actions.
     - id: consensus
       why: Only one robot is involved, and it contradicts nobody.
   why: >-
-    Mark first and a stop in between loses the work; work first and a stop repeats it. Either the two steps must be
+    Mark first and a stop in between loses the work; work first and a stop repeats it. Either the two actions must be
     atomic, or the work must come first and be safe to repeat.
 
 - id: greenhouse

@@ -14,14 +14,14 @@
         No verdict was wrong: each time the service is reported down, it is.
     - id: physical-clocks
       why: >-
-        The boards’ clocks are exact, which is what makes them march in step. Clocks that disagreed would have been
+        The boards’ clocks are exact, which is what makes them act in unison. Clocks that disagreed would have been
         kinder.
     - id: blast-radius
       why: >-
         All boards depend on one service, true. But it could handle all of them easily if they did not come in the same
         instant.
   why: >-
-    A thousand clients retrying immediately, in step and without limit, swamp a service that has only just started. With
+    A thousand clients retrying immediately, in unison and without limit, swamp a service that has only just started. With
     backoff and jitter it would have recovered in half a minute.
 
 - id: noon-cache

@@ -20,7 +20,7 @@ export function* steered(steer: Steer, program: Program, { opening, moves }: Gam
   if (opening.kind === 'level' || opening.step === 0 || !threwAtOnce(result)) return result;
   const earlier = yield* from({ ...opening, step: opening.step - 1 });
   if (earlier.kind !== 'position' || threwAtOnce(earlier)) return earlier;
-  const note = 'Your code ended the execution at that step, so you start just before it.';
+  const note = 'Your code ended the execution at that event, so you start just before it.';
   return { kind: 'position', position: { note, ...earlier.position } };
 }
 

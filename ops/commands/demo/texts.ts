@@ -71,7 +71,7 @@ answer is returned. If it is not, the card is charged and the key is saved with 
 network is slow and the request is sent again.`,
   },
   reason:
-    'Walk through a crash after each step. What does the retry find when the charge went through and nothing was saved?',
+    'Walk through a crash after each call. What does the retry find when the charge went through and nothing was saved?',
 };
 
 type GoodAnalysis = typeof goodGithubAnalysis;

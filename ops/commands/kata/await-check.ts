@@ -48,4 +48,4 @@ export async function awaitCheck(site: Site, path: string, id: string, watcher: 
 }
 
 const checking = ({ stepsDone, steps }: { stepsDone: number; steps: number }): string =>
-  steps === 0 ? 'Checking …' : `Checking: ${stepsDone} of ${steps} steps done …`;
+  steps === 0 ? 'Checking …' : `Checking: ${stepsDone} of ${steps} done …`;

@@ -66,16 +66,16 @@ function Outages({ incidents }: { incidents: readonly string[] }) {
       <h2 id="incidents" className="border-b border-line-strong pb-1.5 text-14">
         Outages that show it
       </h2>
-        <ul className="lines">
-          {incidents.map((slug) => (
-            <li key={slug}>
-              <span>
-                <Link href={`/katas/outage-postmortem/${slug}`}>{incidentName(slug)}</Link>
-                <span className="block text-12 text-ink-3">{findIncident(slug)?.title}</span>
-              </span>
-            </li>
-          ))}
-        </ul>
+      <ul className="lines">
+        {incidents.map((slug) => (
+          <li key={slug}>
+            <span>
+              <Link href={`/katas/outage-postmortem/${slug}`}>{incidentName(slug)}</Link>
+              <span className="block text-12 text-ink-3">{findIncident(slug)?.title}</span>
+            </span>
+          </li>
+        ))}
+      </ul>
     </section>
   );
 }

@@ -1,11 +1,11 @@
 'use client';
-/** The source with its conversations, after those on steps. */
+/** The source with its conversations, after those on events. */
 import { Fragment } from 'react';
 import type { Language } from '#contract/language/languages.ts';
 import { hiddenWords } from '#contract/teaching/conversation.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { CommentedSource, type Picked } from '../_conversation/commented-source.tsx';
-import { StepThreads } from '../_conversation/step-threads.tsx';
+import { EventThreads } from '../_conversation/event-threads.tsx';
 import type { Talk } from '../_conversation/use-discussion.ts';
 
 interface SourceSectionProps {
@@ -40,7 +40,7 @@ export function SourceSection({ id, leftOut, verdict, ...source }: SourceSection
         </p>
       )}
       <div className="source-box">
-        {talk && verdict && <StepThreads talk={talk} verdict={verdict} />}
+        {talk && verdict && <EventThreads talk={talk} verdict={verdict} />}
         <CommentedSource {...source} />
       </div>
     </section>

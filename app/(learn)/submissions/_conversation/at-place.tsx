@@ -1,5 +1,5 @@
 'use client';
-/** All that stands at one line or step: its conversations, and a field to start one. */
+/** All that stands at one line or event: its conversations, and a field to start one. */
 import { useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Conversation, ConversationPlace, Side } from '#contract/teaching/conversation.ts';
@@ -22,7 +22,7 @@ interface AtPlaceProps {
 
 export function AtPlace({ talk, place, conversations, open, onLeave }: AtPlaceProps) {
   const frame = useRef<HTMLDivElement>(null);
-  // One key for all lines, and one for all steps, so that the text follows its writer to a better place.
+  // One key for all lines, and one for all events, so that the text follows its writer to a better place.
   const unsent = `${talk.submission} ${place.kind}`;
   const isTyped = useUnsent(unsent) !== '';
   const isTaken = conversations.some((conversation) => writesIn(talk, conversation));
@@ -46,7 +46,7 @@ export function focusPlace(within: Element, side: Side): void {
   within.querySelector('.thread > :last-child')?.scrollIntoView({ block: 'nearest' });
 }
 
-/** “Ask about line 40”, “Comment on this step” */
+/** “Ask about line 40”, “Comment on this event” */
 export const invitation = (side: Side, what: string): string =>
   `${side === 'learner' ? 'Ask about' : 'Comment on'} ${what}`;
 

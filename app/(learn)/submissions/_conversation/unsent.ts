@@ -1,7 +1,7 @@
 'use client';
 /**
  * Comments that are typed but not sent. They live outside any component, so they survive a closed field or dialog, a
- * move to another line or step, and a visit to another page.
+ * move to another line or event, and a visit to another page.
  */
 import { useSyncExternalStore } from 'react';
 

@@ -51,7 +51,7 @@ const writtenSchema = z.object({
   cohort: z.uuid('Choose a cohort.'),
   place: z
     .unknown()
-    .refine((place) => placeSchema.safeParse(place).success, 'Choose a line or a step.')
+    .refine((place) => placeSchema.safeParse(place).success, 'Choose a line or an event.')
     .pipe(placeSchema),
   text: plainText('a comment', commentLengthMax),
 });

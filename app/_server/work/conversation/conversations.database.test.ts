@@ -131,8 +131,8 @@ it('the site refuses a comment that is empty, too long or on a place that does n
   const at = (place: object) => write(learner, 'Why?', { place });
   expect([await at(line(3)), await at(step(0))]).toEqual(['done', 'done']);
   expect(await at(line(4))).toBe('This submission has no such line.');
-  for (const place of [step(1), step(0, 'sample')]) expect(await at(place)).toMatch(/no such step/);
-  for (const place of [line(0), line(1.5), step(-1), {}]) expect(await at(place)).toBe('Choose a line or a step.');
+  for (const place of [step(1), step(0, 'sample')]) expect(await at(place)).toMatch(/no such event/);
+  for (const place of [line(0), line(1.5), step(-1), {}]) expect(await at(place)).toBe('Choose a line or an event.');
   expect(await write(learner, ' \u200b')).toBe('Write a comment first.');
   expect(await write(learner, 'a'.repeat(2001))).toBe('Keep a comment to 2,000 characters or fewer.');
 });

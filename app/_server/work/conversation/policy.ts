@@ -49,7 +49,7 @@ export function mayAdd(side: Side, { comments, isAsked, allComments, conversatio
     return denied(`This submission has ${conversationsMax} conversations. Write in one of them.`);
   // The last comment is an instructor's, so that every request can be answered.
   if (comments >= (side === 'learner' ? commentsMax - 1 : commentsMax))
-    return denied('This conversation is full. Continue at another line or step.');
+    return denied('This conversation is full. Continue at another line or event.');
   return side === 'learner' && waiting >= waitingMax
     ? denied(`${waitingMax} of your questions are waiting. Withdraw one, or wait for an answer.`)
     : allowed;
@@ -62,5 +62,5 @@ export function mayStartAt(place: ConversationPlace, source: string, verdict: Ve
   const execution = verdict && executionOf(verdict, place.execution);
   return execution && place.step < traceOf(execution).events.length
     ? allowed
-    : denied('This submission’s verdict has no such step.');
+    : denied('This submission’s verdict has no such event.');
 }

@@ -30,7 +30,7 @@ export const Threw = ({ error, line }: NonNullable<Position['threw']>) => (
     <samp className="text-12 wrap-anywhere" translate="no">
       {error}
     </samp>
-    That ends this execution. Go back a step to try something else.
+    That ends this execution. Undo your move to try something else.
   </div>
 );
 

@@ -71,7 +71,7 @@ test('the state shows votes, timers, console output and partitions if the trace 
   const view = stateReaderOf({ ...twoLeaders, cuts, events: [...twoLeaders.events.slice(0, 13), event] })(13);
   expect(view.parts.find(({ title }) => title.startsWith('Votes'))!.title).toContain('counted by the judge');
   expect(part(view, 'Timers')).toEqual(['due at none none 241 and 407 ms*']);
-  expect(view.notes).toContain('The network is partitioned: 0 and 1 | 2.');
+  expect(view.notes).toContain('The network is partitioned: 0 and 1 are cut off from 2.');
   expect(view.console).toBe('won term 1⟨U+202E⟩');
 });
 

@@ -1,5 +1,5 @@
 'use client';
-/** Lets a counterexample's author play on by hand from any step. The board is downloaded only then. */
+/** Lets a counterexample's author play on by hand from any event. The board is downloaded only then. */
 import { Hand } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -9,16 +9,16 @@ import { smallIcon } from '#ui/signs/icon.ts';
 import type { OwnGame } from '../steering/own-game.tsx';
 import { steerableIn } from '../story/execution.ts';
 import type { OwnCode } from '../variables/own-code.ts';
-import { playableStep } from './stepping/playable-step.ts';
+import { playableEvent } from './stepping/playable-event.ts';
 
 type State =
   | { kind: 'offered' | 'loading' | 'unreachable' }
-  | { kind: 'playing'; Game: typeof OwnGame; step: number; opener: HTMLElement | null };
+  | { kind: 'playing'; Game: typeof OwnGame; event: number; opener: HTMLElement | null };
 
 export interface TakeOver {
   state: State['kind'];
-  /** `step` is an index into the counterexample's events. */
-  from(step: number): void;
+  /** `event` is an index into the counterexample's events. */
+  from(event: number): void;
   /** While this is set, it replaces the viewer. */
   board: ReactNode;
 }
@@ -34,7 +34,7 @@ export function useTakeOver(
   const counterexample = code && steerableIn(execution, code.language);
   if (!counterexample) return null;
 
-  async function open(step: number): Promise<void> {
+  async function open(event: number): Promise<void> {
     if (state.kind === 'loading') return;
     setState({ kind: 'loading' });
     const opener = document.querySelector<HTMLElement>('.viewer :focus');
@@ -42,7 +42,7 @@ export function useTakeOver(
     if (!loaded) return setState({ kind: 'unreachable' });
     // The board takes the focus only if nothing has it.
     opener?.blur();
-    setState({ kind: 'playing', Game: loaded.OwnGame, step, opener });
+    setState({ kind: 'playing', Game: loaded.OwnGame, event, opener });
   }
   function leave(opener: HTMLElement | null): void {
     flushSync(() => setState({ kind: 'offered' }));
@@ -54,21 +54,21 @@ export function useTakeOver(
         kata={kata}
         language={code.language}
         source={code.source}
-        opening={{ kind: 'counterexample', counterexample, step: playableStep(counterexample, state.step) }}
+        opening={{ kind: 'counterexample', counterexample, step: playableEvent(counterexample, state.event) }}
         timer={timer}
         onLeave={() => leave(state.opener)}
       />
     </div>
   );
-  return { state: state.kind, from: (step) => void open(step), board };
+  return { state: state.kind, from: (event) => void open(event), board };
 }
 
-export const TakeOverButton = ({ takeOver, step }: { takeOver: TakeOver; step: number }) => (
+export const TakeOverButton = ({ takeOver, event }: { takeOver: TakeOver; event: number }) => (
   <Button
     className="take-over"
-    title="Make the next moves yourself, from this step"
+    title="Make the next moves yourself, from this event"
     aria-keyshortcuts="o"
-    onClick={() => takeOver.from(step)}
+    onClick={() => takeOver.from(event)}
   >
     <Hand {...smallIcon} className="max-wide:hidden" />
     {takeOver.state === 'loading' ? 'Opening' : 'Play from here'}{' '}

@@ -1,5 +1,5 @@
 'use client';
-/** The viewer's top bar: breadcrumbs or an attempt's clock, menus and the link to this step. */
+/** The viewer's top bar: breadcrumbs or an attempt's clock, menus and the link to this event. */
 import { Check, ChevronLeft, ChevronRight, Link2, X } from 'lucide-react';
 import { Fragment, memo, type ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
@@ -29,7 +29,7 @@ interface ViewerBarProps {
 }
 
 const copyFaces = {
-  no: { Glyph: Link2, words: 'Copy link to this step' },
+  no: { Glyph: Link2, words: 'Copy link to this event' },
   yes: { Glyph: Check, words: 'Link copied' },
   refused: { Glyph: X, words: 'Not copied: use the address bar' },
 };

@@ -15,7 +15,7 @@ import type { AttemptFrame } from './attempt-frame.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
 import { EmptyExecution } from './empty-execution.tsx';
 import { CallTable } from './panes/call-table.tsx';
-import { CommentsButton, CommentsPane, type StepComments, useCommentsPane } from './panes/comments.tsx';
+import { CommentsButton, CommentsPane, type EventComments, useCommentsPane } from './panes/comments.tsx';
 import { StatePane } from './panes/state-pane.tsx';
 import { StoryHead } from './panes/story-head.tsx';
 import { StoryList } from './panes/story-list.tsx';
@@ -23,7 +23,7 @@ import { Announcer } from './stepping/announcer.tsx';
 import { narrationOf } from './stepping/narration.ts';
 import { type Front, Peek } from './stepping/peek.tsx';
 import { storyOf } from './stepping/shown-lines.ts';
-import { StepWords } from './stepping/step-words.tsx';
+import { EventWords } from './stepping/event-words.tsx';
 import { Stepper } from './stepping/stepper.tsx';
 import { useStepping } from './stepping/use-stepping.ts';
 import { type TakeOver, TakeOverButton, TakeOverTrouble, useTakeOver } from './take-over.tsx';
@@ -56,8 +56,8 @@ export interface ViewerProps {
   code: OwnCode;
   /** Only its author's browser may run it. */
   isAuthor: boolean;
-  /** Set if the reader may read or write comments on its steps. */
-  comments?: StepComments;
+  /** Set if the reader may read or write comments on its events. */
+  comments?: EventComments;
 }
 
 export function Viewer(props: ViewerProps) {
@@ -67,15 +67,15 @@ export function Viewer(props: ViewerProps) {
   return (
     <>
       {takeOver?.board}
-      {/* While hidden, the steps hear no keys, but keep their place and any unsent comment. */}
+      {/* While hidden, the viewer hears no keys, but keeps its place and any unsent comment. */}
       <Activity mode={takeOver?.board ? 'hidden' : 'visible'}>
-        <Steps {...props} takeOver={takeOver} />
+        <Panes {...props} takeOver={takeOver} />
       </Activity>
     </>
   );
 }
 
-function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
+function Panes(props: ViewerProps & { takeOver: TakeOver | null }) {
   const { execution, kata, part, suite, rule, crumbs, at, attempt, path, code, comments, takeOver } = props;
   const whole = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const { unfolded, choose } = useLaneChoice(whole);
@@ -178,11 +178,11 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
           />
         </section>
         {comments && pane.isOpen && (
-          <CommentsPane comments={comments} pane={pane} narration={narration} step={cursor} onStep={moves.to} />
+          <CommentsPane comments={comments} pane={pane} narration={narration} event={cursor} onEvent={moves.to} />
         )}
         <section className="pane viewer-state" aria-label="Node state">
           <div className="pane-head">
-            <h2 className="grow">{`After step ${grouped(place + 1)}, at ${narration.when(cursor)}`}</h2>
+            <h2 className="grow">{`After event ${grouped(place + 1)}, at ${narration.when(cursor)}`}</h2>
           </div>
           <StatePane
             shown={shown}
@@ -194,11 +194,11 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
           />
         </section>
       </main>
-      {isFull && <StepWords narration={narration} event={cursor} onLeave={toggleFull} />}
+      {isFull && <EventWords narration={narration} event={cursor} onLeave={toggleFull} />}
       <Peek narration={narration} front={front} event={cursor} onFront={setFront} />
       {takeOver?.state === 'unreachable' && <TakeOverTrouble />}
       <Stepper {...told} cursor={cursor}>
-        {takeOver && !isFull && <TakeOverButton takeOver={takeOver} step={cursor} />}
+        {takeOver && !isFull && <TakeOverButton takeOver={takeOver} event={cursor} />}
         {comments && !isFull && <CommentsButton comments={comments} pane={pane} className="wide:hidden" />}
       </Stepper>
       <Announcer narration={narration} event={cursor} />

@@ -14,5 +14,5 @@ export function forfeitWords({ of, cohorts }: Forfeit, reader: 'writer' | 'revie
       ? `${isWriter ? 'You' : 'The author'} wrote this after seeing ${key}, so it`
       : `${isWriter ? 'You have' : 'The author has'} since seen ${key}, so a new version`;
   const names = listedNames(cohorts.map(({ name }) => `“${visibleText(name)}”`));
-  return `${cause} earns no points in ${names}. Earlier marks stay, and the standard isn’t affected.`;
+  return `${cause} earns no points in ${names}. Earlier marks stay, and the completion standard isn’t affected.`;
 }

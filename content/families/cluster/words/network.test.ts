@@ -9,13 +9,13 @@ const timer = (at: number, ...sent: TraceMessage[]): TraceEvent => ({ at, node: 
 const receive = (at: number, message: TraceMessage): TraceEvent => ({ at, node: 1, kind: 'receive', state, message });
 const outcomes = (trace: Trace) => trace.events.map((_, index) => tellingOf(trace).event(index).outcome);
 
-test('the story says which messages were lost, late and duplicated', () => {
+test('the story says which messages were lost, slow and duplicated', () => {
   const twice = beat(0, 1, [90, 95]);
   expect(
     outcomes({ nodes: 3, events: [timer(10, twice, beat(1, 2, [])), receive(90, twice), receive(95, twice)] }),
   ).toEqual([
     'sends heartbeats to 1 and 2; its message to node 2 is lost',
-    'the message is late: it took 80 ms',
+    'the message was slow: it took 80 ms',
     'the message is a duplicate',
   ]);
 });
@@ -24,7 +24,24 @@ test('the story says when a partition begins and ends, even among collapsed even
   const cuts = [0, 1].map((from) => ({ from, to: 1 - from, since: 55, until: 120 }));
   const trace = { nodes: 2, cuts, events: Array.from({ length: 20 }, (_, index) => timer(index * 10)) };
   const told = linesOf(trace, new Set()).flatMap((line) => (line.kind === 'event' ? outcomes(trace)[line.index] : []));
-  expect(told).toEqual(['', 'by now the network is partitioned: 0 | 1', 'by now the network has healed']);
+  expect(told).toEqual(['', 'by now the network is partitioned: 0 is cut off from 1', 'by now the network has healed']);
+});
+
+test('the story names each group of a partition with more than two', () => {
+  const apart = [
+    [0, 2],
+    [1, 2],
+    [0, 3],
+    [1, 3],
+    [2, 3],
+  ] as const;
+  const cuts = apart.flatMap(([from, to]) => [
+    { from, to, since: 5 },
+    { from: to, to: from, since: 5 },
+  ]);
+  expect(outcomes({ nodes: 4, cuts, events: [timer(10)] })).toEqual([
+    'by now the network is partitioned into the groups (0 and 1), (2) and (3)',
+  ]);
 });
 
 test('the story calls no message lost if the trace does not say so', () => {

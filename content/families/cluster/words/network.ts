@@ -12,7 +12,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 export const usualDelayMs = 20;
 
 /**
- * Clauses by event: partitions that began or ended before it, a duplicate or late message that it received, and its
+ * Clauses by event: partitions that began or ended before it, a duplicate or slow message that it received, and its
  * lost messages.
  */
 export function networkRemarks(
@@ -32,7 +32,7 @@ export function networkRemarks(
     if (receive === undefined) continue;
     if (duplicate) remark(receive, 'the message is a duplicate');
     else if (isLate(trace, passage, lateAfterMs))
-      remark(receive, `the message is late: it took ${Math.round(arrives! - trace.events[send!]!.at)} ms`);
+      remark(receive, `the message was slow: it took ${Math.round(arrives! - trace.events[send!]!.at)} ms`);
   }
   for (const [send, lanes] of unreached(passages)) {
     const to = enumerated(inRanges([...lanes].map(names.id)));
@@ -56,13 +56,16 @@ function unreached(passages: readonly Passage[]): ReadonlyMap<number, ReadonlySe
   return found;
 }
 
-/** "The network is partitioned: 0 and 1 | 2, 3 and 4."; null if no link is cut. */
+/** "The network is partitioned: 0 and 1 are cut off from 2, 3 and 4."; null if no link is cut. */
 export function cutInWords({ nodes, cuts = [] }: Trace, names: Names, at: number): string | null {
   const now = cuts.filter(({ since, until = Infinity }) => since <= at && at < until);
   if (now.length === 0) return null;
   const sides = sidesOf(now, nodes);
-  if (sides.length > 1)
-    return `The network is partitioned: ${sides.map((side) => enumerated(inRanges(side.map(names.id)))).join(' | ')}.`;
+  const groups = sides.map((side) => enumerated(inRanges(side.map(names.id))));
+  if (sides.length > 2)
+    return `The network is partitioned into the groups ${enumerated(groups.map((one) => `(${one})`))}.`;
+  if (sides.length === 2)
+    return `The network is partitioned: ${groups[0]} ${sides[0]!.length === 1 ? 'is' : 'are'} cut off from ${groups[1]}.`;
   const [{ from, to }, ...others] = now as [(typeof now)[0], ...typeof now];
   const more =
     others.length === 0 ? '' : `, as are those on ${others.length} other link${others.length === 1 ? '' : 's'}`;

@@ -78,6 +78,6 @@ export const chargeLevels: readonly Level[] = [
       'effect C',
     ],
     bug: 'the takeover trusts an earlier read',
-    text: 'Both retries saw the abandoned claim, and both overwrote it. A check protects a write only if the store does both in one step. Update only if the claim is still the one that you read:',
+    text: 'Both retries saw the abandoned claim, and both overwrote it. A check protects a write only if the store does both in one operation. Update only if the claim is still the one that you read:',
   },
 ];

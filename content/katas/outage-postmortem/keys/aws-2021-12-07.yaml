@@ -135,8 +135,8 @@ questions:
       they watch (failure detectors, blast radius). Keep workloads running when their control plane fails, as virtual machines here did (blast
       radius). Expect late messages (timing models).
     lookFor:
-      - Cites two concepts, each with a runbook step.
-      - At least one step eases the congestion, or keeps monitoring or services working during it.
+      - Cites two concepts, each with a runbook action.
+      - At least one action eases the congestion, or keeps monitoring or services working during it.
 
 traps:
   - >-

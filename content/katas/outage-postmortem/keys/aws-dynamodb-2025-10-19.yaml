@@ -144,8 +144,8 @@ questions:
       election: fencing). Limit how many leases are re-established at once (overload). Limit how much capacity failed health checks may
       remove (failure detectors). Assume slowness, not only death (timing models).
     lookFor:
-      - Cites two concepts, each with a runbook step.
-      - At least one step protects the active plan, eases the overload, or restrains the health checks.
+      - Cites two concepts, each with a runbook action.
+      - At least one action protects the active plan, eases the overload, or restrains the health checks.
 
 traps:
   - >-

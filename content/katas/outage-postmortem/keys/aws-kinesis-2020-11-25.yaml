@@ -133,8 +133,8 @@ questions:
       Divide the front end into cells, so that one limit stops one cell (blast radius). Alert on thread count (failure detectors). Make
       starting cheap, and limit how many start at once (overload). Keep the status page independent of what it reports on (blast radius).
     lookFor:
-      - Cites two concepts, each with a runbook step.
-      - At least one step catches the thread limit early, keeps it from stopping every server, or speeds up the restart.
+      - Cites two concepts, each with a runbook action.
+      - At least one action catches the thread limit early, keeps it from stopping every server, or speeds up the restart.
 
 traps:
   - >-

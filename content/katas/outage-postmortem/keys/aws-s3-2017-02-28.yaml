@@ -118,8 +118,8 @@ questions:
       by one, and run the status console from several regions (blast radius). Rehearse the restart; allow for the backlog of waiting requests
       (overload). Write down how much may be lost at once (failure models).
     lookFor:
-      - Cites two concepts, each with a runbook step.
-      - At least one step limits what one command may remove, or shortens the recovery, as cells do.
+      - Cites two concepts, each with a runbook action.
+      - At least one action limits what one command may remove, or shortens the recovery, as cells do.
 
 traps:
   - >-

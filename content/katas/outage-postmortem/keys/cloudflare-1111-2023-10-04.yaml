@@ -119,7 +119,7 @@ questions:
       (failure detectors); the report promises such an alert. Treat a copy as a replica that may be stale (replication).
       Accept unknown record types, and count a useless answer as a failure of the source (failure models).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them covers the age or expiry of the copy, or a zone that fails to load.
 
 traps:

@@ -148,8 +148,8 @@ questions:
       replicas in service after a promotion: a defect forced them all to be rebuilt, and one database carried every
       read (replication, blast radius).
     lookFor:
-      - Cites two concepts, each with a runbook step that would have changed this outage.
-      - A step deals with the half-working switch, the elections, the hasty promotion or the loss of the replicas.
+      - Cites two concepts, each with a runbook action that would have changed this outage.
+      - An action deals with the half-working switch, the elections, the hasty promotion or the loss of the replicas.
 
 traps:
   - >-

@@ -118,7 +118,7 @@ questions:
       wrong answers and not only missing ones, and check what a deployment is about to point to (failure models). Let an
       alert trigger an automatic return to a known good build (failure detectors).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them covers checking a deployment’s target, or a rollback that works when the store is down.
     quote:
       text: >-

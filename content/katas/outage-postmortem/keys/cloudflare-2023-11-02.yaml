@@ -139,7 +139,7 @@ questions:
       the critical services need to more than one place (replication). Limit the rush on the site that takes over
       (overload). A warning from the operator about the power would also have helped (failure detectors).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them prepares for the loss of a whole site, for example with a drill, a second copy or an early warning.
 
 traps:

@@ -128,7 +128,7 @@ questions:
       Let a proxy that receives a bad file keep the last good one (blast radius). Rate-limit the rush of logins afterwards (overload). Show
       operators which version a machine has, so that flapping can be told from an attack (failure detectors).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - >-
         One of them covers catching, containing or undoing a bad file, for example by validating it or rolling it out in
         stages.

@@ -123,7 +123,7 @@ questions:
       stepping clock among the faults, and test one (failure models). Roll a fix out to one machine, one site, the worst site, then all, as
       was done (blast radius).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them covers a clock that steps back, or the negative duration that results.
 
 traps:

@@ -135,8 +135,8 @@ questions:
       (failure models). Switch the check on, and count a check that could not run as failed (failure detectors). Write down what
       consensus promises and what it leaves to the application of the log (consensus).
     lookFor:
-      - Cites two concepts, each with a runbook step that would have changed this outage.
-      - A step prevents the skipped entry, or finds it sooner.
+      - Cites two concepts, each with a runbook action that would have changed this outage.
+      - An action prevents the skipped entry, or finds it sooner.
 
 traps:
   - >-

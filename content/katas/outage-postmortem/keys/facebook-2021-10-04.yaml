@@ -128,7 +128,7 @@ questions:
       Keep a way in that needs neither the backbone nor DNS (blast radius). Rehearse the loss of everything, not of one region,
       including the gradual return of load (failure models).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them covers emergency access, or limiting what can fail together.
 
 traps:

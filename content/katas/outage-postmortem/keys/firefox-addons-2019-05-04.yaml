@@ -124,7 +124,7 @@ questions:
       down: the root key was in an offline module that someone had to drive to, and signing, needed to test, was switched off (blast
       radius).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them covers the expiry date, the shared certificate or the repair path.
 
 traps:

@@ -137,8 +137,8 @@ questions:
       election). Wait out pauses as long as the network is known to have (failure detectors, timing models). Suspend failover during switch
       maintenance (failure models).
     lookFor:
-      - Cites two concepts, each with a runbook step that would have changed this outage.
-      - A step deals with the network freeze, the needless failovers or the slow recovery.
+      - Cites two concepts, each with a runbook action that would have changed this outage.
+      - An action deals with the network freeze, the needless failovers or the slow recovery.
 
 traps:
   - >-

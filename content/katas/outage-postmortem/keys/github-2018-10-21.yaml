@@ -143,8 +143,8 @@ questions:
       replication). Decide beforehand what to give up while split (partitions). Test the applications with a primary that is far away
       (fallacies).
     lookFor:
-      - Cites two concepts, each with a runbook step that would have changed this outage.
-      - A step deals with the failover, the unreplicated writes or the slow recovery.
+      - Cites two concepts, each with a runbook action that would have changed this outage.
+      - An action deals with the failover, the unreplicated writes or the slow recovery.
 
 traps:
   - >-

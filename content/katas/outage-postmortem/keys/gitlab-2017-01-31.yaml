@@ -132,8 +132,8 @@ questions:
       copy is not a backup). Make it hard to mistake one server for another, and slow to delete (blast radius). Count operators and silent
       failures among what may go wrong (failure models).
     lookFor:
-      - Cites two concepts, each with a runbook step.
-      - At least one step ensures a usable backup or standby, or guards against deleting on the wrong server.
+      - Cites two concepts, each with a runbook action.
+      - At least one action ensures a usable backup or standby, or guards against deleting on the wrong server.
 
 traps:
   - >-

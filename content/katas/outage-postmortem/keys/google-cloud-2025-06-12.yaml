@@ -120,7 +120,7 @@ questions:
       code paths error handling and a flag (blast radius). Restart with randomised exponential backoff (overload). Count a poisoned input
       among the faults (failure models).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them covers staged rollouts, surviving bad data, or randomised backoff.
 
 traps:

@@ -117,7 +117,7 @@ questions:
       that a fault in one can’t take a supermajority away (failure models, quorums). Roll fixes out to a few nodes first
       (blast radius). It also helps to let nodes catch up one after another (overload).
     lookFor:
-      - Cites two concepts, each with a runbook step.
+      - Cites two concepts, each with a runbook action.
       - One of them covers the wrong time, the reliance on one program, the rushed fix or the recovery.
     quote:
       text: This fix contained a critical flaw which removed all necessary features for our nodes to function.

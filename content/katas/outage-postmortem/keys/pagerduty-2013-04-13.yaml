@@ -133,8 +133,8 @@ questions:
       single connection separates a majority (quorums). Decide beforehand what may still be sent while split
       (partitions). Set timeouts that allow for slow links between the sites (timing models).
     lookFor:
-      - Cites two concepts, each with a runbook step that would have changed this outage.
-      - A step deals with what the sites share, the lost quorum, or the slow detection and recovery.
+      - Cites two concepts, each with a runbook action that would have changed this outage.
+      - An action deals with what the sites share, the lost quorum, or the slow detection and recovery.
 
 traps:
   - >-

@@ -148,8 +148,8 @@ questions:
       not only for death (failure detectors, failure models). Replace slow leaders (leader election). Let players back in gradually, as was
       done (overload).
     lookFor:
-      - Cites two concepts, each with a runbook step that would have changed this outage.
-      - A step deals with the reliance on one cluster, its load or slowness, the lost monitoring or the slow restart.
+      - Cites two concepts, each with a runbook action that would have changed this outage.
+      - An action deals with the reliance on one cluster, its load or slowness, the lost monitoring or the slow restart.
 
 traps:
   - >-

@@ -132,8 +132,8 @@ questions:
       elections with some members unhealthy (consensus, leader election). Break the circuit to a shard that does not answer, so that it cannot
       starve the rest (overload, blast radius). Test a rollback to an older version against today’s configuration (blast radius).
     lookFor:
-      - Cites two concepts, each with a runbook step that would have changed this outage.
-      - A step deals with the stalled nodes, the failed election, the spread to the API or the rollback.
+      - Cites two concepts, each with a runbook action that would have changed this outage.
+      - An action deals with the stalled nodes, the failed election, the spread to the API or the rollback.
 
 traps:
   - >-

@@ -164,6 +164,6 @@ function argumentWarning({ argumentEarns, workbench: { solution, controls } }: D
   if (kind === 'too-long') return `${message} The rest won’t be submitted.`;
   const short = `Your argument has ${message}, so it won’t be submitted.`;
   if (controls.attempt?.mode === 'practice' && !argumentEarns) return short;
-  const goal = argumentEarns ? 'For full points, you need' : 'The standard needs';
+  const goal = argumentEarns ? 'For full points, you need' : 'The completion standard needs';
   return `${short} ${goal} a pass and an argument from the same attempt, and you can’t add one later.`;
 }

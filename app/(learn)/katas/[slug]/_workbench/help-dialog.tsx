@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
 import { CommentedSource, type Picked } from '#app/(learn)/submissions/_conversation/commented-source.tsx';
 import { blamedLine, sourceLines } from '#app/(learn)/submissions/_conversation/source-lines.ts';
-import { StepThreads } from '#app/(learn)/submissions/_conversation/step-threads.tsx';
+import { EventThreads } from '#app/(learn)/submissions/_conversation/event-threads.tsx';
 import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { hiddenWords, type ConversationPlace, unsharedWords } from '#contract/teaching/conversation.ts';
@@ -54,7 +54,7 @@ export function HelpDialog({ followed: { subject, state }, place, onView, onClos
         ) : (
           <>
             {talk.cohorts.length === 0 && <p className="note m-4">{talk.hidden ? hiddenWords : unsharedWords}</p>}
-            {verdict && <StepThreads talk={talk} verdict={verdict} onView={onView} wanted={place} />}
+            {verdict && <EventThreads talk={talk} verdict={verdict} onView={onView} wanted={place} />}
             <CommentedSource lines={lines} talk={talk} picked={picked} language={subject.language} onPick={pick} />
           </>
         )}

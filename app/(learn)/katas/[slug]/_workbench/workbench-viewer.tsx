@@ -2,7 +2,7 @@
 /** The viewer over the workbench, with the attempt's clock. */
 import { useEffect, useMemo, type ReactNode } from 'react';
 import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
-import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
+import { useEventComments } from '#app/(learn)/submissions/_conversation/use-event-comments.tsx';
 import { executionOf } from '#contract/verdict/execution.ts';
 import { rulesOf } from '#contract/verdict/verdict.ts';
 import { Timer } from '#ui/attempt/timer.tsx';
@@ -50,7 +50,7 @@ type Framed<Kind> = Pick<ViewerProps, 'steerable' | 'crumbs' | 'attempt' | 'code
 function VerdictViewer({ viewed, asks, hasPage, ...frame }: Framed<'verdict'> & { asks: boolean; hasPage: boolean }) {
   const { submission, verdict, name, step } = viewed;
   const cameFor = step !== undefined;
-  const comments = useStepComments(useDiscussion(submission, asks || cameFor ? 'load' : null), name, cameFor);
+  const comments = useEventComments(useDiscussion(submission, asks || cameFor ? 'load' : null), name, cameFor);
   const execution = useMemo(() => executionOf(verdict, name), [verdict, name]);
   if (execution === null) return null;
   const rule = execution.kind === 'violation' ? execution.violation.invariant : undefined;

@@ -55,7 +55,7 @@ function setBy({ name, ticked, own }: Offered, published: readonly IncidentRow[]
   if (ticked.length === 0) return { title, rows: own };
   return {
     title,
-    note: 'Of the listed incidents, only these earn points in this course. Any incident will do for the standard.',
+    note: 'Of the listed incidents, only these earn points in this course. Any incident will do for the completion standard.',
     rows: [...own, ...published].filter(({ slug }) => ticked.includes(slug)),
   };
 }

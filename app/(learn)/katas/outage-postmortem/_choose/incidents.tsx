@@ -64,7 +64,7 @@ export function Incidents({
           </p>
           {withoutPoints.length > 0 && (
             <p className="note note-ochre mb-3 wrap-anywhere">
-              It takes you towards the standard, but earns no points in {listedNames(withoutPoints)}.
+              It takes you towards the completion standard, but earns no points in {listedNames(withoutPoints)}.
             </p>
           )}
         </PersonalForm>

@@ -15,7 +15,7 @@ export function WorkedSteps() {
       <div className="p-4">
         <Story />
       </div>
-      <StepBar stepping={stepping} sentences={questions.map(({ question }) => question)} />
+      <StepBar stepping={stepping} next="Next question" sentences={questions.map(({ question }) => question)} />
       <div className="worked-steps px-4 pb-3">
         {questions.map((question, index) => (
           <div key={question.id} data-current={index === stepping.index}>

@@ -242,8 +242,7 @@ function ofLine(line: MessageLine, index: number, { telling, gap, diagram }: Spe
   const lost = line.fate === 'lost';
   const isNamed = line.lit || diagram.labelsEveryMessage;
   if (!words || !(isNamed || (lost && gap >= roomy))) return null;
-  const late = diagram.blamesUndelivered && line.fate === 'flying' ? 'slow' : 'late';
-  const state = lost ? 'lost' : line.duplicate ? 'duplicate' : line.late ? late : '';
+  const state = lost ? 'lost' : line.duplicate ? 'duplicate' : line.late ? 'slow' : '';
   const said = (text: string) => [[text, state].filter(Boolean).join(', ')];
   const names = namesIn(words, gap, diagram.hasShortMessages);
   const addressed = line.foldedEnd ? [...names.map((name) => `${name} ${line.foldedEnd}`), line.foldedEnd] : [];

@@ -81,7 +81,7 @@ function signsIn(layout: SpaceTimeLayout): [Sign, string][] {
     ['unproven', 'not provably alive', bars.length > 0],
     ['renewal', 'renewed', bars.some(({ renewals }) => renewals.length > 0)],
     ['request', 'request until its reply', requests.length > 0],
-    ['other-request', 'not cited', requests.some(({ safe }) => safe.length === 0)],
+    ['other-request', 'other request', requests.some(({ safe }) => safe.length === 0)],
     ['judge', 'played by the judge', lanes.some(({ strokes }) => strokes[0]?.look === 'judge')],
     ['fold', 'folded nodes', lanes.some(({ strokes }) => strokes[0]?.look === 'fold')],
     ['cone', 'what led to it', cone.some(({ from, to }) => from.x !== to.x || from.y !== to.y)],

@@ -60,7 +60,7 @@ describe('two leaders in one term', () => {
     const xs = [0, 2].map((node) => layout.lanes[node]!.x).toSorted((one, other) => one - other);
     for (const { x1, x2 } of layout.cuts) expect(x1 > xs[0]! && x2 < xs[1]!).toBe(true);
     expect(layout.cuts.length).toBeGreaterThan(0);
-    expect(said).toContain('0 | 2');
+    expect(said).toContain('0 cut off from 2');
   });
 });
 

@@ -1,4 +1,4 @@
-/** Lays out each partition as a band between the lanes that it divides, for its duration, labelled with its sides. */
+/** Lays out each partition as a band between the lanes that it divides, for its duration, labelled with who is cut off. */
 import { wordsOf } from '#content/find-words.ts';
 import { type Partition, partitionInWords, partitionsOf } from '#content/words/partitions.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -9,7 +9,7 @@ import type { TimeScale } from './time-scale.ts';
 export interface CutBand extends Box {
   /** Where the link is cut. */
   edge: number;
-  /** "0 | 1 2". */
+  /** "0 cut off". */
   text: string;
   /** The first event that it divides. */
   since: number;

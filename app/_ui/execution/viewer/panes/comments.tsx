@@ -1,30 +1,30 @@
 'use client';
-/** The viewer's place for conversations on steps: a button, a pane and marks. Its page supplies what they hold. */
+/** The viewer's place for conversations on events: a button, a pane and marks. Its page supplies what they hold. */
 import { MessageSquareText, X } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import type { Line } from '#ui/execution/story/fold.ts';
 import { icon, smallIcon } from '#ui/signs/icon.ts';
-import { type Narration, stepTitle } from '../stepping/narration.ts';
+import { type Narration, eventTitle } from '../stepping/narration.ts';
 import { isShown } from '../stepping/steps.ts';
 
-export interface StepComments {
+export interface EventComments {
   /** The events that have a conversation, in order. */
   marked: ReadonlySet<number>;
   /** The button's text. */
   label: string;
-  /** Whether the reader came for the first step's conversation. */
+  /** Whether the reader came for the first event's conversation. */
   openFirst: boolean;
   render(props: CommentsProps): ReactNode;
 }
 
 export interface CommentsProps {
   /** The current event. */
-  step: number;
+  event: number;
   /** Rises each time that the reader calls for the pane, which then takes the focus. */
   calls: number;
-  titleOf(step: number): string;
-  onStep(step: number): void;
+  titleOf(event: number): string;
+  onEvent(event: number): void;
   onClose(): void;
 }
 
@@ -35,8 +35,8 @@ interface Pane {
   close(): void;
 }
 
-/** Until the reader decides, the pane is open if any step has a conversation. `onShow` brings it to a phone's front. */
-export function useCommentsPane(comments: StepComments | undefined, onShow: (shown: boolean) => void): Pane {
+/** Until the reader decides, the pane is open if any event has a conversation. `onShow` brings it to a phone's front. */
+export function useCommentsPane(comments: EventComments | undefined, onShow: (shown: boolean) => void): Pane {
   const [chosen, choose] = useState<{ isOpen: boolean; calls: number } | null>(null);
   const isOpen = comments !== undefined && (chosen?.isOpen ?? (comments.openFirst || comments.marked.size > 0));
   const calls = chosen?.calls ?? Number(comments?.openFirst ?? false);
@@ -60,7 +60,7 @@ export function useCommentsPane(comments: StepComments | undefined, onShow: (sho
 }
 
 interface CommentsButtonProps {
-  comments: StepComments;
+  comments: EventComments;
   pane: Pane;
   className: string;
 }
@@ -78,30 +78,30 @@ export const CommentsButton = ({ comments: { label, marked }, pane, className }:
 );
 
 interface CommentsPaneProps {
-  comments: StepComments;
+  comments: EventComments;
   pane: Pane;
   narration: Narration;
-  step: number;
-  onStep(step: number): void;
+  event: number;
+  onEvent(event: number): void;
 }
 
-export function CommentsPane({ comments, pane, narration, step, onStep }: CommentsPaneProps) {
-  const titleOf = (event: number) => stepTitle(narration, event);
-  // The button that leads to a step disappears there, so the focus follows into its conversation.
+export function CommentsPane({ comments, pane, narration, event, onEvent }: CommentsPaneProps) {
+  const titleOf = (event: number) => eventTitle(narration, event);
+  // The button that leads to an event disappears there, so the focus follows into its conversation.
   const follow = (to: number) => {
-    onStep(to);
+    onEvent(to);
     pane.open();
   };
   return (
     <section className="pane viewer-comments" aria-label="Comments">
       <div className="pane-head">
-        <h2 className="grow py-1 text-wrap wrap-anywhere">{titleOf(step)}</h2>
+        <h2 className="grow py-1 text-wrap wrap-anywhere">{titleOf(event)}</h2>
         <Button look="ghost" size="square" className="-mr-2 flex-none" aria-label="Hide comments" onClick={pane.close}>
           <X {...icon} />
         </Button>
       </div>
-      <div className="pane-body" tabIndex={0} role="region" aria-label="Comments on this step">
-        {comments.render({ step, calls: pane.calls, titleOf, onStep: follow, onClose: pane.close })}
+      <div className="pane-body" tabIndex={0} role="region" aria-label="Comments on this event">
+        {comments.render({ event, calls: pane.calls, titleOf, onEvent: follow, onClose: pane.close })}
       </div>
     </section>
   );

@@ -1,5 +1,5 @@
 'use client';
-/** Announces the current step once stepping pauses. A held key would otherwise queue hundreds of sentences. */
+/** Announces the current event once stepping pauses. A held key would otherwise queue hundreds of sentences. */
 import { useEffect, useRef, useState } from 'react';
 import { enumerated, inLine } from '#content/words/reading.ts';
 import type { Narration } from './narration.ts';

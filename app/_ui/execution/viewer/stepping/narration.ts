@@ -26,7 +26,7 @@ export interface Narration {
 }
 
 /** “Node 0: Receives a vote from node 1, at 204.5 ms” */
-export const stepTitle = ({ trace, names, telling, when }: Narration, event: number): string =>
+export const eventTitle = ({ trace, names, telling, when }: Narration, event: number): string =>
   `${names.head(trace.events[event]!.node)}: ${telling.event(event).action}, at ${when(event)}`;
 
 /** Whether `Outcome` has anything to say. */

@@ -1,6 +1,6 @@
 'use client';
 /**
- * Shows the current step in one line on a phone. It opens the list and the state, which do not fit beside the diagram.
+ * Shows the current event in one line on a phone. It opens the list and the state, which do not fit beside the diagram.
  */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { icon } from '#ui/signs/icon.ts';

@@ -30,11 +30,17 @@ export const Stepper = memo(function Stepper(props: StepperProps) {
   const { violatedAt } = narration;
   const broken = cursor === violatedAt;
   const last = lines.length - 1;
-  const step = `Step ${place + 1} of ${lines.length}`;
+  const position = `Event ${place + 1} of ${lines.length}`;
   const buttons = [
     { label: 'Go to start', title: 'Go to start, Home', Glyph: SkipBack, off: place <= 0, go: moves.start },
-    { label: 'Back one step', title: 'Back, ←', Glyph: ChevronLeft, off: place <= 0, go: () => moves.by(-1) },
-    { label: 'Forward one step', title: 'Forward, →', Glyph: ChevronRight, off: place >= last, go: () => moves.by(1) },
+    {
+      label: 'Previous event',
+      title: 'Previous event, ←',
+      Glyph: ChevronLeft,
+      off: place <= 0,
+      go: () => moves.by(-1),
+    },
+    { label: 'Next event', title: 'Next event, →', Glyph: ChevronRight, off: place >= last, go: () => moves.by(1) },
     ...(violatedAt === undefined
       ? []
       : [
@@ -64,13 +70,13 @@ export const Stepper = memo(function Stepper(props: StepperProps) {
           min={0}
           max={Math.max(0, last)}
           value={Math.max(0, place)}
-          aria-label="Step"
-          aria-valuetext={`${step}, ${narration.when(cursor)}${broken ? ', broken rule' : ''}`}
+          aria-label="Event"
+          aria-valuetext={`${position}, ${narration.when(cursor)}${broken ? ', broken rule' : ''}`}
           className={broken ? 'broken' : undefined}
           onChange={({ target }) => moves.toLine(target.valueAsNumber)}
         />
       </div>
-      <p className="step-n" aria-hidden="true">
+      <p className="event-n" aria-hidden="true">
         <b>{grouped(place + 1)}</b> of {grouped(lines.length)}
       </p>
       <KeyHints violation={violatedAt !== undefined} />

@@ -23,7 +23,7 @@ interface Way<C> {
 
 const notes = {
   scripted: 'The judge played the other nodes, so you start from the beginning, with your code on every node.',
-  lost: 'This execution cannot be played again up to that step, so you start from the beginning.',
+  lost: 'This execution cannot be played again up to that event, so you start from the beginning.',
 };
 
 export function* atStart<C extends Openable>(cluster: C): Steps<Opened<C>> {

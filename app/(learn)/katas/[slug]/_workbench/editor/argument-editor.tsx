@@ -34,7 +34,7 @@ export function ArgumentEditor({ value, pasteGuard, readOnly, isForfeit, onChang
         Explain why money moves effectively once even though any message can be lost, delayed or duplicated. Say what
         each part guarantees and where that guarantee ends. Write at least {argumentLeastWords} words in Markdown.{' '}
         {inExam
-          ? 'The exam’s points don’t need it. Only the standard does.'
+          ? 'The exam’s points don’t need it. Only the completion standard does.'
           : 'Afterwards it is compared with a checklist.'}{' '}
         {isForfeit && <b className="text-ochre">{argumentForfeitWords}</b>}
       </p>

@@ -71,7 +71,9 @@ test('a pass names the steps that it reached, and a requirement that it met', ()
     const steps = stepsReachedBy(pass.attempt.id, [pass], findKata(kata)!, catalogue);
     return reachedSentence(steps, requirementsOf([pass]), pass.attempt.id);
   };
-  expect(said('raft-election', 'timed')).toBe('You solved it in time. The standard’s second requirement is met.');
+  expect(said('raft-election', 'timed')).toBe(
+    'You solved it in time. The completion standard’s second requirement is met.',
+  );
   expect(said('logical-clocks', 'timed')).toBe('You solved it in time.');
   expect(said('raft-election', 'practice')).toBe('You solved it.');
   expect(reachedSentence(['from-memory', 'another-way'], [], 'a')).toBe('You solved it from memory and another way.');

@@ -64,7 +64,7 @@ export function reachedSentence(
     evidence.some((one) => one.kind === 'attempt' && one.attempt.id === attempt && one.counting.kind === 'counts'),
   );
   if (served?.state === 'met')
-    sentences.push(`The standard’s ${ordinalWord(served.requirement.number)} requirement is met.`);
+    sentences.push(`The completion standard’s ${ordinalWord(served.requirement.number)} requirement is met.`);
   return sentences.join(' ') || null;
 }
 
@@ -81,7 +81,7 @@ export function argumentSentence(requirements: readonly RequirementStanding[], a
     ),
   );
   if (lacking === undefined) return null;
-  return `Your code passed, but the standard also needs a finished argument in time. ${lacking.missing ?? ''}`.trim();
+  return `Your code passed, but the completion standard also needs a finished argument in time. ${lacking.missing ?? ''}`.trim();
 }
 
 const argumentFaults: readonly WhyNot[] = ['no-argument', 'argument-too-short', 'argument-in-overtime'];

@@ -38,8 +38,8 @@ export function EndAnalysis({ as, timed, findings, caution, onGiveUp, ...dialog 
           </>
         )}
         <p>
-          If you end now, your text is kept, and you can finish it in practice. The standard needs an analysis that is
-          submitted in time.
+          If you end now, your text is kept, and you can finish it in practice. The completion standard needs an
+          analysis that is submitted in time.
         </p>
         <p className="text-ink-2">
           If you let the time run out instead, an analysis of {leastWordsForReview} words or more is submitted as it

@@ -11,7 +11,7 @@ export function keyWarning({ inCohort, feedback }: Page): string {
     return 'Once you have seen a model answer, a new or revised analysis of this incident earns no points. What you have submitted so far still counts.';
   return inCohort
     ? 'Once you have seen a model answer, a timed analysis of this incident counts only if an instructor accepts it, and they are told that you saw it.'
-    : 'Once you have seen a model answer, a timed analysis of this incident can’t be accepted. For the standard, you then need other incidents.';
+    : 'Once you have seen a model answer, a timed analysis of this incident can’t be accepted. For the completion standard, you then need other incidents.';
 }
 
 /** Null unless the learner has seen the key, and that costs a new analysis its points. */

@@ -23,14 +23,14 @@ const offersFor = (page: AnalysisDeskProps, points: OpenPoints): Offer[] => [
   {
     mode: 'practice',
     line: earnsInPractice(page)
-      ? `${practiceWords(page)} A good analysis earns points, and the step “solved”.`
-      : `${practiceWords(page)} A good analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
+      ? `${practiceWords(page)} A good analysis earns points, and the mark “solved”.`
+      : `${practiceWords(page)} A good analysis earns the mark “solved”${points === 'none' ? '' : ', but no points'}.`,
   },
   {
     mode: 'timed',
     line: isSpent(page)
       ? 'Starts with empty answers. It can’t be accepted, because you’ve seen the model answers.'
-      : 'Starts with empty answers. A good analysis also earns “in time”, which the standard needs.',
+      : 'Starts with empty answers. A good analysis also earns “in time”, which the completion standard needs.',
   },
 ];
 

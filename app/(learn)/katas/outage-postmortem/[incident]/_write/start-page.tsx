@@ -101,13 +101,14 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
       )}
       {isSpent(page) && !mayStillCount && (
         <p className="note mt-4 block">
-          You’ve seen this incident’s model answers, so a new analysis of it is only for practice. For the standard,{' '}
-          <Link href={`/katas/${kata.slug}#incidents`}>analyse another incident</Link>.
+          You’ve seen this incident’s model answers, so a new analysis of it is only for practice. For the completion
+          standard, <Link href={`/katas/${kata.slug}#incidents`}>analyse another incident</Link>.
         </p>
       )}
       {countsAlready && !isSpent(page) && !forfeit && page.closed === null && (
         <p className="note mt-4">
-          You’ve already analysed this incident. You can do it again, but the standard needs two different incidents.
+          You’ve already analysed this incident. You can do it again, but the completion standard needs two different
+          incidents.
         </p>
       )}
     </>

@@ -3,7 +3,7 @@
 import { useRouter, useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
 import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
-import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
+import { useEventComments } from '#app/(learn)/submissions/_conversation/use-event-comments.tsx';
 import type { Discussion } from '#contract/teaching/conversation.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
@@ -33,7 +33,7 @@ export function OpenedViewer({ json, running, submission, name, discussion, ...r
   const address = useSearchParams();
   // Read once: from here on the address follows the viewer.
   const [at] = useState(() => askedEvent(address.get('at'), shownOf(execution).trace.events.length));
-  const comments = useStepComments(useDiscussion(submission, discussion), name, address.has('comments'));
+  const comments = useEventComments(useDiscussion(submission, discussion), name, address.has('comments'));
   const router = useRouter();
   const clock = useServerClock(running?.id ?? null, running?.serverNow ?? 0);
   // This page hears no news of the attempt, so its timer says nothing about the draft.

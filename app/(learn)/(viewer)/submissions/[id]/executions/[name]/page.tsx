@@ -1,6 +1,6 @@
 /**
  * One execution of a submission to step through. `?at=` names the event, as an index into its trace.
- * `&comments` opens that step's comments.
+ * `&comments` opens that event's comments.
  */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';

@@ -1,14 +1,14 @@
-/** Chooses the step from which Play from here begins. */
+/** Chooses the event from which Play from here begins. */
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 
 /** The viewer may open on the move that broke the rule. The game then begins just before it, while the rule holds. */
-export function playableStep(
+export function playableEvent(
   { trace, violatedAt }: Pick<Counterexample, 'trace' | 'violatedAt'>,
-  step: number,
+  event: number,
 ): number {
-  if (violatedAt === undefined || !trace.events[violatedAt] || step > violatedAt) return step;
-  return Math.max(0, Math.min(step, startOfMove(trace, violatedAt) - 1));
+  if (violatedAt === undefined || !trace.events[violatedAt] || event > violatedAt) return event;
+  return Math.max(0, Math.min(event, startOfMove(trace, violatedAt) - 1));
 }
 
 /** In a game, one move carries out a call, delivers its answer and lets the handler respond, all in the same instant. */

@@ -1,5 +1,5 @@
 'use client';
-/** The conversations on steps, beside a submission's source, each with a way to its step. */
+/** The conversations on events, beside a submission's source, each with a way to its event. */
 import { StepForward } from 'lucide-react';
 import { type MouseEvent, useCallback } from 'react';
 import { ofKata } from '#content/find-words.ts';
@@ -9,22 +9,22 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { shownOf } from '#ui/execution/story/execution.ts';
-import { narrationOf, stepTitle } from '#ui/execution/viewer/stepping/narration.ts';
+import { narrationOf, eventTitle } from '#ui/execution/viewer/stepping/narration.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { focusPlace } from './at-place.tsx';
 import { Thread } from './thread.tsx';
 import type { Talk } from './use-discussion.ts';
 
-interface StepThreadsProps {
+interface EventThreadsProps {
   talk: Talk;
   verdict: Verdict;
   /** The place whose conversation takes the focus. */
   wanted?: ConversationPlace | null;
-  /** Shows a step without leaving the page. */
-  onView?(execution: string, step: number): void;
+  /** Shows an event without leaving the page. */
+  onView?(execution: string, event: number): void;
 }
 
-export function StepThreads({ talk, verdict, wanted, onView }: StepThreadsProps) {
+export function EventThreads({ talk, verdict, wanted, onView }: EventThreadsProps) {
   const { side } = talk;
   const focus = useCallback((thread: HTMLElement | null) => void (thread && focusPlace(thread, side)), [side]);
   return talk.conversations.map((conversation) => {
@@ -38,16 +38,16 @@ export function StepThreads({ talk, verdict, wanted, onView }: StepThreadsProps)
       onView(place.execution, place.step);
     };
     return (
-      <div key={id} ref={isWanted ? focus : undefined} className="step-thread">
+      <div key={id} ref={isWanted ? focus : undefined} className="event-thread">
         <p>
-          <span className="min-w-0 grow wrap-anywhere">{title ?? 'A step of an earlier verdict'}</span>
+          <span className="min-w-0 grow wrap-anywhere">{title ?? 'An event of an earlier verdict'}</span>
           {title !== null && (
             <Link
               className={buttonClass({ look: 'ghost' })}
               href={placePath(talk.submission, place)}
               onClick={viewHere}
             >
-              <StepForward {...smallIcon} /> Go to step
+              <StepForward {...smallIcon} /> Go to event
             </Link>
           )}
         </p>
@@ -57,9 +57,9 @@ export function StepThreads({ talk, verdict, wanted, onView }: StepThreadsProps)
   });
 }
 
-/** Null if the step is gone, because `npm run regrade` has replaced the verdict. */
-function titleOf(verdict: Verdict, name: string, step: number): string | null {
+/** Null if the event is gone, because `npm run regrade` has replaced the verdict. */
+function titleOf(verdict: Verdict, name: string, event: number): string | null {
   const execution = executionOf(verdict, name);
   const shown = execution && ofKata(verdict.kata, shownOf(execution));
-  return shown?.trace.events[step] ? stepTitle(narrationOf(shown), step) : null;
+  return shown?.trace.events[event] ? eventTitle(narrationOf(shown), event) : null;
 }

@@ -1,15 +1,15 @@
 'use client';
-/** The current step on a projector, in type that the back row can read. */
+/** The current event on a projector, in type that the back row can read. */
 import { Minimize } from 'lucide-react';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { Narration } from './narration.ts';
 
-export function StepWords({ narration, event, onLeave }: { narration: Narration; event: number; onLeave(): void }) {
+export function EventWords({ narration, event, onLeave }: { narration: Narration; event: number; onLeave(): void }) {
   const { trace, names, telling, when, violatedAt } = narration;
   const { action, outcome } = telling.event(event);
   return (
-    <div className="step-words">
+    <div className="event-words">
       <p className={`min-w-0 flex-1 ${event === violatedAt ? 'broken' : ''}`}>
         <span className="block truncate">
           <b>{names.head(trace.events[event]!.node)}</b> {action} <small className="text-ink-3">{when(event)}</small>
