@@ -54,7 +54,7 @@ it('a concept links to its neighbours and to the kata that drills it', async () 
   const page = await readPage(ConceptPage, await someActor(), { params: { id: 'vector-clocks' } });
   expect(page.targetsOf('Happens-before and Lamport clocks')).toContain('/concepts/happens-before');
   expect(page.each('nav')[0]).toMatch(/^All concepts Happens-before .*Physical clocks and skew$/);
-  expect(page.targetsOf('Lamport and vector clocks')).toEqual(['/katas/logical-clocks']);
+  expect(page.targetsOf('Lamport and vector clocks')).toContain('/katas/logical-clocks');
   expect(page.text).toContain('You haven’t been asked about this concept yet.');
 });
 

@@ -39,13 +39,14 @@ export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
 }
 
 /**
- * Names the smaller side: "0, 1 cut off". If the nodes are still connected: "2 can’t send", "2 can’t receive",
+ * Names the smaller side: "nodes 0, 1 cut off". If the nodes are still connected: "2 can’t send", "2 can’t receive",
  * "0 cut off from 2", "0 can’t reach 2".
  */
 export function partitionInWords({ id: name }: Pick<Names, 'id'>, { sides, cuts }: Partition): string {
   if (sides.length > 2) return `split ${sides.length} ways`;
   const [smaller, larger] = sides.toSorted((one, other) => one.length - other.length);
-  if (smaller && larger) return `${inRanges(smaller.map(name)).join(', ')} cut off`;
+  if (smaller && larger)
+    return `${smaller.length > 1 ? 'nodes' : 'node'} ${inRanges(smaller.map(name)).join(', ')} cut off`;
   const count = (end: 'from' | 'to', node: number) => cuts.filter((cut) => cut[end] === node).length;
   const { from, to } = cuts[0]!;
   if (cuts.length > 1 && count('from', from) === cuts.length) return `${name(from)} can’t send`;

@@ -43,7 +43,7 @@ function TrackConcepts({ id, title, katas }: Track) {
                 </Link>
               </th>
               <td>
-                <Link href={`/katas/${kata.slug}`} className="quiet block py-1.5 max-wide:py-3">
+                <Link href={`/katas/${kata.slug}`} className="block py-1.5 max-wide:py-3">
                   {kata.title}
                 </Link>
               </td>

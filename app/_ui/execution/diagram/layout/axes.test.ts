@@ -32,7 +32,7 @@ describe('the order of lanes', () => {
 
 test('a partition is labelled with its smaller side, or with the node that cannot send', () => {
   expect(words({ nodes: 3, events: [], cuts: [...cutBetween(0, 1, 5), ...cutBetween(0, 2, 5)] })).toEqual([
-    '0 cut off',
+    'node 0 cut off',
   ]);
   const cuts = [0, 1].map((to) => ({ from: 2, to, since: 1, until: 4 }));
   expect(words({ nodes: 3, ids: [7, 8, 9], events: [], cuts })).toEqual(['9 can’t send']);
@@ -40,7 +40,7 @@ test('a partition is labelled with its smaller side, or with the node that canno
 
 test('a partition that widens gets a new label', () => {
   const cuts = [...cutBetween(0, 1, 5), ...cutBetween(0, 2, 5), ...cutBetween(1, 2, 9, 12)];
-  expect(words({ nodes: 3, events: [], cuts })).toEqual(['0 cut off', 'split 3 ways', '0 cut off']);
+  expect(words({ nodes: 3, events: [], cuts })).toEqual(['node 0 cut off', 'split 3 ways', 'node 0 cut off']);
 });
 
 describe('the time axis', () => {

@@ -31,7 +31,7 @@ test('one arrow stands for a broadcast to a fold, and a partition lies between i
     undefined,
   ]);
   expect(messages).toHaveLength(6);
-  expect(cuts).toMatchObject([{ text: '0–11 cut off', edge: (ordered[1]!.x + ordered[2]!.x) / 2 }]);
+  expect(cuts).toMatchObject([{ text: 'nodes 0–11 cut off', edge: (ordered[1]!.x + ordered[2]!.x) / 2 }]);
 });
 
 test('a step to a hidden event rings its fold', () => {

@@ -9,7 +9,7 @@ import type { TimeScale } from './time-scale.ts';
 export interface CutBand extends Box {
   /** Where the link is cut. */
   edge: number;
-  /** "0 cut off". */
+  /** "node 0 cut off". */
   text: string;
   /** The first event that it divides. */
   since: number;
