@@ -43,10 +43,10 @@ export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
  * "0 cut off from 2", "0 can’t reach 2".
  */
 export function partitionInWords({ id: name }: Pick<Names, 'id'>, { sides, cuts }: Partition): string {
-  if (sides.length > 2) return `split ${sides.length} ways`;
+  const ids = (side: readonly number[]) => inRanges(side.map(name)).join(', ');
+  if (sides.length > 2) return `groups ${sides.map((side) => `(${ids(side)})`).join(' ')}`;
   const [smaller, larger] = sides.toSorted((one, other) => one.length - other.length);
-  if (smaller && larger)
-    return `${smaller.length > 1 ? 'nodes' : 'node'} ${inRanges(smaller.map(name)).join(', ')} cut off`;
+  if (smaller && larger) return `${smaller.length > 1 ? 'nodes' : 'node'} ${ids(smaller)} cut off`;
   const count = (end: 'from' | 'to', node: number) => cuts.filter((cut) => cut[end] === node).length;
   const { from, to } = cuts[0]!;
   if (cuts.length > 1 && count('from', from) === cuts.length) return `${name(from)} can’t send`;

@@ -153,7 +153,7 @@ test('a table of 25 nodes names its scene, and lists only the nodes that matter'
   expect(lines[0]).toBe('  Scene: One of 25 nodes is cut off during a broadcast.');
   expect(lines[1]).toMatch(/^ {2}Nodes 0–2, .* are folded\. Add --json for their events\.$/);
   expect(new Set(lines.flatMap((line) => /^[ \d]+ (\d+) +receive/.exec(line)?.[1] ?? [])).size).toBe(4);
-  expect(lines.at(-1)).toBe('  Partition from 2400 ms to 2600 ms: 0–16 18–24 | 17');
+  expect(lines.at(-1)).toBe('  Partition from 2400 ms to 2600 ms: node 17 cut off');
 });
 
 test('a broadcast to 24 nodes takes one short line', () => {

@@ -40,7 +40,7 @@ test('a partition is labelled with its smaller side, or with the node that canno
 
 test('a partition that widens gets a new label', () => {
   const cuts = [...cutBetween(0, 1, 5), ...cutBetween(0, 2, 5), ...cutBetween(1, 2, 9, 12)];
-  expect(words({ nodes: 3, events: [], cuts })).toEqual(['node 0 cut off', 'split 3 ways', 'node 0 cut off']);
+  expect(words({ nodes: 3, events: [], cuts })).toEqual(['node 0 cut off', 'groups (0) (1) (2)', 'node 0 cut off']);
 });
 
 describe('the time axis', () => {
