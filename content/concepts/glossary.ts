@@ -1,5 +1,4 @@
 /** The whole glossary. It is apart from concepts.ts, which browsers load for the quiz and the claims. */
-import type { Kata } from '../kata-definition/kata.ts';
 import { furtherEntries as written } from '../prose/generated/public/further-entries.ts';
 import type { EntryId, GlossaryEntry } from './concept.ts';
 import { concepts } from './concepts.ts';
@@ -12,7 +11,10 @@ export const glossary: readonly GlossaryEntry[] = [...concepts, ...furtherEntrie
 export const glossaryEntry = (id: EntryId): GlossaryEntry => glossary.find((entry) => entry.id === id)!;
 
 /** The katas that name an entry: the best start first, then the one in its picture, and variants last. */
-export function katasShowing({ id, startWith, pictureFrom }: GlossaryEntry, katas: readonly Kata[]): Kata[] {
+export function katasShowing<Kata extends { slug: string; variantOf?: string; concepts: readonly EntryId[] }>(
+  { id, startWith, pictureFrom }: GlossaryEntry,
+  katas: readonly Kata[],
+): Kata[] {
   const rank = ({ slug, variantOf }: Kata) => (slug === startWith ? 0 : slug === pictureFrom ? 1 : variantOf ? 3 : 2);
   return katas.filter((kata) => kata.concepts.includes(id)).toSorted((one, other) => rank(one) - rank(other));
 }
