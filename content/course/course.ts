@@ -5,6 +5,7 @@ import type { Language } from '#contract/language/languages.ts';
 import { catalogue, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { ownKata, type OwnKataRow } from '../kata-definition/own-kata.ts';
+import { byDate } from './date-order.ts';
 import {
   earlierRules,
   isBeforeMarks,
@@ -41,7 +42,10 @@ export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
 }
 
 export interface Course {
-  /** The katas' first assignments in catalogue order and then those of its own, then their second ones, and so on. */
+  /**
+   * The katas' first assignments in catalogue order and then those of its own, then their second ones, and so on. Grades
+   * and released exports have this order, but a page sorts by date-order.ts.
+   */
   assignments: readonly Assignment[];
   /** The IANA name of the zone that its dates are in. */
   zone: string;
@@ -70,6 +74,16 @@ export function rowsOf({ assignments, ownKatas }: Pick<StoredCourse, 'assignment
     .flatMap((slug) => rows.filter(({ kata }) => kata === slug))
     .toSorted((one, other) => one.number - other.number);
 }
+
+const rankOf = ({ kata }: Assignment): number =>
+  isOwnKata(kata) ? catalogue.length : catalogue.findIndex(({ slug }) => slug === kata);
+
+/**
+ * Settles ties in a list that learners see. In a course's own order, homework that stands late would show that a secret
+ * exam is its kata's first assignment.
+ */
+export const byKata = (one: Assignment, other: Assignment): number =>
+  rankOf(one) - rankOf(other) || one.definition.title.localeCompare(other.definition.title, 'en');
 
 /** The kata of one of `rowsOf`. */
 export const definitionOf = ({ kata }: StoredAssignment, { ownKatas }: Pick<StoredCourse, 'ownKatas'>): Kata =>
@@ -106,9 +120,9 @@ export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: Wa
 export const findAssignment = ({ assignments }: Pick<Course, 'assignments'>, id: string): Assignment | undefined =>
   assignments.find((one) => one.id === id);
 
-/** The course's other exams on a kata, which asking or releasing it in this one could give away. */
+/** The course's other exams on a kata, by date, which asking or releasing it in this one could give away. */
 export const otherExamsOn = ({ assignments }: Course, { id }: Assignment, kata: string): Assignment[] =>
-  assignments.filter((one) => one.supervised && one.kata === kata && one.id !== id);
+  assignments.filter((one) => one.supervised && one.kata === kata && one.id !== id).toSorted(byDate);
 
 /** A kata's first assignment has the columns, addresses and API fields that were released for the kata. */
 export const isFirstOfKata = ({ id, kata }: Pick<Assignment, 'id' | 'kata'>): boolean => id === kata;

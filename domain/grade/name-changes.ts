@@ -1,12 +1,14 @@
 /** Puts names to changes of points, and groups them so that an instructor can read a large cohort's. Checks no policy. */
+import { idsByDate } from '#content/course/date-order.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { ChangeGroup, NamedLearner } from '#contract/teaching/point-changes.ts';
 import { uuids, type Reading } from '../bulk-sql.ts';
+import { readCourse } from '../course/read-course.ts';
 import type { PointChange } from './point-changes.ts';
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
-/** The largest loss comes first. Removed accounts are left out, as in the gradebook. */
+/** By the assignments' dates, and in each the largest loss first. Removed accounts are left out, as in the gradebook. */
 export async function nameChanges(
   reading: Reading,
   cohortId: string,
@@ -22,8 +24,12 @@ export async function nameChanges(
     .map((row) => ({ ...row, name: visibleText(row.name) }))
     .toSorted((one, other) => byName.compare(one.name, other.name))
     .flatMap((learner) => byAccount.get(learner.id)!.map((change) => ({ ...change, learner })));
-  return [...Map.groupBy(named, ({ assignment, from, to }) => `${assignment} ${from} ${to}`).values()]
-    .map((alike): ChangeGroup => {
+  const byDate = idsByDate(await readCourse(reading, cohortId));
+  const inOrder = named.toSorted(
+    (one, other) => byDate(one.assignment, other.assignment) || gainOf(one) - gainOf(other),
+  );
+  return [...Map.groupBy(inOrder, ({ assignment, from, to }) => `${assignment} ${from} ${to}`).values()].map(
+    (alike): ChangeGroup => {
       const first = alike[0]!;
       return {
         title: visibleText(first.title),
@@ -31,8 +37,8 @@ export async function nameChanges(
         to: first.to,
         learners: alike.map(({ learner }) => learner),
       };
-    })
-    .toSorted((one, other) => gainOf(one) - gainOf(other) || byName.compare(one.title, other.title));
+    },
+  );
 }
 
-const gainOf = ({ from, to }: ChangeGroup): number => to - from;
+const gainOf = ({ from, to }: PointChange): number => to - from;

@@ -1,6 +1,7 @@
 /** How a platform's links and columns name an assignment. Learners can read both, so neither reveals a kata. Pure. */
 import { createHmac } from 'node:crypto';
-import type { Assignment, Course } from '#content/course/course.ts';
+import { byKata, type Assignment, type Course } from '#content/course/course.ts';
+import { byDate } from '#content/course/date-order.ts';
 import { namesKata } from '#content/course/exam-words.ts';
 import type { Cohort, OtherWindow } from '#prisma/generated/client.ts';
 
@@ -15,8 +16,7 @@ export interface AssignmentLink {
 
 /** By date, because the course's own order follows its katas. Titles need the other windows that have `openings`. */
 export function linksOf(course: Course, cohort: Cohort, openings: OtherWindow[] = []): AssignmentLink[] {
-  const dateOf = ({ opensMs, dueMs, closesMs }: Assignment): number => opensMs ?? dueMs ?? closesMs ?? 0;
-  const sorted = course.assignments.toSorted((one, other) => dateOf(one) - dateOf(other));
+  const sorted = course.assignments.toSorted((one, other) => byDate(one, other) || byKata(one, other));
   return sorted.map((assignment) => {
     const { id, kata, definition, supervised, title } = assignment;
     // An own kata gets a new slug in a copy, but keeps its name.

@@ -38,7 +38,7 @@ test('members and former members find their final grade in the settings', async 
   expect((await readPage(SettingsPage, ben)).text).not.toContain('Your final grade is');
   await archive();
   expect((await readPage(SettingsPage, ben)).text).toContain(
-    'Your final grade is 2.5 out of 25: 2.5 for Leader election on etcd, set by an instructor: “Ben was ill.” 0 for Raft leader election',
+    'Your final grade is 2.5 out of 25: 0 for Raft leader election 2.5 for Leader election on etcd, set by an instructor: “Ben was ill.”',
   );
   expect((await readPage(SettingsPage, cy)).text).toContain('Your final grade is 5 out of 25');
 });

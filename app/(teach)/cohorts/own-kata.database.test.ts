@@ -35,8 +35,8 @@ async function linesOf(file: string, { instructor, cohortId }: Term = term): Pro
 
 it('the board gives partial credit on an own kata, and says who is stuck on which of its rules', async () => {
   const { columns, rows, lesson } = (await afterExam(() => selectOptionalBoard(term.instructor, term.cohortId)))!;
-  expect(columns.map(({ title }) => title)).toEqual(['Zebras', 'Final']);
-  expect(rows.map(({ work }) => work!.cells.map(({ points }) => points).join())).toEqual(['10,40', '4,24']);
+  expect(columns.map(({ title }) => title)).toEqual(['Final', 'Zebras']);
+  expect(rows.map(({ work }) => work!.cells.map(({ points }) => points).join())).toEqual(['40,10', '24,4']);
   expect(rows[1]!.work!.stuck[0]!.why).toBe('Zebra census: each of the last 4 tries broke “Each zebra counts once”.');
   expect(lesson!.rules).toMatchObject([{ rule: ownRule, title: 'Each zebra counts once', still: 1 }]);
 });

@@ -5,7 +5,7 @@ import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { selectFirstSteps } from '#server/summaries/board/first-steps.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { readCohortCourse, selectOptionalBoard } from '#server/summaries/board/select-board.ts';
-import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
+import { selectGradebookByDate } from '#server/summaries/gradebook/select-gradebook.ts';
 import { listRoomSummaries } from '#server/summaries/room/select-room.ts';
 import { listSentCourses } from '#server/summaries/sent-grades/queries.ts';
 import { selectOptionalNotice } from '#server/work/announcement/announcements.ts';
@@ -49,7 +49,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const works = board !== null && !cohort.archived && board.rows.length > 0;
   const hasWork = board?.hasSubmissions || board?.rows.some(({ work }) => work === null || work.points > 0);
   const steps = cohort.archived || hasWork ? null : await selectFirstSteps(id);
-  const final = cohort.archived ? await selectGradebook(actor, id) : null;
+  const final = cohort.archived ? await selectGradebookByDate(actor, id) : null;
   return (
     <Page actor={actor}>
       <CohortHead

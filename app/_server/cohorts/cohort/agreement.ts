@@ -1,4 +1,5 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
+import { byDate } from '#content/course/date-order.ts';
 import { lacksFigure } from '#content/course/score.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
@@ -24,7 +25,7 @@ export type DescribedMembership = {
   instructors: string[];
   /** Whether they have agreed that their grades and graded work stay with the cohort. */
   gradesStay: boolean;
-  /** One per assignment, if the cohort kept them when it was archived. `reason` is that of adjusted points. */
+  /** One per assignment by date, if the cohort kept them when it was archived. `reason` is that of adjusted points. */
   finalGrades: { title: string; points: number; outOf: number; reason?: string }[];
 } & (
   | { kind: 'instructs' }
@@ -71,6 +72,14 @@ export async function listPlaces(actor: Actor): Promise<DescribedMembership[]> {
       .filter((grade) => !grade.hidden && !grade.exempt && !lacksFigure(grade))
       // The course's own order follows its katas, and so would give away that of an exam which the learner missed.
       .toSorted((one, other) => one.title.localeCompare(other.title, 'en', { numeric: true }))
+      .map((one) => ({
+        ...one,
+        supervised: Boolean(one.exam),
+        opens: one.opensMs,
+        due: one.dueMs,
+        closes: one.closesMs,
+      }))
+      .toSorted(byDate)
       .map((grade) => ({
         title: grade.title,
         points: grade.points,

@@ -245,7 +245,7 @@ describe('links', () => {
     await storeExam(cohort, { kata: 'raft-election', number: 2, title: 'Raft leader election, again', ...ahead });
     const links = await add(kata, examKata, 'raft-election--2');
     expect(links.map(({ title, column }) => [title, column?.scoreMaximum])).toEqual([
-      ['Homework 5', undefined],
+      ['Homework 1', undefined],
       ['Final ‹b›', 100],
       ['Exam 2', 40],
     ]);
@@ -256,7 +256,7 @@ describe('links', () => {
     await database().otherWindow.create({
       data: { cohortId: cohort, assignment: kata, section: 'Thursday', ...ahead },
     });
-    expect((await add(kata)).at(-1)!.title).toBe('Homework 5');
+    expect((await add(kata)).at(-1)!.title).toBe('Homework 1');
     expect((await someClass()).learner.link.custom).not.toEqual(learner.link.custom);
     await database().assignment.updateMany({ where: { cohortId: cohort }, data: { isSet: false } });
     expect(await click(platform, { ...learner, link: links[1] })).toContain('isn’t in the cohort’s course');

@@ -1,6 +1,7 @@
 /** What the Adjust dialog shows. It asks when it opens, so no page pays for it. Dates are wall-clock times. */
 import { z } from 'zod';
 import type { Assignment } from '#content/course/course.ts';
+import { byDate } from '#content/course/date-order.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/course/read-course.ts';
@@ -56,6 +57,7 @@ export interface AssignmentChoice extends Pick<Assignment, 'id' | 'title' | 'poi
 export interface Choices {
   kind: 'found';
   today: string;
+  /** By date. */
   assignments: AssignmentChoice[];
   /** By name. */
   learners: LearnerChoice[];
@@ -85,7 +87,7 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
   return {
     kind: 'found',
     today: wallAt(now().getTime(), course.zone),
-    assignments: course.assignments.map((assignment) => {
+    assignments: course.assignments.toSorted(byDate).map((assignment) => {
       const { id, title, points, supervised } = assignment;
       return { id, title, points, supervised, batches: savedBatches(others, assignment, course.zone) };
     }),

@@ -86,7 +86,7 @@ export interface Lesson {
 }
 
 export interface BoardTable {
-  /** In the course's order. */
+  /** By date. */
   columns: readonly BoardColumn[];
   /** Sorted by name. */
   rows: readonly BoardRow[];

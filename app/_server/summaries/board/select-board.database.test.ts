@@ -201,8 +201,8 @@ describe('a cohort’s dashboard', () => {
       const create = { cohortId, kata: 'raft-election', due };
       await database().assignment.upsert({ where, create, update: { due } });
       const { columns, rows } = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
-      expect(columns.map((one) => one.due?.wall ?? null)).toEqual([null, due, null, null]);
-      const late = rows.filter(({ work }) => work?.cells[1]!.lateness === 'overdue');
+      expect(columns.map((one) => one.due?.wall ?? null)).toEqual([due, null, null, null]);
+      const late = rows.filter(({ work }) => work?.cells[0]!.lateness === 'overdue');
       return late.map(({ id }) => id).toSorted();
     };
     await database().cohort.update({ where: { id: cohortId }, data: { timeZone: 'America/New_York' } });

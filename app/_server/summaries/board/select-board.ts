@@ -1,7 +1,8 @@
 /** Builds a cohort's board in a fixed number of queries. It shows the same grades as the gradebook. */
 import { cache } from 'react';
 import { farBehind } from '#content/course/behind.ts';
-import { isFirstOfKata, type Course } from '#content/course/course.ts';
+import { isFirstOfKata, type Assignment, type Course } from '#content/course/course.ts';
+import { byDate } from '#content/course/date-order.ts';
 import { examWords } from '#content/course/exam-words.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { measure, triesAt, type Activity, type Measured } from '#content/course/measure.ts';
@@ -63,12 +64,21 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
     listAtWork(actor, cohortId),
     readRuleTitles(katas),
   ]);
-  const columns = boardColumns(cohortId, course);
+  const assignments = course.assignments.toSorted(byDate);
+  const columns = assignments.map((one) => boardColumn(cohortId, course, one));
+  // A learner's grades come in the course's own order.
+  const places = assignments.map((one) => course.assignments.indexOf(one));
   const behind = farBehind(members, now().getTime());
   const quotedTitle = quoted(titleOf);
   const workIn = ({ id }: BoardRow): BoardWork | null => {
-    if (members.has(id)) return boardWork(members.get(id)!, behind.get(id) ?? null, columns, katas, quotedTitle);
-    return facts.has(id) ? gradesOnly(facts.get(id)!.grades, columns) : null;
+    const member = members.get(id);
+    const grades = (member ?? facts.get(id))?.grades;
+    if (grades === undefined) return null;
+    const work = gradesOnly(
+      places.map((place) => grades[place]!),
+      columns,
+    );
+    return member ? { ...work, ...activityOf(member, katas, quotedTitle), behind: behind.get(id) ?? null } : work;
   };
   const atWork = new Set(open.map(({ accountId }) => accountId));
   const rows = bare.map((row) => ({ ...row, atWork: atWork.has(row.id), work: workIn(row) }));
@@ -127,23 +137,22 @@ export async function listBareRows({ id: cohortId, members, former }: CohortDeta
     .sort((one, other) => byName.compare(one.name, other.name));
 }
 
-const boardColumns = (cohortId: string, course: Course): BoardColumn[] =>
-  course.assignments.map((assignment) => {
-    const { id, kata, title, points, supervised, due, closes, dueMs, closesMs } = assignment;
-    const { requirement, shortTitle, title: kataTitle } = assignment.definition;
-    const usual = requirement?.column ?? { id: kata, title: shortTitle };
-    const wall = due ?? closes;
-    return {
-      id: isFirstOfKata(assignment) ? usual.id : id,
-      title: title === kataTitle ? usual.title : title,
-      hint: title,
-      counts: isNeeded(assignment, course),
-      results: resultsAddress(cohortId, id),
-      ...(supervised && { room: roomAddress(cohortId, id) }),
-      due: wall === null ? null : { wall, atMs: (dueMs ?? closesMs)! },
-      points,
-    };
-  });
+function boardColumn(cohortId: string, course: Course, assignment: Assignment): BoardColumn {
+  const { id, kata, title, points, supervised, due, closes, dueMs, closesMs } = assignment;
+  const { requirement, shortTitle, title: kataTitle } = assignment.definition;
+  const usual = requirement?.column ?? { id: kata, title: shortTitle };
+  const wall = due ?? closes;
+  return {
+    id: isFirstOfKata(assignment) ? usual.id : id,
+    title: title === kataTitle ? usual.title : title,
+    hint: title,
+    counts: isNeeded(assignment, course),
+    results: resultsAddress(cohortId, id),
+    ...(supervised && { room: roomAddress(cohortId, id) }),
+    due: wall === null ? null : { wall, atMs: (dueMs ?? closesMs)! },
+    points,
+  };
+}
 
 /** Enough for a former member, whose grades may rest on work that they no longer share, and one who shares only exams. */
 const gradesOnly = (grades: readonly Grade[], columns: readonly BoardColumn[]): BoardWork => ({
@@ -156,20 +165,16 @@ const gradesOnly = (grades: readonly Grade[], columns: readonly BoardColumn[]): 
 });
 
 /** `quotedTitle` names a rule within a sentence. */
-function boardWork(
+function activityOf(
   learner: Measured,
-  behind: string | null,
-  columns: readonly BoardColumn[],
   katas: KnownKatas,
   quotedTitle: TitleOfRule,
-): BoardWork {
+): Pick<BoardWork, 'seenMs' | 'stuck'> {
   const nameRule = (kata: string, rule: string): string =>
     quotedTitle(kata, rule, triesAt(kata, learner).at(-1)?.language);
   return {
-    ...gradesOnly(learner.grades, columns),
     seenMs: learner.seenAt?.getTime() ?? null,
     stuck: learner.stuck.map((stuck) => stuckWords(stuck, katas.titleOf, nameRule)),
-    behind,
   };
 }
 

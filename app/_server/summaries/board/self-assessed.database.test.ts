@@ -205,9 +205,9 @@ describe('a self-assessed text that an instructor returns', () => {
     const { cohort, learner, analyses } = await joinedComplete();
     const kata = 'outage-postmortem';
     await database().assignment.create({ data: { cohortId: cohort.id, kata, due: '2020-01-01T12:00' } });
-    expect((await cohort.work()).cells[3]!.lateness).toBe('late');
+    expect((await cohort.work()).cells[0]!.lateness).toBe('late');
     await cohort.review(analyses[0]!, 'returned');
-    expect((await cohort.work()).cells[3]!.lateness).toBe('late');
+    expect((await cohort.work()).cells[0]!.lateness).toBe('late');
     expect((await selectProgress(learner)).course.dates[kata]?.kind).toBe('submitted-late');
   });
 

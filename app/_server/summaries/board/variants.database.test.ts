@@ -63,12 +63,12 @@ async function boardAt(at: Date) {
 
 test('the board shows who passed a variant in time and who is late, and no requirement moves', async () => {
   const { work, lesson } = await boardAt(now);
-  expect(work.map(({ cells: { 2: etcd } }) => [etcd!.state, etcd!.lateness])).toEqual([
+  expect(work.map(({ cells: [etcd] }) => [etcd!.state, etcd!.lateness])).toEqual([
     ['met', 'late'],
     ['open', 'overdue'],
     ['open', 'overdue'],
   ]);
-  expect(work.flatMap(({ cells }) => cells.toSpliced(2, 1)).filter(({ state }) => state !== 'open')).toEqual([]);
+  expect(work.flatMap(({ cells }) => cells.slice(1)).filter(({ state }) => state !== 'open')).toEqual([]);
   const { times } = (await selectOptionalResults(instructor, cohort, kata))!;
   expect(times).toMatchObject({ limitMs: 30 * minuteMs, timesMs: [12 * minuteMs] });
   expect(lesson).toMatchObject({ kata, rules: [{ rule: 'one-leader', learners: 3, still: 2 }] });

@@ -5,7 +5,7 @@ import { database } from '#server/database.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
 import { exportCaveats, previewArchiving, type Caveats } from './caveats.ts';
-import { selectGradebook } from './select-gradebook.ts';
+import { selectGradebookByDate } from './select-gradebook.ts';
 
 export type Checked = { kind: 'found'; caveats: Caveats; sendsGrades?: true } | Refused;
 
@@ -13,7 +13,7 @@ export type Checked = { kind: 'found'; caveats: Caveats; sendsGrades?: true } | 
 export const checkGradebook = scriptAction({
   schema: z.object({ cohort: z.uuid(missing.cohort) }),
   async act(actor, { cohort }): Promise<Checked> {
-    const found = await selectGradebook(actor, cohort);
+    const found = await selectGradebookByDate(actor, cohort);
     if (found.kind === 'refused') return found;
     const sendsGrades = (await database().platformColumn.count({ where: { course: { cohortId: cohort } } })) > 0;
     return { kind: 'found', caveats: exportCaveats(found.gradebook, sendsGrades), ...(sendsGrades && { sendsGrades }) };

@@ -16,7 +16,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { platformRows, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
 import { awaitsReview, isStillExamined, lacksOnlyWriting } from './marks.ts';
-import { selectGradebook } from './select-gradebook.ts';
+import { selectGradebookByDate } from './select-gradebook.ts';
 
 export interface Affected {
   name: string;
@@ -121,7 +121,7 @@ export async function previewArchiving(actor: Actor, cohortId: string, archived:
   if (cohort.archived === archived)
     return refused(`This cohort has already been ${archived ? 'archived' : 'restored'}. Reload the page.`);
   if (cohort.archived) return previewRestore(cohortId);
-  const found = await selectGradebook(actor, cohortId);
+  const found = await selectGradebookByDate(actor, cohortId);
   return found.kind === 'refused' ? found : previewArchive(cohort, found.gradebook);
 }
 

@@ -8,7 +8,7 @@ interface GradebookAssignment extends Pick<Assignment, 'id' | 'kata' | 'title' |
 }
 
 export interface Gradebook {
-  /** In the course's order, so each kata's first assignment comes before any further one. */
+  /** For files and the API, in the course's order: each kata's first assignment comes before any further one. */
   assignments: readonly GradebookAssignment[];
   /** The IANA name of the cohort's zone. */
   zone: string;

@@ -104,7 +104,7 @@ test('every page shows the gradebook’s points and lateness', () =>
       const book = await gradesIn(cohortId);
       const board = (await selectOptionalBoard(instructor, cohortId))!;
       for (const learner of learners) {
-        const grades = book.get(learner.email)!;
+        const grades = board.columns.map(({ hint }) => book.get(learner.email)!.find(({ title }) => title === hint)!);
         const { points: total, cells } = board.rows.find(({ id }) => id === learner.id)!.work!;
         const sheet = await selectLearnerSheet(
           instructor,

@@ -1,7 +1,9 @@
 /** Reads a cohort's gradebook for its managers, in a fixed number of queries: who has a row, and their grades. */
+import { idsByDate } from '#content/course/date-order.ts';
 import type { IdStretch } from '#contract/api/paging.ts';
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/course/read-course.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { examinedIn } from '#domain/work/access/enrolments.ts';
 import { readGrades } from '#domain/work/standing/grades.ts';
@@ -13,7 +15,7 @@ import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectCohortKatas } from '../board/cohort-katas.ts';
-import type { Gradebook, GradebookRow, Student, Ungraded } from './gradebook.ts';
+import { isGraded, type Gradebook, type GradebookRow, type Student, type Ungraded } from './gradebook.ts';
 
 /** For an archived cohort without final grades. A file of empty cells could pass for them. */
 export const archived = refused(
@@ -55,6 +57,21 @@ export async function selectGradebook(
     kataName: katas.find(kata)?.own?.name,
   }));
   return { kind: 'found', cohortName: cohort.name, gradebook: { assignments, zone, atMs, rows } };
+}
+
+/** The gradebook for a page, with its assignments and each row's grades by date. Files and the API must not use it. */
+export async function selectGradebookByDate(actor: Actor, cohortId: string): ReturnType<typeof selectGradebook> {
+  const found = await selectGradebook(actor, cohortId);
+  if (found.kind === 'refused') return found;
+  // Final grades keep only each learner's own dates, but an archived course cannot change.
+  const byDate = idsByDate(await readCourse(database(), cohortId));
+  const assignments = found.gradebook.assignments.toSorted((one, other) => byDate(one.id, other.id));
+  const rows = found.gradebook.rows.map((row) =>
+    isGraded(row)
+      ? { ...row, grades: row.grades.toSorted((one, other) => byDate(one.assignment, other.assignment)) }
+      : row,
+  );
+  return { ...found, gradebook: { ...found.gradebook, assignments, rows } };
 }
 
 export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded });

@@ -76,8 +76,6 @@ export interface LearnerSheet {
   kept: readonly SubmissionItem[] | null;
   /** Null for a member who shares nothing, and has sat no exam. */
   course: LearnerGrades | null;
-  /** When each assignment is usually due, or else closes. By its title, which is all that a secret exam shows. */
-  endsMs: ReadonlyMap<string, number | null>;
   absences: readonly Absence[];
   /** Those of this cohort's exams, newest first. */
   sittings: readonly ExamAttempt[];
@@ -115,7 +113,6 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     absences,
     sittings,
     hidings: hidings.filter((hiding) => showsWorkOn(katas, hiding)),
-    endsMs: new Map(whole.assignments.map(({ title, dueMs, closesMs }) => [title, dueMs ?? closesMs])),
     course: course && withoutReasons(course, hidings),
     writings: writings.toReversed(),
     work: null,

@@ -1,5 +1,6 @@
 /** Releases an exam's verdicts and its kata for practice, or takes that back. Only a cohort's own katas are ever closed. */
 import { otherExamsOn, type Assignment } from '#content/course/course.ts';
+import { byDate } from '#content/course/date-order.ts';
 import { isExempt } from '#content/course/enrolment.ts';
 import { askedExam, examOf, onKata, type ExamState } from '#content/course/exam.ts';
 import { releaseLevels, type NewRelease, type ReleaseLevel } from '#contract/teaching/release.ts';
@@ -68,6 +69,7 @@ export async function listKataReleases(
       absent: named('missed'),
       homework: course.assignments
         .filter(({ kata, supervised }) => kata === one.kata && !supervised)
+        .toSorted(byDate)
         .map(({ title }) => title),
       otherExams: otherExamsOn(course, exam, one.kata)
         .filter((other) =>

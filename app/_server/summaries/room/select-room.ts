@@ -1,5 +1,6 @@
 /** Reads an exam's room, in a fixed number of queries. */
 import type { Assignment, Course } from '#content/course/course.ts';
+import { byDate } from '#content/course/date-order.ts';
 import { isExempt } from '#content/course/enrolment.ts';
 import { askedExam, earnsByStages, examOf, otherExamWindow, type OwnExam } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
@@ -240,7 +241,7 @@ export interface RoomSummary {
 
 /** What a cohort's page says about each of its exams. A cohort without exams costs no statement. */
 export async function listRoomSummaries(cohortId: string, course: Course): Promise<RoomSummary[]> {
-  const exams = course.assignments.filter(({ supervised }) => supervised);
+  const exams = course.assignments.filter(({ supervised }) => supervised).toSorted(byDate);
   if (exams.length === 0) return [];
   const { zone } = course;
   const nowMs = now().getTime();

@@ -1,4 +1,5 @@
 /** How far a cohort's grades have got to its platforms. The caller must have checked that the actor manages it. */
+import { byDate } from '#content/course/date-order.ts';
 import { now } from '#domain/clock.ts';
 import { offRoster } from '#domain/cohort/off-roster.ts';
 import { readCourse } from '#domain/course/read-course.ts';
@@ -56,6 +57,9 @@ export async function listLeftOut(cohortId: string): Promise<Record<'absent' | '
   return {
     absent: await namesOf({ platformLearners: { none: linked } }),
     unlisted: await namesOf(offRoster(cohortId)),
-    unlinked: assignments.filter(({ id, points }) => points > 0 && !columns.includes(id)).map(({ title }) => title),
+    unlinked: assignments
+      .filter(({ id, points }) => points > 0 && !columns.includes(id))
+      .toSorted(byDate)
+      .map(({ title }) => title),
   };
 }

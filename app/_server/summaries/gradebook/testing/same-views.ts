@@ -80,9 +80,8 @@ export async function expectPagesToAgree({ cohort, learner, grades, left, archiv
   const { columns, rows } = (await selectOptionalBoard(cohort.instructor, cohort.id))!;
   const work = rows.find(({ id }) => id === learner.id)!.work!;
   expect(work.points).toBe(total);
-  expect(
-    work.cells.filter((_, index) => columns[index]!.results.split('/').at(-1)!.split('--')[0] === grades[0]!.kata),
-  ).toMatchObject(gists);
+  const placeOf = ({ assignment }: Grade) => columns.findIndex(({ results }) => results.endsWith(`/${assignment}`));
+  expect(grades.map((grade) => work.cells[placeOf(grade)])).toMatchObject(gists);
   const place = await selectOptionalPlace(cohort.instructor, cohort.id, learner.id);
   expect((await selectLearnerGrades(place!))!.grades).toEqual(expect.arrayContaining([...grades]));
   const { scores } = (await selectProgress(learner)).course;

@@ -96,7 +96,7 @@ it('the board gives both assignments of a kata a column, and says who is far beh
   const { columns, rows } = (await withClock(examMinute(500), () =>
     selectOptionalBoard(term.instructor, term.cohortId),
   ))!;
-  expect(columns.slice(1).map(({ id, title }) => `${id} ${title}`)).toEqual([`${kata} Redis`, `${homework} Drill`]);
+  expect(columns.slice(0, 2).map(({ id, title }) => `${id} ${title}`)).toEqual([`${kata} Redis`, `${homework} Drill`]);
   expect(rows.map(({ work }) => work!.behind)).toEqual([null, null, null, null, '0 of 50 points so far.']);
 });
 

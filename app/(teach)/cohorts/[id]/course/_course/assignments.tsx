@@ -1,6 +1,7 @@
 'use client';
 /** A course's assignments in the order of their dates, with the removed ones folded away. */
 import { useState, type ReactNode } from 'react';
+import { byDate } from '#content/course/date-order.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { counted } from '#contract/text/counted.ts';
 import { setAssignmentInCourse } from '#server/cohorts/assignment/actions.ts';
@@ -29,12 +30,10 @@ interface AssignmentsProps {
   toSet: string;
 }
 
-/** As on the board, one that is never due comes last. */
-const dateOf = ({ terms: { due, closes } }: Entry): string => due ?? closes ?? '9999';
-
 export function Assignments({ course, katas, links, editable, isUntouched, edit, toSet }: AssignmentsProps) {
-  const set = course.entries.filter(({ isSet }) => isSet).toSorted((a, b) => dateOf(a).localeCompare(dateOf(b)));
-  const removed = course.entries.filter(({ isSet }) => !isSet);
+  const entries = course.entries.toSorted((one, other) => byDate(one.terms, other.terms));
+  const set = entries.filter(({ isSet }) => isSet);
+  const removed = entries.filter(({ isSet }) => !isSet);
   const [open, setOpen] = useState<{ id?: string; kata?: string } | null>(() => {
     if (editable && set.some(({ id }) => id === edit)) return { id: edit };
     return editable && katas.some(({ slug, withdrawn }) => !withdrawn && slug === toSet) ? { kata: toSet } : null;

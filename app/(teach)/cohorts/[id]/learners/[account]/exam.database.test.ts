@@ -21,13 +21,13 @@ test('the board says where each learner stands with an exam, and nothing of thei
   await judged(await term.sit(await term.member('Di', { sharesSince: null })), 10, holding(3));
   const board = (await withClock(examMinute(70), () => selectOptionalBoard(term.instructor, term.cohortId)))!;
   const rows = unpackRows(packRows(board.rows));
-  expect(rows.map(({ work }) => cellWords(work!.cells[1]!, board.columns[1]!).spoken)).toEqual([
+  expect(rows.map(({ work }) => cellWords(work!.cells[0]!, board.columns[0]!).spoken)).toEqual([
     'exam: absent, 0 of 40 points',
     'exam: not started',
     'exam: writing',
     'exam: sat, 24 of 40 points',
   ]);
-  expect(rows[3]!.work).toMatchObject({ seenMs: null, cells: [{ hidden: true }, { points: 24 }] });
+  expect(rows[3]!.work).toMatchObject({ seenMs: null, cells: [{ points: 24 }, { hidden: true }] });
   expect(board.lesson).toBeNull();
 });
 

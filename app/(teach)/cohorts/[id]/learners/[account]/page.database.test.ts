@@ -1,6 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import SharedPage from '#app/(learn)/shared/[cohort]/page.tsx';
-import { inDateOrder } from '#app/(teach)/cohorts/_board/board-view.ts';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '#app/(teach)/testing/work.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -107,7 +106,7 @@ it('a learner’s own dates do not reorder the course', async () => {
   });
   const titles = ['Warm-up', 'Raft leader election', 'Resubmission', 'Leader election on etcd'];
   const { columns } = (await selectOptionalBoard(term.instructor, cohortId))!;
-  expect(inDateOrder(columns).map(({ hint }) => hint)).toEqual(titles);
+  expect(columns.map(({ hint }) => hint)).toEqual(titles);
 
   const inOrder = new RegExp(titles.join('.*'));
   expect(section(await read(ben), 'Course')).toMatch(inOrder);

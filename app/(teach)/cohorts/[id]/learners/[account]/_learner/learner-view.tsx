@@ -47,7 +47,7 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
   const coursePanel = course && (
     <CoursePanel
       place={place}
-      grades={inDateOrder(course.grades, sheet)}
+      grades={course.grades}
       zone={course.zone}
       hidden={hidings.map(({ kata }) => kata)}
       submissions={kept ?? submitted}
@@ -114,10 +114,4 @@ export function LearnerView({ place, sheet, query, base, cohortHref, pager }: Le
       )}
     </main>
   );
-}
-
-/** Orders assignments as the board does: by their usual dates, not the learner's own. Those without one come last. */
-function inDateOrder<One extends { title: string }>(items: readonly One[], { endsMs }: LearnerSheet): One[] {
-  const endOf = ({ title }: One): number => endsMs.get(title) ?? Number.MAX_SAFE_INTEGER;
-  return items.toSorted((one, other) => endOf(one) - endOf(other));
 }
