@@ -1,4 +1,4 @@
-/** A learner's row on the board. On a phone its cells lie below their name. */
+/** A learner's row on the board. On a phone, a short course's cells lie below the name. */
 import { memo } from 'react';
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -6,12 +6,12 @@ import type { BoardCell, BoardColumn, BoardRow as Row } from '#server/summaries/
 import { Link } from '#ui/controls/link.tsx';
 import { Tip } from '#ui/controls/tip.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
-import { hasNotStarted, type PlacedColumn } from './board-view.ts';
+import { hasNotStarted } from './board-view.ts';
 import { agoText, cellWords } from './cell-words.ts';
 
 /** What all rows have in common. */
 export interface RowLayout {
-  columns: readonly PlacedColumn[];
+  columns: readonly BoardColumn[];
   /** How many columns count. */
   needed: number;
   /** The course's points. */
@@ -42,7 +42,7 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
   const behind = work?.behind ? [{ mark: 'far behind', why: work.behind }] : [];
   const [reason, ...others] = [...(work?.stuck ?? []), ...behind];
   const ago = agoOf(row, nowMs);
-  const exempted = totalOf(columns.filter(({ index }) => work?.cells[index]!.exempt));
+  const exempted = totalOf(columns.filter((_, index) => work?.cells[index]!.exempt));
   return (
     <tr data-learner={row.id} data-href={href}>
       <th scope="row">
@@ -69,29 +69,29 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
       </th>
       {work === null ? (
         <td colSpan={columns.length + 2} className="text-ink-3" data-stop={columns[0]?.id} tabIndex={-1}>
-          not shared
+          <span>not shared</span>
         </td>
       ) : (
         <>
-          {columns.map((column) => (
+          {columns.map((column, index) => (
             <GradeCell
               key={column.id}
               column={column}
-              cell={work.cells[column.index]!}
+              cell={work.cells[index]!}
               href={column.room && `${column.room}/${row.id}`}
             />
           ))}
           <td className="num" data-stop="met" tabIndex={-1}>
             {work.met === needed ? <b>{work.points}</b> : work.points}
-            <span className={`unit ${exempted > 0 ? '' : 'wide:hidden'}`}>of {points - exempted}</span>
+            <span className={`unit ${exempted > 0 ? '' : 'board-wordy'}`}>of {points - exempted}</span>
           </td>
           <td className="num text-ink-3" data-stop="seen" tabIndex={-1}>
             {ago === '' ? (
-              hasNotStarted(row) && <span className="wide:hidden">not started</span>
+              hasNotStarted(row) && <span className="board-wordy">not started</span>
             ) : (
               <>
                 {ago}
-                {ago !== 'now' && <span className="wide:hidden"> ago</span>}
+                {ago !== 'now' && <span className="board-wordy"> ago</span>}
               </>
             )}
           </td>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BoardCell, BoardColumn, BoardRow } from '#server/summaries/board/board.ts';
-import { countShown, inDateOrder, queryOf, rowsOf, sectionsOf, viewOf } from './board-view.ts';
+import { countShown, queryOf, rowsOf, sectionsOf, viewOf } from './board-view.ts';
 import { packRows, unpackRows } from './packed-rows.ts';
 
 const cell = (over: Partial<BoardCell> = {}): BoardCell => ({
@@ -78,11 +78,6 @@ describe('the board', () => {
   it('a learner who is far behind needs help too', () => {
     const behind = learner('Zoe', {}, { behind: '0 of 9 points so far.' });
     expect(names('show=stuck', { columns, rows: [...rows, behind] })).toEqual(['Ben', 'Zoe']);
-  });
-
-  it('the columns follow their dates, and those without one come last', () => {
-    const dated = [null, 9, null, 3].map((atMs) => ({ ...columns[0]!, due: atMs ? { wall: '', atMs } : null }));
-    expect(inDateOrder(dated).map(({ index }) => index)).toEqual([3, 1, 0, 2]);
   });
 
   it('a section narrows the other filters and their counts', () => {

@@ -11,15 +11,6 @@ export type Show = (typeof shows)[number];
 /** Every board has these. Released addresses call the total of points `met`. */
 const fixedColumns = ['name', 'met', 'seen'];
 
-/** `index` is its place among a row's cells. */
-export type PlacedColumn = BoardColumn & { index: number };
-
-/** The columns as the board shows them. Those without a date come last. */
-export const inDateOrder = (columns: readonly BoardColumn[]): PlacedColumn[] =>
-  columns
-    .map((column, index) => ({ ...column, index }))
-    .toSorted((one, other) => compare([one.due?.atMs ?? Infinity], [other.due?.atMs ?? Infinity]));
-
 export interface BoardView {
   show: Show;
   /** Empty for every section. */

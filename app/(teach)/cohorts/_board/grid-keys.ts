@@ -16,7 +16,8 @@ export function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
   const to = target(event, at, row);
   if (to === undefined) return;
   event.preventDefault();
-  to?.focus();
+  // The board scrolls a focused cell into view itself, clear of its sticky parts.
+  to?.focus({ preventScroll: true });
 }
 
 /** Returns undefined for a key that the grid does not use, and null if there is no cell in that direction. */
