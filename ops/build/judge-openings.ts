@@ -12,6 +12,7 @@ import { narrate, type Script } from '#content/opening/script.ts';
 import { linePerRecord } from '#contract/text/line-per-record.ts';
 import { withEvents } from '#grader/kit/world/with-events.ts';
 import { randomOf } from '#grader/sim/random.ts';
+import { drawKataPictures, picturesPath } from './kata-pictures.ts';
 import { type Grader, replayCorrect } from './replay-correct.ts';
 import { root } from './root.ts';
 
@@ -60,4 +61,6 @@ export async function writeOpenings(judge: Grader & Running, log: (line: string)
     writeFileSync(examplePath(kata), linePerRecord(await judgeExample(judge, kata)));
     log(`Wrote content/opening/folders/${kata}.json.`);
   }
+  writeFileSync(picturesPath, await drawKataPictures());
+  log('Wrote public/kata-pictures.svg.');
 }
