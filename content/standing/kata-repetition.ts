@@ -11,12 +11,19 @@ import type { WorkItem } from './work.ts';
 
 type AttemptOrAnalysis = AttemptEvidence | AnalysisEvidence;
 
-/** Leads to the solved kata that is due first. Null if none of `katas` is solved. */
-export function repetitionStep(work: readonly WorkItem[], katas: readonly Kata[], now: Date): NextBestStep | null {
-  const scheduled = katas.flatMap((kata) => {
-    const again = repetitionOf(work, kata, now);
-    return again.kind === 'scheduled' && isSolved(work, kata.slug) ? { kata, dueAt: again.dueAt } : [];
-  });
+/** Leads to the solved kata that is due first. Null if none of `katas` is solved and due by `untilMs`. */
+export function repetitionStep(
+  work: readonly WorkItem[],
+  katas: readonly Kata[],
+  now: Date,
+  untilMs = Infinity,
+): NextBestStep | null {
+  const scheduled = katas
+    .filter(({ slug }) => isSolved(work, slug))
+    .flatMap((kata) => {
+      const again = repetitionOf(work, kata, now);
+      return again.kind === 'scheduled' && again.dueAt <= untilMs ? { kata, dueAt: again.dueAt } : [];
+    });
   const [first] = scheduled.toSorted((a, b) => a.dueAt - b.dueAt);
   if (!first) return null;
   const { kata, dueAt } = first;

@@ -2,17 +2,17 @@
 import { describe, expect, test } from 'vitest';
 import { type Mode, modes } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { dayMs, hourMs } from '#contract/time-units.ts';
+import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { catalogue } from '../catalogue.ts';
+import { catalogue, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { analysis, argument, attempt, explanation, into, selfAssessed, submission } from '../testing/work-items.ts';
 import { familySteps, isSolved } from './family-steps.ts';
 import type { KataScores } from './level-scores.ts';
 import { milestonesOf } from './milestones.ts';
-import { nextStepOf } from './next-step.ts';
+import { dueRepeat, nextStepOf } from './next-step.ts';
 import { requirementsOf } from './standard.ts';
-import type { NextBestStep, RequirementStanding } from './standing.ts';
+import type { NextBestStep, PlannedKata, RequirementStanding } from './standing.ts';
 import type { AttemptItem, ReviewState, WorkItem } from './work.ts';
 
 /** Long after all the work, so that no repeat waits and every repetition is due. */
@@ -63,7 +63,7 @@ const stepFor = (work: WorkItem[], katas: readonly Kata[], open = katas): NextBe
     read: { work, attempts: [] },
     scores: [],
     katas,
-    studyPlan: { requirements: requirementsOf(work, katas), katas: open },
+    studyPlan: { requirements: requirementsOf(work, katas), katas: open, inCourse: false },
     at,
   });
 
@@ -92,12 +92,15 @@ function follow(step: NextBestStep, work: WorkItem[], katas: readonly Kata[]): W
   return kata.prose ? [...work, pass, argument(started, { review: unchecked })] : [...work, pass];
 }
 
-/** Rises with a kata's first pass, and with each part of a requirement. */
+const countSolved = (work: WorkItem[], katas: readonly Kata[]): number =>
+  katas.filter(({ slug }) => isSolved(work, slug)).length;
+
+/** Rises with any kata's first pass, and with each part of a requirement. */
 const towardsStandard = (work: WorkItem[], katas: readonly Kata[]): number =>
-  katas.filter(({ slug, required }) => required && isSolved(work, slug)).length +
-  requirementsOf(work, katas).reduce((sum, { have }) => sum + have, 0);
+  countSolved(work, katas) + requirementsOf(work, katas).reduce((sum, { have }) => sum + have, 0);
 
 const towardsFluent = (work: WorkItem[], katas: readonly Kata[]): number =>
+  countSolved(work, katas) +
   katas.filter((kata) => kata.required && familySteps(work, kata, katas).at(-1)!.reached).length;
 
 /** Every step must raise the measure, so the walk ends. */
@@ -115,6 +118,12 @@ function walkTo(goal: 'standard' | 'fluent', history: WorkItem[], katas: readonl
   return work;
 }
 
+const solved = (kata: string, when = {}): WorkItem =>
+  kata === 'outage-postmortem'
+    ? analysis(attempt(kata, 'practice', { incident: 'a' }), { ...when, review: selfAssessed })
+    : submission(attempt(kata, 'practice'), when);
+const allSolved = catalogue.map(({ slug }) => solved(slug));
+
 test.each(Object.entries(sites))(
   'with %s, every step helps: to the standard, to Fluent, then to repeat',
   (_, katas) => {
@@ -122,13 +131,13 @@ test.each(Object.entries(sites))(
       const complete = walkTo('standard', someHistory(seed), katas, seed);
       const fluent = walkTo('fluent', complete, katas, seed);
       expect(milestonesOf(fluent, katas)).toEqual(['standard', 'fluent']);
-      expect(stepFor(fluent, katas).text).toMatch(/^To make it stick/);
+      expect(stepFor([...fluent, ...allSolved], katas).text).toMatch(/^To make it stick/);
     }
   },
 );
 
 test('the step towards Fluent names its pass, and avoids a kata that a course has locked', () => {
-  const work = walkTo('standard', [], catalogue);
+  const work = walkTo('standard', allSolved, catalogue);
   expect(stepFor(work, catalogue)).toMatchObject({
     title: 'Lamport and vector clocks in Python',
     act: 'Timed, 20 min',
@@ -140,90 +149,131 @@ test('the step towards Fluent names its pass, and avoids a kata that a course ha
 
 test('repetition follows the standard if the site cannot offer Fluent', () => {
   const katas = catalogue.map((kata) => without(kata, 'go', 'python'));
-  expect(stepFor(walkTo('standard', [], katas), katas).text).toMatch(/^To make it stick/);
+  expect(stepFor(walkTo('standard', allSolved, katas), katas).text).toMatch(/^To make it stick/);
 });
 
-describe('after a pass', () => {
-  const practised = (kata: string) => submission(attempt(kata, 'practice'), { at });
-  const levels = (...best: (number | null)[]): KataScores[] => [
-    {
-      kata: 'raft-election',
-      name: 'Raft',
-      levels: best.map((moves, index) => ({ number: index + 1, title: '', par: 3, best: moves })),
-    },
-  ];
+interface Situation {
+  laterMs?: number;
+  scores?: KataScores[];
+  attempts?: AttemptItem[];
+  /** What a course adds to each requirement, by index. */
+  points?: Pick<RequirementStanding, 'clock' | 'dueMs'>[];
+  katas?: readonly PlannedKata[];
+}
 
-  interface Situation {
-    laterMs?: number;
-    scores?: KataScores[];
-    attempts?: AttemptItem[];
-    /** What a course adds to the first requirement. */
-    points?: Pick<RequirementStanding, 'clock' | 'dueMs'>;
-    katas?: readonly Kata[];
-  }
+function learnerWith(
+  work: WorkItem[],
+  { laterMs = 0, scores = [], attempts = [], points, katas = catalogue }: Situation = {},
+) {
+  const requirements = requirementsOf(work, catalogue).map((one, index) => ({ ...one, ...points?.[index] }));
+  const studyPlan = { requirements, katas, inCourse: points !== undefined };
+  return { read: { work, attempts }, scores, katas: catalogue, studyPlan, at: new Date(at.getTime() + laterMs) };
+}
 
-  function hrefAfter(
-    work: WorkItem[],
-    { laterMs = 0, scores = [], attempts = [], points, katas = catalogue }: Situation = {},
-  ) {
-    const requirements = requirementsOf(work, catalogue).map((one, index) =>
-      index === 0 ? { ...one, ...points } : one,
+const stepAfter = (work: WorkItem[], situation?: Situation) => nextStepOf(learnerWith(work, situation));
+const hrefAfter = (work: WorkItem[], situation?: Situation) => stepAfter(work, situation).href;
+/** One a minute, ending at `at`. */
+const solvedInTurn = (...slugs: string[]) =>
+  slugs.map((slug, index) => solved(slug, { at: new Date(at.getTime() - (slugs.length - 1 - index) * minuteMs) }));
+
+const clocks = solvedInTurn('logical-clocks');
+const repeat = '/katas/logical-clocks?start=timed';
+const raft = '/katas/raft-election?start=practice';
+
+describe('alone', () => {
+  test('a beginner goes through a track, and then into the next required kata’s', () => {
+    const slugs: string[] = [];
+    while (slugs.length < 9) slugs.push(stepAfter(solvedInTurn(...slugs)).kata!);
+    expect(slugs.join(' ')).toBe(
+      'logical-clocks causal-broadcast global-snapshot lease-lock raft-election raft-log paxos replicated-store idempotent-payments',
     );
-    const studyPlan = { requirements, katas };
-    const now = new Date(at.getTime() + laterMs);
-    return nextStepOf({ read: { work, attempts }, scores, katas: catalogue, studyPlan, at: now }).href;
-  }
-
-  const clocks = [practised('logical-clocks')];
-  const repeat = '/katas/logical-clocks?start=timed';
-  const raft = '/katas/raft-election?start=practice';
-
-  test('the next kata comes first, and the timed repeat after a night', () => {
-    expect([0, 15, 16].map((hours) => hrefAfter(clocks, { laterMs: hours * hourMs }))).toEqual([raft, raft, repeat]);
   });
 
-  test('points that are due within a week bring the repeat forward', () => {
-    const dueIn = (days: number) =>
-      hrefAfter(clocks, { points: { clock: 'needed', dueMs: at.getTime() + days * dayMs } });
-    expect([-1, 6, 8].map(dueIn)).toEqual([repeat, repeat, raft]);
+  test.each([
+    [[], 'It opens the track “Time and order”.'],
+    [['raft-election'], 'It comes next in the track “Consensus”. It builds on “Raft leader election”.'],
+    [
+      ['raft-election', 'raft-log'],
+      'It comes next in the track “Consensus”. You may want to solve “A quorum register” first.',
+    ],
+    [
+      ['logical-clocks', 'causal-broadcast', 'global-snapshot', 'lease-lock'],
+      'It opens the track “Consensus”. The completion standard requires it.',
+    ],
+  ])('after %j, the step says why', (slugs, why) => {
+    const { kata, text } = stepAfter(solvedInTurn(...slugs));
+    expect(text).toBe(`${findKata(kata!)!.summary} ${why}`);
+  });
+
+  test('a learner who opens Paxos stays with it, and then with its track', () => {
+    const attempts = [attempt('paxos', 'practice', { end: null, startedAt: new Date(at.getTime() + 1) })];
+    expect(stepAfter(clocks, { attempts })).toMatchObject({ kata: 'paxos', text: expect.stringMatching(/begun/) });
+    expect(hrefAfter(solvedInTurn('logical-clocks', 'paxos'))).toBe(raft);
+  });
+
+  test('a repeat leaves the learner in their track', () => {
+    expect(stepAfter(solvedInTurn('logical-clocks', 'raft-election', 'logical-clocks')).kata).toBe('raft-log');
+  });
+
+  test('a locked kata is passed over', () => {
+    const katas = catalogue.map((kata) => ({ ...kata, isLocked: kata.slug === 'causal-broadcast' }));
+    expect(stepAfter(clocks, { katas }).kata).toBe('global-snapshot');
+  });
+
+  test('every kata and variant goes before a level, and a level before a repeat on the same day', () => {
+    const levels = (best: number | null): KataScores[] => [
+      { kata: 'raft-election', name: 'Raft', levels: [{ number: 1, title: '', par: 3, best }] },
+    ];
+    const scores = levels(null);
+    const sentences = catalogue
+      .filter(({ required }) => required)
+      .map(({ slug }) => explanation(slug, { review: selfAssessed }));
+    const slugs = ['raft-election'];
+    while (slugs.length < catalogue.length)
+      slugs.push(stepAfter([...sentences, ...solvedInTurn(...slugs)], { scores }).kata!);
+    expect(new Set(slugs).size).toBe(catalogue.length);
+    const work = [...sentences, ...solvedInTurn(...slugs)];
+    expect(hrefAfter(work, { scores })).toBe('/break-it/raft-election/1');
+    expect(hrefAfter(work, { scores: levels(3) })).toBe(repeat);
+    const inPart = work.map((item) => (item.kata === 'raft-election' ? { ...item, part: 'a-part' } : item));
+    expect(hrefAfter(inPart, { scores })).toMatch(/^\/katas\//);
+    const attempts = [attempt('election-on-etcd', 'timed', { end: null })];
+    expect(hrefAfter(work, { scores, attempts })).toMatch(/^\/katas\//);
+  });
+
+  test('a repeat is offered once it is due, in the mode that the standard needs', () => {
+    const offered = (slug: string, days: number, besides: string | null = null) =>
+      dueRepeat(learnerWith(solvedInTurn(slug), { laterMs: days * dayMs }), besides)?.href;
+    expect([0, 30].map((days) => offered('logical-clocks', days))).toEqual([undefined, repeat]);
+    expect(offered('paxos', 30)).toBe('/katas/paxos?start=from-memory');
+    expect(offered('paxos', 30, 'paxos')).toBeUndefined();
+  });
+});
+
+describe('in a course', () => {
+  const dueIn = (days: number) => ({ clock: 'needed' as const, dueMs: at.getTime() + days * dayMs });
+
+  test('the course’s katas go before the track', () => {
+    expect(hrefAfter(clocks, { points: [] })).toBe(raft);
+  });
+
+  test('half-done work that is due first goes before untouched work', () => {
+    const once = [submission(attempt('logical-clocks', 'timed'))];
+    expect(stepAfter(once, { points: [dueIn(3), dueIn(10)] }).kata).toBe('logical-clocks');
+  });
+
+  test('points that are due within a week bring today’s repeat forward', () => {
+    expect([-1, 6, 8].map((days) => hrefAfter(clocks, { points: [dueIn(days)] }))).toEqual([repeat, repeat, raft]);
+    expect([15, 16].map((hours) => hrefAfter(clocks, { points: [dueIn(9)], laterMs: hours * hourMs }))).toEqual([
+      raft,
+      repeat,
+    ]);
   });
 
   test('a repeat that earns points goes before katas outside the course', () => {
     const katas = catalogue.map((kata) => ({ ...kata, required: kata.slug === 'logical-clocks' }));
     const explained = [...clocks, explanation('logical-clocks', { review: selfAssessed })];
-    expect(hrefAfter(explained, { points: { clock: 'needed' }, katas })).toBe(repeat);
-    expect(hrefAfter(explained, { katas })).toBe(raft);
-  });
-
-  test('a sequel, the levels and the optional katas all go before a repeat', () => {
-    const work: WorkItem[] = catalogue
-      .filter(({ required }) => required)
-      .flatMap(({ slug, languages }) => [
-        languages.length > 0
-          ? practised(slug)
-          : analysis(attempt(slug, 'practice', { incident: 'a' }), { at, review: selfAssessed }),
-        explanation(slug, { review: selfAssessed }),
-      ]);
-    expect(hrefAfter(work, { scores: levels(null) })).toBe('/katas/raft-log?start=practice');
-    work.push(practised('raft-log'));
-    expect(hrefAfter(work, { scores: levels(null) })).toBe('/katas/causal-broadcast?start=practice');
-    work.push(practised('causal-broadcast'));
-    expect(hrefAfter(work, { scores: levels(3, null) })).toBe('/break-it/raft-election/2');
-    const inPart = work.map((item) => (item.kata === 'raft-election' ? { ...item, part: 'a-part' } : item));
-    expect(hrefAfter(inPart, { scores: levels(null) })).toMatch(/^\/katas\//);
-    const attempts = [attempt('election-on-etcd', 'timed', { end: null })];
-    expect(hrefAfter(work, { scores: levels(null), attempts })).toMatch(/^\/katas\//);
-    for (let left = catalogue.filter(({ slug }) => !isSolved(work, slug)).length; left > 0; left--) {
-      const slug = /^\/katas\/(.*)\?start=practice$/.exec(hrefAfter(work, { scores: levels(3) }))![1]!;
-      expect(isSolved(work, slug)).toBe(false);
-      work.push(practised(slug));
-    }
-    expect(hrefAfter(work, { scores: levels(3) })).toBe(repeat);
-  });
-
-  test('a learner who has met the standard gets something new that day, and a second language later', () => {
-    const work = [...walkTo('standard', [], catalogue), practised('raft-election')];
-    expect(hrefAfter(work)).toBe('/katas/raft-log?start=practice');
-    expect(hrefAfter(work, { laterMs: dayMs })).toBe(`${repeat}&language=python`);
+    expect(hrefAfter(explained, { points: [{ clock: 'needed' }], katas })).toBe(repeat);
+    expect(stepAfter(explained, { points: [], katas }).kata).toBe('causal-broadcast');
   });
 });

@@ -29,6 +29,8 @@ export interface StudyPlan {
   /** The standard's requirements and those of a course's unfinished optional katas, in the order of their dates. */
   requirements: readonly RequirementStanding[];
   katas: readonly PlannedKata[];
+  /** Whether `katas` are `required` by a course, rather than by the standard. */
+  inCourse: boolean;
 }
 
 /** An assignment that asks for work, and the learner's work as it counts it. */
@@ -108,6 +110,7 @@ export function studyPlanOf(
       isUntimed: isOnlyUntimed(kata.slug),
       isLocked: dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) || !takesAttempts(kata),
     })),
+    inCourse: courses.length > 0,
   };
 }
 
