@@ -34,18 +34,23 @@ const warmUps = 5;
 /** With 20, garbage collection moved a median by up to a fifth. */
 const requests = 80;
 
-export async function comparePages(commit: string, log: (line: string) => void): Promise<Comparison[]> {
+/** Runs `compare` on this version's site and that commit's. */
+export async function onBothSites<T>(
+  commit: string,
+  log: (line: string) => void,
+  compare: (own: RunningSite, other: RunningSite) => Promise<T>,
+): Promise<T> {
   const sites: RunningSite[] = [];
   try {
     for (const version of await buildVersions(commit, log)) sites.push(await startSite(version!, 'lent'));
-    log(`Measuring with ${large.learners} learners …`);
+    log('Measuring …');
     return await compare(sites[0]!, sites[1]!);
   } finally {
     await Promise.all(sites.map((site) => site.stop()));
   }
 }
 
-async function compare(own: RunningSite, other: RunningSite): Promise<Comparison[]> {
+export async function compareCohort(own: RunningSite, other: RunningSite): Promise<Comparison[]> {
   const { database } = own;
   await seedDemo(database, large, await judgeApproaches(() => undefined));
   const { id: instructorId } = await database.account.findUniqueOrThrow({ where: { email: instructorEmail } });

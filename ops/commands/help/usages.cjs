@@ -191,7 +191,11 @@ const forContributors = {
   },
   'bench:pages': {
     does: 'measures an instructor’s pages in a large cohort',
-    options: { '--against COMMIT': 'also measures that commit, on the same rows', ...json },
+    options: {
+      '--against COMMIT': 'also measures that commit, on the same rows',
+      '--home': 'compares the learners’ home page instead',
+      ...json,
+    },
   },
   'bench:steps': { does: 'measures counterexamples, games and runs in the browser', options: json },
   'bench:turns': {
