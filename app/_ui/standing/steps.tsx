@@ -9,27 +9,20 @@ interface StepsProps {
   marks?: readonly Mark[];
   /** The steps to stress, because the learner has just reached them. */
   fresh?: readonly FamilyStep['id'][];
-  /** Whether a row above names the steps, so that an unsolved kata need not. */
-  isNamedAbove?: boolean;
   className?: string;
 }
 
-export function Steps({ steps, marks = [], fresh = [], isNamedAbove = false, className = '' }: StepsProps) {
-  const isBare = isNamedAbove && !steps[0]!.reached;
+export function Steps({ steps, marks = [], fresh = [], className }: StepsProps) {
   return (
     <div className={className}>
-      <ol aria-label="How far you are" aria-hidden={isBare || undefined} className="family-steps">
+      <ol aria-label="How far you are" className="family-steps">
         {steps.map(({ id, reached }) => (
           <li key={id} data-step={id} data-reached={reached} data-fresh={fresh.includes(id)}>
             <span className="step-node" aria-hidden="true">
               {reached && <Check size={11} strokeWidth={3.5} />}
             </span>
-            {!isBare && (
-              <>
-                {stepNames[id]}
-                <span className="sr-only">{reached ? ': done' : ': not yet'}</span>
-              </>
-            )}
+            {stepNames[id]}
+            <span className="sr-only">{reached ? ': done' : ': not yet'}</span>
           </li>
         ))}
       </ol>

@@ -3,13 +3,13 @@
  * a session.
  */
 import { WayIn } from '#app/(account)/_enter/way-in.tsx';
-import { numberOf } from '#content/kata-definition/numbering.ts';
-import { isVariant } from '#content/kata-definition/variants.ts';
+import { tracksOf } from '#content/kata-definition/tracks.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { maySignUp } from '#server/people/account/policy.ts';
 import { selectOptionalDemo, installationIsNew } from '#server/people/account/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
+import { KataCard, KataMap, TrackColumn } from '#ui/map/kata-map.tsx';
 import { Mark } from '#ui/shell/brand.tsx';
 import { LazyPlayer } from './lazy-player.tsx';
 import { fixedVersion, wrongVersion } from './versions.tsx';
@@ -48,7 +48,7 @@ export async function FrontDoor() {
         <noscript>
           <div className="mt-6 grid gap-6 wide:grid-cols-2">
             <section>
-              <h2>Step by step</h2>
+              <h2>Event by event</h2>
               <ol className="mt-2 list-decimal pl-5">
                 {wrong.steps.map(({ at, sentence }) => (
                   <li key={at}>{sentence}</li>
@@ -69,35 +69,22 @@ export async function FrontDoor() {
 }
 
 function Katas() {
-  const katas = publicKatas.all.filter((kata) => !isVariant(kata));
+  const katas = publicKatas.all;
   return (
-    <section aria-labelledby="katas" className="mt-6">
-      <div className="side-head">
-        <h2 id="katas">The katas</h2>
-        <span className="text-12 text-ink-3">Time per attempt. You can also practise untimed.</span>
+    <section aria-labelledby="katas" className="mt-8">
+      <div className="side-head flex-wrap gap-x-6">
+        <h2 id="katas">The katas, by track</h2>
+        <span className="text-13 text-ink-2">Solve each at your own pace, or against the clock.</span>
       </div>
-      <ol>
-        {katas.map((kata) => (
-          <li
-            key={kata.slug}
-            className="flex min-h-row items-center border-b border-line max-wide:flex-wrap max-wide:py-2"
-          >
-            <span aria-hidden="true" className="w-8 font-serif text-17 text-ink-3">
-              {kata.sequelOf === undefined && numberOf(kata, publicKatas.all)}
-            </span>
-            <span className="font-medium max-wide:flex-1 wide:w-102">
-              <a href={`/katas/${kata.slug}`}>{kata.title}</a>
-              {kata.sequelOf !== undefined && <span className="text-13 font-normal text-ink-3"> · sequel</span>}
-            </span>
-            <p className="text-ink-2 max-wide:order-last max-wide:w-full max-wide:pl-8 max-wide:text-13 wide:flex-1">
-              {kata.summary}
-            </p>
-            <span className="pl-3">
-              {kata.limitMinutes} <span className="text-ink-3">min</span>
-            </span>
-          </li>
+      <KataMap>
+        {tracksOf(katas).map((track) => (
+          <TrackColumn key={track.id} track={track}>
+            {track.katas.map((kata) => (
+              <KataCard key={kata.slug} kata={kata} katas={katas} Anchor="a" />
+            ))}
+          </TrackColumn>
         ))}
-      </ol>
+      </KataMap>
     </section>
   );
 }

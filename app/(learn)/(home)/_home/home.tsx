@@ -1,5 +1,4 @@
-/** The home page: the next step, a row per family of katas, and the standard beside them. */
-import { isSuccess } from '#content/standing/family-steps.ts';
+/** The home page: the next step, the learner's courses by date, and the map. */
 import { currentNotice } from '#domain/work/access/own-courses.ts';
 import { selectOptionalQuestion } from '#server/cohorts/cohort/agreement.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
@@ -12,15 +11,15 @@ import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { MilestoneNote } from '#ui/standing/milestone-note.tsx';
 import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
-import { listedNames } from '#ui/text/listed-names.ts';
+import { CourseCalendar } from './course/course-calendar.tsx';
 import { ExamNotes } from './exam-notes.tsx';
 import { Invitations } from './invitations.tsx';
-import { KataLists } from './kata-lists.tsx';
 import { loadHome } from './load-home.ts';
+import { OwnMap } from './map/own-map.tsx';
+import { StandardLine } from './map/standard-line.tsx';
 import { NextPanel } from './next/next-panel.tsx';
 import { selectChores } from './select-chores.ts';
 import { ShareQuestion } from './share-question.tsx';
-import { StandardLine } from './standard-line.tsx';
 
 export async function Home() {
   const actor = await requireActor();
@@ -29,43 +28,42 @@ export async function Home() {
     selectOptionalQuestion(actor),
     selectChores(actor),
   ]);
-  const { cohorts, complete } = home;
-  // An empty ring would only be one more thing for a newcomer to understand.
-  const hasBegun = home.stricter.length > 0 || home.standing.met > 0 || home.work.some(isSuccess);
-  // A course without clocks speaks of points and dates. Its learners find the standard under Progress.
-  const showsStandard = hasBegun && !home.course.untimed;
+  const { course, complete } = home;
   return (
     <>
       <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className={`page outline-none ${showsStandard ? '' : 'max-w-[68rem]'}`}>
+      <main id="main" tabIndex={-1} className="page outline-none">
         <div className="flex flex-wrap items-baseline justify-between gap-x-6">
           <h1>Katas</h1>
-          {cohorts.length > 0 && (
-            <p className="min-w-0 wrap-anywhere text-ink-2">
-              Your {cohorts.length === 1 ? 'cohort' : 'cohorts'}: {listedNames(cohorts)}
-            </p>
-          )}
           {steps && (
             <p className="text-13 text-ink-3">
               Teaching a class? <Link href="/installation">Set up this installation</Link>
             </p>
           )}
         </div>
-        <p className="mt-1 text-ink-2">A kata is a short exercise that you learn by heart.</p>
+        {home.work.length === 0 && (
+          <p className="mt-1 text-ink-2">
+            A kata is a short exercise: you write the code, and a judge tries to break it.
+          </p>
+        )}
         <DiskNotice disk={disk} />
         <Invitations actor={actor} />
         <Notices account={actor.id} />
         <Unread account={actor.id} />
         <ExamNotes home={home} />
         {complete && <MilestoneNote reached={['standard']} record={complete.record} className="mt-5" />}
-        <NextPanel next={home.next} violation={home.violation} stepTitle={home.stepTitle} />
+        <NextPanel home={home} />
         <ShareQuestion cohort={unanswered} />
-        <div className={showsStandard ? 'beside-standard [--standard:15rem]' : undefined}>
-          <div>
-            <KataLists home={home} />
+        {course.calendars.map((one, index) => (
+          <CourseCalendar key={index} home={home} course={one} />
+        ))}
+        <section aria-labelledby="map" className="mt-8">
+          <div className="side-head flex-wrap gap-x-6 gap-y-1">
+            <h2 id="map">All katas, by track</h2>
+            <StandardLine home={home} />
           </div>
-          {showsStandard && <StandardLine standing={home.standing} stricter={home.stricter} />}
-        </div>
+          <OwnMap home={home} />
+        </section>
       </main>
     </>
   );

@@ -2,11 +2,10 @@
 import { ofKata } from '#content/find-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readShippedMaterial } from '#content/kata-files/material.ts';
-import { countsLess } from '#content/standing/cohort-count.ts';
 import { isFluent } from '#content/standing/fluent.ts';
 import type { Earner } from '#content/standing/marks.ts';
 import { isAskedFor, stepForKata } from '#content/standing/next-best-step.ts';
-import { nextStepOf } from '#content/standing/next-step.ts';
+import { dueRepeat, nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -19,7 +18,7 @@ import type { CourseProgress } from '#server/cohorts/assignment/course-progress.
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOwnRecord } from '#server/summaries/record/records.ts';
-import { selectProgress, type CohortStanding } from '#server/work/standing/progress.ts';
+import { selectProgress } from '#server/work/standing/progress.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
 import { nextStep, type NextStep } from './next/next-step.ts';
 
@@ -31,11 +30,9 @@ export interface Home extends Earner {
   /** By slug: the step that the course or the standard still needs for each kata, if any. */
   needed: Readonly<Record<string, NextBestStep | null>>;
   standing: Standing;
-  /** The names of the learner's cohorts. */
-  cohorts: readonly string[];
-  /** The cohorts that count less than `standing`. */
-  stricter: readonly CohortStanding[];
   next: NextStep;
+  /** A solved kata that is due to be repeated. */
+  repeat: NextBestStep | null;
   /** Null until the standard is met. `record` is the token of the learner's record of completion. */
   complete: { record: string | null } | null;
   /** The violation that opens the submission that needs fixing, if it broke a rule in a step that was tried. */
@@ -47,7 +44,7 @@ export interface Home extends Earner {
 
 export async function loadHome(actor: Actor): Promise<Home> {
   const progress = await selectProgress(actor);
-  const { read, scores, katas, standing, cohorts, course, studyPlan, at } = progress;
+  const { read, scores, katas, standing, course, studyPlan, at } = progress;
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
   const next = nextStep({ katas, summaries, work: read.work, step: nextStepOf(progress), exams: course.exams });
   const mend = next.kind === 'advance' ? next.mend : null;
@@ -67,8 +64,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
     complete: isComplete ? { record: (await selectOwnRecord(actor))?.token ?? null } : null,
     course,
     needed: Object.fromEntries([...asked].map((slug) => [slug, neededFor(slug)])),
-    cohorts: cohorts.map(({ name }) => name),
-    stricter: cohorts.filter((cohort) => countsLess(cohort.standing, standing)),
+    repeat: next.kind === 'advance' ? dueRepeat(progress, next.step.kata) : null,
     violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,
     stepTitle: mend && (await stepTitleOf(mend)),
     work: read.work,

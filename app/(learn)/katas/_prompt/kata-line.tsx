@@ -1,21 +1,22 @@
-/** The line above a start page's title: the kata's number, its family and its sequels. */
+/** The line above a start page's title: the kata's track, its family and what it builds on. */
 import { Fragment } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { numberOf, sequelsOf } from '#content/kata-definition/numbering.ts';
+import { prerequisitesOf, trackOf } from '#content/kata-definition/tracks.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
+import { trackTitles } from '#contract/folder/tracks.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 
-/** An own kata has no number and no relatives. */
+/** An own kata has no track and no relatives. */
 const ours = publicKatas.all;
 
 /** `linked`: the page lies below the kata's own. */
 export const KataLine = ({ kata, linked = false }: { kata: Kata; linked?: boolean }) => (
   <p className="text-13 wrap-anywhere text-ink-3">
-    {kata.own ? 'Your course’s kata' : `Kata ${numberOf(kata, ours)}`} ·{' '}
+    {kata.own ? 'Your course’s kata' : trackTitles[trackOf(kata, ours)!]} ·{' '}
     {linked ? <Link href={`/katas/${kata.slug}`}>{kata.title}</Link> : kata.title}
     <Relatives kata={kata} />
-    <Sequels kata={kata} />
+    <Prerequisites kata={kata} />
   </p>
 );
 
@@ -37,13 +38,10 @@ function Relatives({ kata }: { kata: Kata }) {
   );
 }
 
-/** Links a kata and its sequels to each other. */
-function Sequels({ kata }: { kata: Kata }) {
-  const linked = [...ours.filter(({ slug }) => slug === kata.sequelOf), ...sequelsOf(kata, ours)];
-  return linked.map(({ slug, title }) => (
+const Prerequisites = ({ kata }: { kata: Kata }) =>
+  prerequisitesOf(kata, ours).map(({ slug, title }, index) => (
     <span key={slug} className="print:hidden">
-      {slug === kata.sequelOf ? ' · The sequel to ' : ' · Sequel: '}
+      {index === 0 ? ' · Builds on ' : ' and '}
       <Link href={`/katas/${slug}`}>{title}</Link>
     </span>
   ));
-}

@@ -38,7 +38,7 @@ function see(kata: string, work: WorkItem[], due: string | null = '2099-01-01T12
   const courses = [someCourse({ [kata]: { points: 10, due } })];
   const progress = courseProgress(courses, { work, attempts: [] }, Date.UTC(2030, 0));
   const { requirements, katas } = studyPlanOf(courses, progress, work, catalogue);
-  return [progress.scores[0]!.earned, nextBestStep(requirements, katas).href];
+  return [progress.calendars[0]!.earned, nextBestStep(requirements, katas).href];
 }
 
 const onwards = '/katas/logical-clocks?start=practice';

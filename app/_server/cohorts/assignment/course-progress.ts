@@ -3,7 +3,6 @@ import { isExempt } from '#content/course/enrolment.ts';
 import { totalOf } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
-import type { Language } from '#contract/language/languages.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { lockedUntil } from '#domain/work/access/kata-locks.ts';
 import {
@@ -11,14 +10,15 @@ import {
   examClosing,
   nextTurn,
   ownExams,
+  type DateAt,
   type OwnCourse,
   type Turn,
 } from '#domain/work/access/own-courses.ts';
-import { bestLanguages } from './earning-languages.ts';
+import { calendarOf, type Calendar } from './calendar.ts';
 import { pickNextDate, type NextDate } from './next-date.ts';
 import { ownGrades, type ExamProgress, type OwnGrade } from './own-grade.ts';
 
-export interface Score {
+export interface CohortCourse extends Calendar {
   /** The cohort's name. */
   cohort: string;
   earned: number;
@@ -31,24 +31,16 @@ export type ExamGrade = OwnGrade & { exam: ExamProgress };
 export interface CourseProgress {
   /** The slugs of the katas that any of the cohorts sets. */
   set: readonly string[];
-  /** Whether the cohorts leave out a kata that the standard requires. */
-  narrowed: boolean;
   /** Whether the learner has homework, and none of it is against the clock. */
   untimed: boolean;
-  /** By slug: the languages in which to do each kata. */
-  languages: Readonly<Record<string, readonly Language[]>>;
   /** By slug, for the katas with a date that concerns the learner. */
   dates: Readonly<Record<string, NextDate>>;
-  /** Whether several cohorts have dates. */
-  mixed: boolean;
   /** One per cohort. */
-  scores: readonly Score[];
+  calendars: readonly CohortCourse[];
   /** By slug, for every kata: one per assignment. */
   grades: Readonly<Record<string, readonly OwnGrade[]>>;
   /** The one that closes first comes first. */
   exams: readonly ExamGrade[];
-  /** Homework on a cohort's own kata, while that is secret. The one that opens first comes first. */
-  unopened: readonly OwnGrade[];
   /** The slugs of the katas that are closed until the learner has sat an exam. */
   closed: readonly string[];
   turn: Turn | null;
@@ -56,7 +48,6 @@ export interface CourseProgress {
   dueMark: string | null;
 }
 
-/** `katas` have the languages on offer. */
 export function courseProgress(
   courses: readonly OwnCourse[],
   read: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
@@ -75,22 +66,17 @@ export function courseProgress(
     return date === null ? [] : [[kata, date] as const];
   });
   const exams = ownExams(courses, nowMs);
-  const unopened = all
-    .filter(({ kata, exam }) => kata === null && exam === null)
-    .toSorted((one, other) => opensMs(one) - opensMs(other) || one.title.localeCompare(other.title));
+  // Homework on a cohort's own kata is secret until it opens.
+  const unopened = all.filter(({ kata, exam }) => kata === null && exam === null);
   return {
     set,
-    narrowed: courses.length > 0 && katas.some(({ slug, required }) => required && !set.includes(slug)),
     untimed: all.some(({ untimed }) => untimed) && all.every(({ untimed, exam }) => untimed || exam),
-    languages: Object.fromEntries(katas.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
-    mixed: new Set(dated.map(({ cohortId }) => cohortId)).size > 1,
-    scores: courses.map((course) => cohortScore(course, all)),
+    calendars: courses.map((course) => cohortCourse(course, all, (kata) => lockedUntil(courses, kata, nowMs))),
     grades: Object.fromEntries(slugs.map((slug) => [slug, all.filter(({ kata }) => kata === slug)])),
     exams: all
       .filter((grade): grade is ExamGrade => grade.exam !== null)
       .toSorted((one, other) => one.exam.closes.atMs - other.exam.closes.atMs || one.title.localeCompare(other.title)),
-    unopened,
     closed: slugs.filter((slug) => examClosing(exams, slug) !== null),
     turn: nextTurn(
       exams,
@@ -103,10 +89,16 @@ export function courseProgress(
 
 const opensMs = ({ listedOpens }: OwnGrade): number => listedOpens!.atMs;
 
-function cohortScore({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score {
+function cohortCourse(
+  { cohort, enrolment, assignments }: OwnCourse,
+  all: readonly OwnGrade[],
+  lockOf: (kata: string) => DateAt | null,
+): CohortCourse {
+  const grades = all.filter(({ cohortId }) => cohortId === enrolment.cohortId);
   return {
     cohort,
-    earned: totalOf(all.filter(({ cohortId }) => cohortId === enrolment.cohortId)),
+    earned: totalOf(grades),
     possible: totalOf(assignments.filter(({ id }) => !isExempt(id, enrolment))),
+    ...calendarOf(grades, lockOf),
   };
 }

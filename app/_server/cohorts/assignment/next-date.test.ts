@@ -16,7 +16,6 @@ const dates = (opens: number | null, due: number | null, cohort?: string) => ({
 const owing = (now: number, one: CohortDates): DatedWork => ({
   ...one,
   closes: null,
-  label: null,
   phase: 'open',
   owed: true,
   lateness: one.due !== null && one.due.atMs <= now ? 'overdue' : 'not-late',
@@ -75,7 +74,6 @@ it('the kata that is due first comes first, and unopened katas come last', () =>
     kind,
     due: null,
     closes: null,
-    label: null,
     ...at(atMs)!,
   });
   const ordered = inOrderOfDates(requirementsOf([]), {

@@ -6,17 +6,15 @@ import { earliest, type DateAt } from '#domain/work/access/own-courses.ts';
 import type { OwnGrade } from './own-grade.ts';
 
 /** How a learner stands with one homework's dates. */
-export type DatedWork = Pick<OwnGrade, DateName | 'label' | 'phase' | 'owed' | 'lateness'>;
+export type DatedWork = Pick<OwnGrade, DateName | 'phase' | 'owed' | 'lateness'>;
 
 export type NextDate = {
   /** `late`: work is still missing. `opens` and `locked` hold the opening, `closed` the close, and the others the due date. */
-  kind: 'opens' | 'locked' | 'due' | 'late' | 'submitted-late' | 'excused' | 'closed';
+  kind: 'opens' | 'locked' | 'due' | 'late' | 'submitted-late' | 'excused' | 'was-due' | 'closed';
   /** The due date of a kata that has not opened yet. */
   due: DateAt | null;
   /** The close, while work is owed. */
   closes: DateAt | null;
-  /** The assignment's, as in an `OwnGrade`. */
-  label: string | null;
 } & DateAt;
 
 /**
@@ -27,14 +25,14 @@ export function pickNextDate(all: readonly DatedWork[], lock: DateAt | null, now
   const owed = all.filter((one) => one.owed);
   const ahead = owed.filter(({ lateness }) => lateness === 'not-late');
   const due = earliest(ahead.map((one) => one.due));
-  if (lock !== null) return { kind: 'locked', due, closes: null, label: null, ...lock };
+  if (lock !== null) return { kind: 'locked', due, closes: null, ...lock };
 
   const first = (kind: NextDate['kind'], some: readonly DatedWork[], name: DateName) => {
     const date = earliest(some.map((one) => one[name]));
     const work = some.find((one) => one[name] === date);
     if (!date || !work) return null;
     const closes = work.owed ? work.closes : null;
-    return { kind, due: kind === 'opens' ? work.due : null, closes, label: work.label, ...date };
+    return { kind, due: kind === 'opens' ? work.due : null, closes, ...date };
   };
   const that = (lateness: Lateness) => all.filter((one) => one.lateness === lateness);
   const [closed, late] = [true, false].map((is) => that('overdue').filter(({ phase }) => (phase === 'closed') === is));

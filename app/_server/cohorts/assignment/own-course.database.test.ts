@@ -27,7 +27,7 @@ it('a learner sees each open cohort’s due dates by that cohort’s time zone',
   const now = new Date('2027-03-01T00:00Z');
   const atMs = Date.parse('2027-03-15T03:59Z');
   const due = { kind: 'due', due: null, atMs, wall: '2027-03-14T23:59', zone: 'America/New_York', cohort: 'New York' };
-  expect((await selectProgress(learner, now)).course).toMatchObject({ dates: { [kata]: due }, mixed: false });
+  expect((await selectProgress(learner, now)).course).toMatchObject({ dates: { [kata]: due } });
 
   // A later wall-clock time, but an earlier instant.
   await place('Taipei', 'Asia/Taipei', '2027-03-15T09:00');
@@ -35,7 +35,7 @@ it('a learner sees each open cohort’s due dates by that cohort’s time zone',
   await place('Left', 'UTC', '2027-03-02T09:00', { leftAt: now });
   await place('Instructed', 'UTC', '2027-03-02T09:00', { role: 'instructor' });
   const { course } = await selectProgress(learner, now);
-  expect(course).toMatchObject({ dates: { [kata]: { cohort: 'Taipei' } }, mixed: true });
+  expect(course).toMatchObject({ dates: { [kata]: { cohort: 'Taipei' } } });
 });
 
 it('a learner sees their own excuse, and nobody else’s', async () => {

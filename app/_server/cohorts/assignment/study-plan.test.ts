@@ -49,8 +49,7 @@ function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
 test('a cohort with default settings requires the completion standard', () => {
   for (const work of [[], [pass], done])
     expect(see([someCourse()], work)).toMatchObject({
-      narrowed: false,
-      scores: [{ possible: 4 }],
+      calendars: [{ possible: 4 }],
       date: undefined,
       requirements: requirementsOf(work),
       katas: catalogue,
@@ -174,7 +173,7 @@ test('a learner sees what their points still need, per cohort', () => {
   const evening = someCourse({ [raft]: { points: 7 } }, { name: 'Evening', languages: ['python'] });
   const missing = [[], [pass], [pass, sentence], done].map((work) => see([spring], work).grades[raft]![0]!.missing);
   expect(missing).toEqual([['pass', 'sentence'], ['sentence'], ['review'], []]);
-  expect(see([spring, evening], done).scores).toMatchObject([
+  expect(see([spring, evening], done).calendars).toMatchObject([
     { cohort: 'Spring', earned: 20, possible: 25 },
     { cohort: 'Evening', earned: 0, possible: 10 },
   ]);
@@ -209,7 +208,7 @@ describe('a window', () => {
       step: { href: `/katas/${raft}?start=timed`, text: expect.stringContaining('before the opening') },
     });
     const again = see(courses, [pass, submission(attempt(raft, 'timed', during))], daysOn(4));
-    expect(again).toMatchObject({ scores: [{ earned: 10 }], step: { kind: 'explain', kata: raft } });
+    expect(again).toMatchObject({ calendars: [{ earned: 10 }], step: { kind: 'explain', kata: raft } });
   });
 
   test('a repeater earns the points by analysing the same incidents again', () => {
@@ -235,6 +234,6 @@ describe('a window', () => {
       step: { kata: clocks },
     });
     const both = someCourse({ ...first, [`${etcd}--2`]: { title: 'Again', opens: wall(9), due: wall(12) } });
-    expect(see([both], [], daysOn(8)).dates[etcd]).toMatchObject({ kind: 'opens', label: 'Again' });
+    expect(see([both], [], daysOn(8)).dates[etcd]).toMatchObject({ kind: 'opens' });
   });
 });

@@ -32,13 +32,13 @@ it('pages offer Go only once a worker has it', async () => {
   const learner = await someActor();
   const offered = async () => {
     const actor = await afresh(learner);
-    const { course, studyPlan } = await selectProgress(actor);
+    const { studyPlan } = await selectProgress(actor);
     const terms = await selectStartConditions(actor, findKata(kata)!);
-    return [course.languages[kata]!, studyPlan.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
+    return [studyPlan.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
   };
-  expect(await offered()).toEqual([false, false, false]);
+  expect(await offered()).toEqual([false, false]);
   await addGo();
-  expect(await offered()).toEqual([true, true, true]);
+  expect(await offered()).toEqual([true, true]);
 });
 
 it('a learner cannot start a timed attempt in Go while it is not offered', async () => {

@@ -18,7 +18,7 @@ const kata = 'raft-log';
 const stages = findKata(kata)!.stages!.map((id, index) => ({ id, title: id, outcome: index < 3 ? 'held' : 'broken' }));
 const threeStages = { ...failure, stages } as Verdict;
 
-const pointsOf = async (learner: Actor): Promise<number> => (await selectProgress(learner)).course.scores[0]!.earned;
+const pointsOf = async (learner: Actor): Promise<number> => (await selectProgress(learner)).course.calendars[0]!.earned;
 
 test('a course gives Raft’s log a column and points by stages, and the election gains nothing', async () => {
   const instructor = await someActor();

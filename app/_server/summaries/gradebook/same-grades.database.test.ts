@@ -110,9 +110,9 @@ test('every page shows the gradebook’s points and lateness', () =>
           instructor,
           (await selectOptionalPlace(instructor, cohortId, learner.id))!,
         );
-        const { scores, dates } = (await selectProgress(learner)).course;
+        const { calendars, dates } = (await selectProgress(learner)).course;
         expect(sheet.course!.grades).toMatchObject(grades);
-        expect([total, scores[0]!.earned]).toEqual([totalOf(grades), totalOf(grades)]);
+        expect([total, calendars[0]!.earned]).toEqual([totalOf(grades), totalOf(grades)]);
         for (const [index, { kata, state, lateness }] of grades.entries()) {
           const cell = cells[index]!;
           expect([cell.lateness, dates[kata]?.kind]).toEqual([lateness, onHome[lateness]]);

@@ -7,23 +7,44 @@ import { waitWords } from '#domain/kata/policy.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
-import type { KataSummary } from './kata-summary.ts';
+import type { Home } from '../load-home.ts';
 
-export interface KataStateProps {
+interface KataStateProps {
+  home: Home;
   kata: Kata;
-  summary: KataSummary;
-  /** The step that the course or the standard needs next, once the learner has something to build on. */
-  needed: NextBestStep | null;
-  /** While the learner can start an `exam` that names this kata, other katas are `closed`. */
-  access: 'usual' | 'exam' | 'closed';
+  /** A variant's line stands on its kata's card, and so names its service. */
+  named: boolean;
 }
 
-export function KataState(props: KataStateProps) {
-  const words = wordsOf(props);
-  return words && <p className="flex basis-full flex-wrap items-center gap-x-2 text-13 text-ink-2">{words}</p>;
+export function KataState({ home, kata, named }: KataStateProps) {
+  const words = wordsOf(home, kata);
+  return (
+    words && (
+      <p className="flex flex-wrap items-center gap-x-2 text-13 text-ink-2">
+        {named && `${kata.shortTitle}: `}
+        {words}
+      </p>
+    )
+  );
 }
 
-function wordsOf({ kata, summary: { running, practising, waitingSince }, needed, access }: KataStateProps): ReactNode {
+/** While the learner can start an `exam` that names a kata, other katas are `closed`. */
+function accessTo({ course }: Home, { slug }: Kata): 'usual' | 'exam' | 'closed' {
+  if (course.grades[slug]!.some(({ exam }) => exam?.state === 'due' && !exam.isCalledOff)) return 'exam';
+  return course.closed.includes(slug) ? 'closed' : 'usual';
+}
+
+/** Null if the filled button offers the same step, or if the kata is unsolved, because its title then leads in. */
+function neededFor({ summaries, needed, next }: Home, { slug }: Kata): NextBestStep | null {
+  const step = needed[slug] ?? null;
+  if (next.kind === 'advance' && next.step.href === step?.href) return null;
+  return step?.kind === 'begin' && !summaries[slug]!.solved ? null : step;
+}
+
+function wordsOf(home: Home, kata: Kata): ReactNode {
+  const { running, practising, waitingSince } = home.summaries[kata.slug]!;
+  const access = accessTo(home, kata);
+  const needed = neededFor(home, kata);
   const awaits = access === 'usual' && kata.own?.awaits;
   if (awaits === 'practice') return <Way kata={kata} act="See your verdicts" href={`/attempts?kata=${kata.slug}`} />;
   if (access === 'closed' || awaits)
@@ -70,8 +91,7 @@ function wordsOf({ kata, summary: { running, practising, waitingSince }, needed,
       )}
       {needed && (
         <span>
-          {needed.kind === 'begin' || needed.kind === 'revise' ? needed.text : 'Next:'}{' '}
-          <Way kata={kata} act={needed.act} href={needed.href} />
+          Next: <Way kata={kata} act={needed.act} href={needed.href} />
         </span>
       )}
     </>

@@ -1,22 +1,23 @@
 /** The next step, with the page's only filled button. */
+import { pointsWords } from '#app/(learn)/_course/grade-words.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
+import type { CalendarEntry } from '#server/cohorts/assignment/calendar.ts';
+import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { exchange } from '#ui/execution/diagram/exchange.ts';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
+import { KataPicture } from '#ui/map/kata-picture.tsx';
 import { BudgetChart } from '#ui/verdict/budget/budget-chart.tsx';
-import { nextWords, type NextFacts } from './next-words.tsx';
+import { AssignmentDate } from '../course/assignment-date.tsx';
+import type { Home } from '../load-home.ts';
+import { nextWords } from './next-words.tsx';
 
-// Next refuses to bundle it for a server component, so Node loads it.
-const { renderToStaticMarkup } = await import(/* turbopackIgnore: true */ 'react-dom/server');
-
-/** The same for everybody, and a third of the page's elements, so it is drawn once. */
-const usualDiagram = renderToStaticMarkup(
-  <SpaceTimeThumbnail id="next-diagram" title="Space-time diagram of three processes" trace={exchange} />,
-);
-
-export function NextPanel(facts: NextFacts) {
-  const { next, violation } = facts;
-  const { title, text, act, href } = nextWords(facts);
+export function NextPanel({ home }: { home: Home }) {
+  const { next, violation, repeat, katas } = home;
+  const slug = next.kind === 'advance' ? next.step.kata : next.kind === 'exam' ? null : next.kata.slug;
+  const pictured = katas.find((kata) => kata.slug === slug && !kata.own);
+  const dated = next.kind === 'advance' ? datedWork(home, slug) : undefined;
+  const { title, text, act, href } = nextWords(home);
   const mend = next.kind === 'advance' ? next.mend : null;
   return (
     <section
@@ -36,11 +37,21 @@ export function NextPanel(facts: NextFacts) {
           />
         </div>
       ) : (
-        <div className="flex-none max-wide:hidden" dangerouslySetInnerHTML={{ __html: usualDiagram }} />
+        pictured && (
+          <div className="w-60 flex-none max-wide:hidden">
+            <KataPicture slug={pictured.slug} />
+          </div>
+        )
       )}
       <div className="min-w-0 flex-1 wrap-anywhere">
         <h2 id="next">{title}</h2>
-        <p className="mt-0.5 max-w-[60ch] text-ink-2">{text}</p>
+        {dated && (
+          <div className="mt-1 flex flex-wrap gap-x-3 text-13">
+            <AssignmentDate date={dated.date!} />
+            {isWorthShowing(dated.grade) && <b>{pointsWords(dated.grade)}</b>}
+          </div>
+        )}
+        <p className="mt-0.5 max-w-[72ch] text-ink-2">{text}</p>
         <p className="mt-3 flex flex-wrap gap-2">
           <Link href={href} className={buttonClass({ look: 'primary' }, 'max-wide:flex-1')}>
             {act}
@@ -52,6 +63,23 @@ export function NextPanel(facts: NextFacts) {
           )}
         </p>
       </div>
+      {repeat && <Repeat step={repeat} />}
     </section>
   );
 }
+
+/** The assignment whose date is the reason for the step. */
+const datedWork = ({ course }: Home, kata: string | null): CalendarEntry | undefined =>
+  course.calendars
+    .flatMap(({ next, later }) => [...next, ...later])
+    .find(({ grade, date }) => kata !== null && grade.kata === kata && grade.owed && grade.followsWork && date);
+
+const Repeat = ({ step: { title, act, href } }: { step: NextBestStep }) => (
+  <div className="flex-none border-line text-13 max-wide:order-3 max-wide:border-t max-wide:pt-3 wide:w-60 wide:border-l wide:py-1 wide:pl-6">
+    <h3>Due for a repeat</h3>
+    <p className="mt-0.5 text-ink-2">Solve “{title}” again, so that it sticks.</p>
+    <Link href={href} className="mt-1 inline-block py-0.5">
+      {act}
+    </Link>
+  </div>
+);

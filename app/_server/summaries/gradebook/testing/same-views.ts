@@ -84,6 +84,6 @@ export async function expectPagesToAgree({ cohort, learner, grades, left, archiv
   expect(grades.map((grade) => work.cells[placeOf(grade)])).toMatchObject(gists);
   const place = await selectOptionalPlace(cohort.instructor, cohort.id, learner.id);
   expect((await selectLearnerGrades(place!))!.grades).toEqual(expect.arrayContaining([...grades]));
-  const { scores } = (await selectProgress(learner)).course;
-  expect(scores.find((score) => score.cohort === cohort.name)?.earned).toBe(left ? undefined : total);
+  const { calendars } = (await selectProgress(learner)).course;
+  expect(calendars.find((course) => course.cohort === cohort.name)?.earned).toBe(left ? undefined : total);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
-import { exchange } from '../exchange.ts';
+import { exchange } from '../testing/exchange.ts';
 import { chargedTwice, twoLeaders } from '../testing/executions.ts';
 import { silentCauses, troubleReading } from '../testing/legibility.ts';
 import { layoutSpaceTime, type SpaceTimeLayout } from './layout.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { exchange } from '../exchange.ts';
+import { exchange } from '../testing/exchange.ts';
 import { layoutSpaceTime } from './layout.ts';
 import { soFar } from './so-far.ts';
 

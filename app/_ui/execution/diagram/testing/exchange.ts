@@ -1,4 +1,4 @@
-/** A hand-written trace of three processes and four messages, which illustrates the first kata on the home page. */
+/** A hand-written trace of three processes and four messages. */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 const send = (at: number, node: number, to: number, id: number): TraceEvent => ({

@@ -1,9 +1,8 @@
 'use client';
-/** A kata's opening or due date in the reader's time zone, and in the cohort's if that differs. */
+/** An assignment's opening or due date in the reader's time zone, and in the cohort's if that differs. */
 import { CalendarCheck, CalendarClock, CalendarX, Clock, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
-import { visibleText } from '#content/words/visible-text.ts';
 import type { NextDate } from '#server/cohorts/assignment/next-date.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Status } from '#ui/signs/status.tsx';
@@ -19,23 +18,15 @@ const leads: Record<NextDate['kind'], [mark: ReactNode, verb: string]> = {
   opens: [calendar, 'Opens'],
   locked: [<Lock key="lock" {...smallIcon} className="text-ink-3" />, 'Locked until'],
   due: [calendar, 'Due'],
+  'was-due': [calendar, 'Was due'],
   late: [late('Late'), 'was due'],
   'submitted-late': [late('Submitted late'), 'was due'],
   excused: [<CalendarCheck key="excused" {...smallIcon} className="text-ink-3" />, 'Lateness excused, was due'],
   closed: [<CalendarX key="closed" {...smallIcon} className="text-ink-3" />, 'Closed'],
 };
 
-interface KataDateProps {
-  date: NextDate;
-  /** The learner has dates from several cohorts, so this one names its cohort. */
-  mixed: boolean;
-  /** The kata has several assignments, so the date names its own. */
-  titled: boolean;
-}
-
-export function KataDate({ date, mixed, titled }: KataDateProps) {
-  const { kind, atMs, due, closes, cohort, label } = date;
-  const names = [titled && label, mixed && cohort].filter((one) => typeof one === 'string');
+export function AssignmentDate({ date }: { date: NextDate }) {
+  const { kind, atMs, due, closes } = date;
   const wordsOf = useDateWords();
   const { when, there } = wordsOf(date);
   const [mark, verb] = leads[kind];
@@ -51,12 +42,12 @@ export function KataDate({ date, mixed, titled }: KataDateProps) {
           {!there && '· '}due <time dateTime={new Date(due.atMs).toISOString()}>{wordsOf(due).when}</time>
         </span>
       )}
-      {closes && <span> · closes {closes.atMs === (due ?? date).atMs ? 'then' : wordsOf(closes).when}</span>}
-      {names.map((name, index) => (
-        <span key={index} className="min-w-0 text-12 wrap-anywhere text-ink-3">
-          {index === 0 ? 'for' : 'in'} <bdi>{visibleText(name)}</bdi>
+      {closes && (
+        <span className="text-ink-3">
+          {' '}
+          · closes {closes.atMs === (due ?? date).atMs ? 'then' : wordsOf(closes).when}
         </span>
-      ))}
+      )}
     </p>
   );
 }

@@ -1,0 +1,66 @@
+/** The map with the learner's own progress on it. */
+import { Check } from 'lucide-react';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { kataFamily } from '#content/kata-definition/variants.ts';
+import { familySteps } from '#content/standing/family-steps.ts';
+import { marksOf } from '#content/standing/marks.ts';
+import { trackProgress, type TrackProgress } from '#content/standing/track-progress.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { KataCard, KataMap, TrackColumn } from '#ui/map/kata-map.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Steps } from '#ui/standing/steps.tsx';
+import { KataState } from '../kata/kata-state.tsx';
+import type { Home } from '../load-home.ts';
+
+export const OwnMap = ({ home }: { home: Home }) => (
+  <KataMap>
+    {trackProgress(home.work, home.katas).map((track) => (
+      <TrackColumn key={track.id} track={track} aside={progressIn(track)}>
+        {track.katas.map((kata) => (
+          <OwnCard key={kata.slug} home={home} kata={kata} />
+        ))}
+      </TrackColumn>
+    ))}
+  </KataMap>
+);
+
+function progressIn({ title, katas, left }: TrackProgress) {
+  if (left.length > 0) return left.length < katas.length && `${katas.length - left.length} of ${katas.length} solved`;
+  return (
+    <span>
+      Finished ·{' '}
+      <Link href="/standing#records">
+        Record<span className="sr-only">: {title}</span>
+      </Link>
+    </span>
+  );
+}
+
+function OwnCard({ home, kata }: { home: Home; kata: Kata }) {
+  const { katas, summaries, next, course } = home;
+  const { solved } = summaries[kata.slug]!;
+  const isNext = next.kind === 'advance' && next.step.kata === kata.slug;
+  // The course's rows already say how its katas stand.
+  const unset = kataFamily(kata, katas).filter(({ slug }) => !course.set.includes(slug));
+  return (
+    <KataCard
+      kata={kata}
+      katas={katas}
+      Anchor={Link}
+      standing={solved ? 'solved' : isNext ? 'next' : undefined}
+      afterVariant={({ slug }) => summaries[slug]!.solved && solvedSign}
+    >
+      {solved && <Steps steps={familySteps(home.work, kata, katas)} marks={marksOf(home, kata, katas)} />}
+      {unset.map((one) => (
+        <KataState key={one.slug} home={home} kata={one} named={one !== kata} />
+      ))}
+    </KataCard>
+  );
+}
+
+const solvedSign = (
+  <>
+    <Check {...smallIcon} className="ml-0.5 inline text-ai" />
+    <span className="sr-only"> (solved)</span>
+  </>
+);

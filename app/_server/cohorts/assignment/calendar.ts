@@ -1,0 +1,67 @@
+/** Arranges a learner's assignments in one cohort by date. Pure. */
+import type { DateAt } from '#domain/work/access/own-courses.ts';
+import { pickNextDate, type NextDate } from './next-date.ts';
+import type { OwnGrade } from './own-grade.ts';
+
+export interface CalendarEntry {
+  grade: OwnGrade;
+  /** Null for an exam, which has its own words, and for homework without dates. */
+  date: NextDate | null;
+}
+
+export interface Calendar {
+  /** The work that is due first, with anything that is late or returned and can still earn points. */
+  next: readonly CalendarEntry[];
+  later: readonly CalendarEntry[];
+  past: readonly CalendarEntry[];
+}
+
+/** `lockOf` gives the end of a kata's lock, if it has one. */
+export function calendarOf(grades: readonly OwnGrade[], lockOf: (kata: string) => DateAt | null): Calendar {
+  const entries = grades.toSorted(byDate).map((grade) => ({ grade, date: dateOf(grade, lockOf) }));
+  const ahead = entries.filter(({ grade }) => asksForWork(grade) && !isBehind(grade));
+  const firstMs = Math.min(...ahead.map(({ grade }) => placeMs(grade)));
+  const isNext = ({ grade }: CalendarEntry): boolean => {
+    if (grade.exam) return grade.exam.state === 'due' || grade.exam.state === 'running';
+    if (!asksForWork(grade)) return false;
+    return isBehind(grade) || grade.state === 'returned' || (placeMs(grade) === firstMs && firstMs < never);
+  };
+  const {
+    next = [],
+    later = [],
+    past = [],
+  } = Object.groupBy(entries, (entry) => (isNext(entry) ? 'next' : isOver(entry.grade) ? 'past' : 'later'));
+  return { next, later, past };
+}
+
+const never = Number.MAX_SAFE_INTEGER;
+
+/** Homework that has only a close is due then, and homework without either comes last. */
+const placeMs = ({ exam, due }: OwnGrade): number => (exam?.opens ?? due)?.atMs ?? never;
+
+/** The course lists its assignments in the order of their katas, so a secret one must not keep its place among them. */
+function byDate(one: OwnGrade, other: OwnGrade): number {
+  const opensMs = ({ listedOpens }: OwnGrade): number => listedOpens?.atMs ?? 0;
+  const secretTitle = ({ kata, title }: OwnGrade): string => (kata === null ? title : '');
+  return (
+    placeMs(one) - placeMs(other) || opensMs(one) - opensMs(other) || secretTitle(one).localeCompare(secretTitle(other))
+  );
+}
+
+/** Whether homework still waits for the learner, rather than for a reviewer. */
+const asksForWork = ({ followsWork, state }: OwnGrade): boolean =>
+  followsWork && state !== 'met' && state !== 'in-review';
+
+const isBehind = (grade: OwnGrade): boolean => placeMs(grade) < grade.readMs;
+
+const isOver = (grade: OwnGrade): boolean =>
+  grade.exam ? grade.exam.state === 'sat' || grade.exam.state === 'missed' : isBehind(grade);
+
+/** Work that is done, or needs none, still shows the date by which it stands in the list. */
+function dateOf(grade: OwnGrade, lockOf: (kata: string) => DateAt | null): NextDate | null {
+  const { kata, exam, exemption, listedOpens, due, readMs } = grade;
+  if (exam) return null;
+  const lock = kata === null ? null : lockOf(kata);
+  const pressing = exemption ? null : pickNextDate([{ ...grade, opens: listedOpens }], lock, readMs);
+  return pressing ?? (due && { kind: isBehind(grade) ? 'was-due' : 'due', due: null, closes: null, ...due });
+}
