@@ -1,7 +1,7 @@
 /** How far a learner is in each track. Pure. */
 import type { Kata } from '../kata-definition/kata.ts';
 import { tracksOf, type Track } from '../kata-definition/tracks.ts';
-import { isSolved } from './family-steps.ts';
+import { isSuccess } from './family-steps.ts';
 import type { WorkItem } from './work.ts';
 
 export interface TrackProgress<K extends Kata = Kata> extends Track<K> {
@@ -9,5 +9,9 @@ export interface TrackProgress<K extends Kata = Kata> extends Track<K> {
   left: K[];
 }
 
-export const trackProgress = <K extends Kata>(work: readonly WorkItem[], katas: readonly K[]): TrackProgress<K>[] =>
-  tracksOf(katas).map((track) => ({ ...track, left: track.katas.filter(({ slug }) => !isSolved(work, slug)) }));
+/** A pass of only a part does not finish a track, because its record says that each kata was solved. */
+export function trackProgress<K extends Kata>(work: readonly WorkItem[], katas: readonly K[]): TrackProgress<K>[] {
+  const whole = work.filter((item) => isSuccess(item) && (item.kind !== 'submission' || item.part === null));
+  const solved = new Set(whole.map(({ kata }) => kata));
+  return tracksOf(katas).map((track) => ({ ...track, left: track.katas.filter(({ slug }) => !solved.has(slug)) }));
+}

@@ -49,10 +49,9 @@ export function RecordsSection({ progress, records }: { progress: Progress; reco
 }
 
 function listRows({ standing: { met, requirements }, read: { work }, katas }: Progress): Row[] {
-  const whole = work.filter((item) => item.kind !== 'submission' || item.part === null);
   return [
     { track: null, title: 'Record of completion', done: met, needed: requirements.length, unit: 'requirements met' },
-    ...trackProgress(whole, katas).map(({ id, title, katas: all, left }) => ({
+    ...trackProgress(work, katas).map(({ id, title, katas: all, left }) => ({
       track: id,
       title,
       done: all.length - left.length,

@@ -17,7 +17,7 @@ export const OwnMap = ({ home }: { home: Home }) => (
     {trackProgress(home.work, home.katas).map((track) => (
       <TrackColumn key={track.id} track={track} aside={progressIn(track)}>
         {track.katas.map((kata) => (
-          <OwnCard key={kata.slug} home={home} kata={kata} />
+          <OwnCard key={kata.slug} home={home} kata={kata} isLeft={track.left.includes(kata)} />
         ))}
       </TrackColumn>
     ))}
@@ -29,14 +29,14 @@ function progressIn({ title, katas, left }: TrackProgress) {
   return (
     <span>
       Finished ·{' '}
-      <Link href="/standing#records">
-        Record<span className="sr-only">: {title}</span>
+      <Link href="/standing#records" aria-label={`Record: ${title}`}>
+        Record
       </Link>
     </span>
   );
 }
 
-function OwnCard({ home, kata }: { home: Home; kata: Kata }) {
+function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boolean }) {
   const { katas, summaries, next, course } = home;
   const { solved } = summaries[kata.slug]!;
   const isNext = next.kind === 'advance' && next.step.kata === kata.slug;
@@ -47,10 +47,11 @@ function OwnCard({ home, kata }: { home: Home; kata: Kata }) {
       kata={kata}
       katas={katas}
       Anchor={Link}
-      standing={solved ? 'solved' : isNext ? 'next' : undefined}
+      standing={isLeft ? (isNext ? 'next' : undefined) : 'solved'}
       afterVariant={({ slug }) => summaries[slug]!.solved && solvedSign}
     >
       {solved && <Steps steps={familySteps(home.work, kata, katas)} marks={marksOf(home, kata, katas)} />}
+      {solved && isLeft && <p>You have solved a part. The track needs the whole kata.</p>}
       {unset.map((one) => (
         <KataState key={one.slug} home={home} kata={one} named={one !== kata} />
       ))}
