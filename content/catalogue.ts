@@ -1,5 +1,5 @@
 /**
- * Every kata that we ship, in learning order. This is a list rather than a directory scan, because adding a kata is a
+ * Every kata that we ship, in the order of the API. This is a list rather than a directory scan, because adding a kata is a
  * decision. The site also has cohorts' own katas, so it looks all of them up in app/_server/cohorts/kata instead.
  */
 import { folderKata, goalIds } from './kata-definition/folder-kata.ts';

@@ -1,5 +1,5 @@
 /**
- * The katas in folders that we ship, one line each. Give a new one the next number: katas' numbers and the exports'
+ * The katas in folders that we ship, one line each. Give a new one the next number: the API and the exports'
  * columns follow this order, and must not shift. These files are imported, so they must be plain JSON, without comments
  * or trailing commas.
  */

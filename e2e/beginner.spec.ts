@@ -2,7 +2,6 @@
 import { catalogue, judgedKatas } from '#content/catalogue.ts';
 import { readExample } from '#content/kata-files/read-kata.ts';
 import { levelSets } from '#content/level-sets.ts';
-import { laterKatas } from '#content/reserved-slugs.ts';
 import { sample } from '#contract/testing/depth.ts';
 import { requestFor } from '#ops/build/judge-example.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -25,9 +24,9 @@ const oneOfEachKind = ['logical-clocks', 'election-on-etcd', 'quorum-register'];
 
 test('every code kata opens with its idea and one button, and few words lead there', async ({ signedIn: page }) => {
   await page.goto('/');
-  // The later katas' rows end the page, and a beginner need not read them.
-  const [beforeLater] = (await page.locator('body').innerText()).split(laterKatas[0]!.title);
-  const home = wordsIn(beforeLater!);
+  // A beginner reads as far as the first button.
+  const [toButton] = (await page.locator('body').innerText()).split(/(?<=Open kata)/);
+  const home = wordsIn(toButton!);
   for (const { slug } of sample(judgedKatas, oneOfEachKind, (kata) => kata.slug)) {
     const steps = (await readExample(slug))?.steps ?? [];
     await page.goto(`/katas/${slug}`);
@@ -37,7 +36,8 @@ test('every code kata opens with its idea and one button, and few words lead the
     // The page shows the first caption already.
     const words = (await wordsOn(page)) + steps.slice(1).reduce((sum, { sentence }) => sum + wordsIn(sentence), 0);
     // Other katas also link to their relatives and to a level.
-    expect.soft(words, slug).toBeLessThanOrEqual(slug === 'logical-clocks' ? Math.min(300, 450 - home) : 380);
+    expect.soft(words, slug).toBeLessThanOrEqual(slug === 'logical-clocks' ? 300 : 380);
+    expect.soft(home + words, slug).toBeLessThanOrEqual(450);
     await takeScreenshots(page, `beginner-start-${slug}`);
   }
 });
@@ -61,8 +61,8 @@ test('a beginner plays Raft, then writes it, among few controls and terms', asyn
       'Learn',
       'Progress',
     ]);
-    // A kata in a folder may add its link, and nothing else.
-    await expectControls(18 + catalogue.filter(({ inFolder }) => inFolder).length);
+    // A kata may add its link and one to its levels, and nothing else.
+    await expectControls(10 + catalogue.length + levelSets.length);
     await look('home');
   });
 

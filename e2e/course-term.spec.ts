@@ -137,8 +137,8 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
     await page.getByRole('button', { name: 'Accept 1 ticked' }).click();
     await expect(page.getByText('You accepted 1 sentence')).toBeVisible();
     await learner.goto('/');
-    await expect(learner.getByRole('region', { name: 'Your course', exact: true })).toContainText('60 of 100 points');
-    await expect(learner.locator('[data-date=submitted-late]')).toBeVisible();
+    await expect(learner.getByRole('region', { name: /^Your course/ })).toContainText('60 of 100 points');
+    await expect(learner.locator('[data-date=submitted-late]')).toHaveCount(1);
     await takeScreenshots(learner, 'term-home');
   });
 

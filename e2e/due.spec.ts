@@ -48,7 +48,7 @@ test('a learner in Taipei sees New York’s due dates in local time, across a cl
   const learner = await context.newPage();
   const moveBack = await moveToZone(learner, 'Asia/Taipei');
   await learner.goto('/');
-  await expect(learner.locator('[data-date]')).toHaveText([
+  await expect(learner.locator('.calendar [data-date]')).toHaveText([
     /Due Sun 9 Mar 2098, 12:59.*Sat 23:59 in New York/,
     /Due Mon 10 Mar 2098, 11:59.*Sun 23:59 in New York/,
     /Due Sun 2 Nov 2098, 11:59.*Sat 23:59 in New York/,
@@ -80,7 +80,7 @@ test('a kata that was due yesterday shows as late, and can still be started @ful
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto('/');
-  await expect(learner.locator('[data-date=late]')).toHaveText(/Late.*was due yesterday, 12:00$/);
+  await expect(learner.locator('.calendar [data-date=late]')).toHaveText(/Late.*was due yesterday, 12:00$/);
   await page.goto(`/cohorts/${cohortId}`);
   await expect(page.getByRole('group', { name: 'Not started' }).getByRole('link')).toHaveText('Ada Learner');
   await takeScreenshots(page, 'cohort-not-started', expectAccessible);
@@ -94,7 +94,7 @@ test('a kata that was due yesterday shows as late, and can still be started @ful
 
   await database.assignment.create({ data: { cohortId, kata: 'election-on-etcd', due: `${yesterday}T12:00` } });
   await learner.goto('/');
-  await expect(learner.locator('[data-kata=raft-election] [data-kata]')).toHaveText([/^Leader election on etcd.*Late/]);
+  await expect(learner.locator('[data-assigned=election-on-etcd]')).toHaveText([/^Leader election on etcd.*Late/]);
   await page.reload();
   await expect(page.getByRole('columnheader', { name: 'etcd' })).toContainText('due');
   await expect(page.locator('td[data-stop=election-on-etcd]')).toContainText(/not met.*overdue/);
@@ -135,12 +135,12 @@ test('an instructor sets one kata in Python and opens another later, and the lea
   await page.goto('/robots.txt');
   await signIn(context, installation, other);
   await page.goto('/');
-  const own = page.getByRole('region', { name: 'Your course', exact: true });
+  const own = page.getByRole('region', { name: /^Your course/ });
   await expect(own).toContainText('0 of 100 points');
-  await expect(own.locator('[data-kata]')).toHaveText([
+  await expect(own.locator('[data-assigned]')).toHaveText([
+    /Raft.*Late.*in Python.*60 points/,
     /clocks.*Locked until/,
-    /Raft.*60 points.*Late.*In Python/,
-    /payments.*40 points.*Opens .* 2098, 09:00/,
+    /payments.*Opens .* 2098, 09:00.*40 points/,
   ]);
   await takeScreenshots(page, 'home-course', expectAccessible);
   await page.goto('/katas/idempotent-payments');

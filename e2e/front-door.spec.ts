@@ -72,7 +72,7 @@ test('on a phone the front door fits, keeps Sign in in view, and leads to a kata
   await expect(page.getByRole('figure')).toContainText('Two leaders');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   await page.getByRole('button', { name: 'Step through it' }).click();
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Next event' }).click();
   await expect(page.getByRole('status')).toContainText('2 of 9');
 
   const raft = page.getByRole('link', { name: 'Raft leader election' });

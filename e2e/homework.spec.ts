@@ -89,7 +89,7 @@ test('a late pass in practice earns its percentage, and an exemption leaves the 
     await expect(page.locator(`[data-learner="${other.id}"]`)).toContainText(/exempt.*15of 20/);
     await takeScreenshots(page, 'homework-board');
     await learner.goto('/');
-    await expect(learner.getByRole('region', { name: 'Your course', exact: true })).toContainText('15 of 20 points');
+    await expect(learner.getByRole('region', { name: /^Your course/ })).toContainText('15 of 20 points');
     await takeScreenshots(learner, 'homework-home');
   });
 });

@@ -71,7 +71,7 @@ test('the main button leads from a pass to the sentence, the next kata and a mis
   await page.goto('/katas/logical-clocks/passed');
   await expect(page.getByRole('main')).toContainText('You solved it in time.');
   await explain(page, 'logical-clocks');
-  await follow(page, 'Open kata', /\/katas\/raft-election\?/);
+  await follow(page, 'Open kata', /\/katas\/causal-broadcast\?/);
 
   await someAttempt(database, account.id, { kata: 'idempotent-payments', ...onTheClock() });
   await workbench.open('/katas/idempotent-payments');
@@ -89,8 +89,14 @@ test('a lone learner goes in one day from a first pass to “5 of 5” and a rec
 }) => {
   test.slow();
   const workbench = new Workbench(page);
+  // The main button follows the track, so the way to the standard is along the map's required katas.
+  const openOnMap = async (kata: string) => {
+    await page.goto('/');
+    await page.locator(`[data-kata=${kata}]:has-text("Required") h4 a`).click();
+    await expect(page).toHaveURL(`/katas/${kata}`);
+  };
   const pass = async (kata: string, source: string) => {
-    await follow(page, 'Open kata', new RegExp(`/katas/${kata}\\?`));
+    await openOnMap(kata);
     await expectPlainWords(page);
     await workbench.begin('timed');
     await workbench.judge(source, 'passed');
@@ -113,7 +119,6 @@ test('a lone learner goes in one day from a first pass to “5 of 5” and a rec
     await assess(page);
   };
 
-  await page.goto('/');
   await pass('logical-clocks', correct);
   await end('You solved it in time.');
   await explain(page, 'logical-clocks');
@@ -136,12 +141,12 @@ test('a lone learner goes in one day from a first pass to “5 of 5” and a rec
   await page.getByRole('link', { name: 'Check your argument' }).click();
   await assess(page);
 
-  await follow(page, 'Choose an incident', /\/katas\/outage-postmortem$/);
+  await openOnMap('outage-postmortem');
   await analyse(goodGithubAnalysis);
   await explain(page, 'outage-postmortem');
 
   // Today's passes leave only new things to suggest, and the repeats wait for another day.
-  await expect(page.locator('.btn-primary:visible')).toHaveAttribute('href', '/katas/raft-log?start=practice');
+  await expect(page.locator('.btn-primary:visible')).toHaveAttribute('href', '/katas/exactly-once-link?start=practice');
   await page.goto('/');
   await page
     .locator('[data-kata=logical-clocks]')
@@ -163,10 +168,10 @@ test('a lone learner goes in one day from a first pass to “5 of 5” and a rec
   await expect(page.getByRole('region', { name: 'Achievement' })).toContainText('All five requirements are met');
 
   await page.getByRole('link', { name: 'Katas' }).click();
-  await expect(page.getByRole('heading', { name: 'You have met the standard' })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'The standard' })).toContainText('5 of 5');
+  await expect(page.getByRole('heading', { name: 'You have met the completion standard' })).toBeVisible();
+  await expect(page.getByRole('main')).toContainText('5 of 5 requirements met');
   await takeScreenshots(page, 'home-complete', expectAccessible);
-  await follow(page, 'Open kata', /causal-broadcast/);
+  await follow(page, 'Open kata', /exactly-once-link/);
   await page.goBack();
   await page.getByRole('link', { name: 'Get your record of completion' }).click();
   await page.getByRole('button', { name: 'Create record' }).click();

@@ -125,13 +125,13 @@ test('a student in week 7 sees that week’s homework first, and the past folded
   for (const week of [0, 1, 3, 5]) await solve(database, account, weeks[week]!.slug, 7 * (6 - week) - 1);
 
   await page.goto('/');
-  await expect(nextPanel(page)).toContainText(/Next: A sharded store.*Due .*10 points/);
+  await expect(nextPanel(page)).toContainText(/Next: Atomic commit.*Due .*10 points/);
   const course = page.getByRole('region', { name: /^Your course/ });
   await expect(course.getByRole('heading', { level: 4 })).toHaveText([
     ...weeks.slice(6).map(({ title }) => title),
     'Final',
   ]);
-  await expect(course.locator('[data-when=next]')).toContainText(/Still missing: a pass.*10 points/);
+  await expect(course.locator('[data-when=next]')).toContainText(/a pass.*10 points/);
   await takeScreenshots(page, 'calendar', expectAccessible, { thorough: true });
   await course.getByText('Past', { exact: true }).press('Enter');
   await expect(course.locator('[data-when=past]').getByRole('heading')).toHaveText(

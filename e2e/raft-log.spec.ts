@@ -122,7 +122,7 @@ test('a learner finds Raft’s log under the election, and passes it in every mo
   await page.goto('/');
   await takeScreenshots(page, 'sequel-home', expectAccessible);
   await page.locator('[data-kata=raft-election] + li').getByRole('link', { name: title }).press('Enter');
-  await expect(page.getByRole('main')).toContainText(`Kata 2 · ${title} · The sequel to Raft leader election`);
+  await expect(page.getByRole('main')).toContainText(`Consensus · ${title} · Builds on Raft leader election`);
   await workbench.begin('practice');
   await workbench.judge(figureEight, 'failed');
   await workbench.judge(solution, 'passed');

@@ -77,7 +77,7 @@ test('an instructor mends and imports a roster, and a learner joins by link and 
   await learner.getByLabel('Password', { exact: true }).fill(password);
   await learner.keyboard.press('Enter');
   await expect(learner).toHaveURL('/');
-  await expect(learner.locator('[data-date=due]')).toContainText(/Due \w+ 1\d Mar 2098/);
+  await expect(learner.locator('.calendar [data-date=due]')).toContainText(/Due \w+ 1\d Mar 2098/);
   await expect(page.getByRole('row', { name: 'Inês Carvalho' })).toContainText('Joined');
   await expect(page.getByText('1 of 3 have joined.')).toBeVisible();
 

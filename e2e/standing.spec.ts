@@ -114,12 +114,12 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await takeScreenshots(page, 'standing', expectAccessible, { thorough: true });
   });
 
-  await test.step('home shows the kata’s steps and the same standing, by the keyboard', async () => {
+  await test.step('home shows the kata’s marks and the same standing, by the keyboard', async () => {
     await page.keyboard.press('g');
     await page.keyboard.press('k');
     await expect(page).toHaveURL('/katas');
     await expect(reached).toHaveText([/^Solved/, /^In time/, /^From memory/]);
-    await expect(page.getByRole('region', { name: 'The standard' })).toContainText('1 of 5');
+    await expect(page.getByRole('main')).toContainText('1 of 5 requirements met');
     await takeScreenshots(page, 'home-standing', expectAccessible);
     await page.keyboard.press('g');
     await page.keyboard.press('p');

@@ -1,4 +1,4 @@
-/** Variants and sequels stand under a kata and share its number, so adding one shifts no other. Pure. */
+/** The catalogue's order, which the API and the exports keep. Variants and sequels stand under their kata. Pure. */
 import type { Kata } from './kata.ts';
 
 /** The slug of the kata that this one stands under. Undefined if it has a number of its own. */

@@ -1,15 +1,16 @@
 import { expect, it, vi } from 'vitest';
-import { folderKatas } from '#content/catalogue.ts';
+import { findKata, folderKatas } from '#content/catalogue.ts';
 import { readShippedMaterial } from '#content/kata-files/material.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { failedAtStep } from '#contract/testing/verdicts.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { pageTextOf } from '#server/testing/page-text.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { someClass } from '#server/work/announcement/testing/class.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
+import { keepWin } from '#server/work/level/wins.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
 import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import RootPage from './page.tsx';
@@ -21,21 +22,42 @@ const clocks = 'Lamport and vector clocks';
 
 async function readHome(reader: Actor) {
   const page = await readPage(RootPage, reader);
-  return { ...page, rowOf: (title: string) => page.each('li').find((row) => row.includes(title)) };
+  /** A course's row comes before the map's card. */
+  const rowOf = (title: string) => page.each('li').find((row) => row.startsWith(title));
+  return { ...page, rowOf };
 }
 
 it('the home page invites a new learner to practise the first kata', async () => {
   const home = await readHome(await someActor());
   expect(home.each('h2')).toContain('Start with logical clocks');
   expect(home.targetsOf('Open kata')).toEqual(['/katas/logical-clocks?start=practice']);
-  expect(home.rowOf(clocks)).toContain('Solved: not yet In time: not yet From memory: not yet Another way: not yet');
+  expect(home.text).toContain('It opens the track “Time and order”.');
+  expect(home.text).not.toMatch(/Solved|In time|cohort|review|requirement|Set up this installation/);
   expect(home.targetsOf('Raft leader election')).toEqual(['/katas/raft-election']);
-  expect(home.rowOf('Raft')).toContain('Optional: on etcd or on ZooKeeper');
-  expect(home.text).not.toMatch(/cohort|review|requirement|Set up this installation/);
-  // The top bar adds ten, and nobody reads the diagram's description.
-  const main = pageTextOf(home.html.slice(home.html.indexOf('<main')).replaceAll(/<svg.*?<\/svg>/g, ''));
-  // A further kata in a folder may add its number, a short title and that it is optional.
-  expect(main.text.split(' ').length).toBeLessThanOrEqual(120 + 10 * folderKatas.length);
+  expect(home.rowOf('Raft leader')).toMatch(/Required 60 min Also on etcd or on ZooKeeper ?Break it: 8 levels$/);
+  expect(home.rowOf('Paxos')).toBe(`Paxos ${findKata('paxos')!.summary} 90 min · Builds on a quorum register`);
+  expect(home.each('li').filter((card) => card.includes('Required'))).toHaveLength(4);
+});
+
+it('a visitor sees the same map', async () => {
+  const [visitor, learner] = [await readPage(RootPage, null), await readHome(await someActor())];
+  expect(visitor.each('h3')).toEqual(learner.each('h3'));
+  expect(visitor.each('li').slice(-learner.each('li').length)).toEqual(learner.each('li'));
+});
+
+it('a solved kata shows its marks, bonuses and wins, and its track counts it', async () => {
+  const learner = await someActor();
+  const kata = 'raft-election';
+  await judged(await pastAttempt(learner, { kata, ...untimed }), 5, { ...pass, bonus: ['partition-majority-elects'] });
+  await judged(await pastAttempt(learner, { kata: 'raft-log' }), 5, pass);
+  await keepWin(learner.id, kata, levelSets.find((set) => set.kata === kata)!.levels[0]!.id, ['wait']);
+  const home = await readHome(learner);
+  expect(home.rowOf('Raft leader')).toMatch(
+    /Solved: done In time: not yet .* Bonus: Raft’s 2–3 partition Break it: 1 of 8/,
+  );
+  expect(home.rowOf('Raft log')).toContain('Solved: done In time: done From memory: not yet');
+  expect(home.rowOf('Paxos')).not.toContain('Solved');
+  expect(home.text).toMatch(/Next: Paxos .*It comes next in the track “Consensus”.*Consensus ?2 of 4 solved/);
 });
 
 it('the home page leads from a failure to its counterexample', async () => {
@@ -64,27 +86,27 @@ it('the home page names the step to go on with, and shows a counterexample only 
   expect(tried.targetsOf('Step through the counterexample')).toEqual([`/submissions/${id}`]);
 });
 
-it('a first pass in practice shows as progress, and on a later day leads to a timed attempt', async () => {
+it('a first pass in practice shows as progress, and on a later day offers a timed attempt beside the next kata', async () => {
   const learner = await someActor();
   await judged(await pastAttempt(learner, { mode: 'practice' }), 7, pass);
   const home = await readHome(learner);
   expect(home.rowOf(clocks)).toContain('Solved: done In time: not yet');
   expect(home.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
-  expect(home.html).toContain('node node-solved');
+  expect(home.text).toMatch(/Next: Causal broadcast.*Due for a repeat Solve “Lamport and vector clocks” again/);
   // A folder's title and summary are its author's.
   const ours = folderKatas.reduce((text, kata) => text.replace(kata.title, '').replace(kata.summary, ''), home.text);
   expect(ours).not.toMatch(/Not met|0 of 5|count/);
 });
 
-it('an attempt on a service shows in its family’s row', async () => {
+it('an attempt on a service shows on its kata’s card', async () => {
   const learner = await someActor();
   await startClock(learner, 'election-on-etcd', 'timed');
   const home = await readHome(learner);
-  expect(home.rowOf('Raft')).toMatch(/Leader election on etcd · Optional In progress until .* Optional: on ZooKeeper/);
+  expect(home.rowOf('Raft')).toMatch(/etcd: In progress until /);
   expect(home.targetsOf('Continue')).toEqual(['/katas/election-on-etcd']);
 });
 
-it('a row offers the pass that its kata still needs, until a clock runs again', async () => {
+it('a card offers the pass that its kata still needs, until a clock runs again', async () => {
   const learner = await someActor();
   await judged(await pastAttempt(learner), 12, pass);
   await judged(await pastAttempt(learner), 14, pass);
@@ -100,7 +122,7 @@ it('a row offers the pass that its kata still needs, until a clock runs again', 
   expect(running.text).not.toContain('From memory, 20 min');
 });
 
-it('the home page lists a course’s katas first, with their points and dates', async () => {
+it('the home page lists a course by date above the map, with its points', async () => {
   const cohortId = await cohortOf();
   await database().assignment.createMany({
     data: [
@@ -114,25 +136,24 @@ it('the home page lists a course’s katas first, with their points and dates', 
   const learner = await learnerIn(cohortId);
   for (const kata of ['raft-election', 'election-on-etcd']) await judged(await pastAttempt(learner, { kata }), 5, pass);
   const home = await readHome(learner);
-  expect(home.text).toMatch(
-    /Your cohort: \u2068Autumn\u2069 .*Your course 3 of 43 points .*Not part of your course .*Outage postmortem/,
-  );
-  expect(home.rowOf(clocks)).toMatch(/10 points to earn Late ?was due/);
-  expect(home.rowOf('Raft')).toMatch(
-    /0 of 25 points Still missing: the one-sentence explanation.*etcd .*3 of 3 points/,
-  );
-  expect(home.rowOf('Idempotent payments API')).toContain('5 points to earn Locked until');
-  expect(home.text).not.toMatch(/Share your work|In a cohort/);
-  expect(home.rowOf('Raft')).toContain('Optional: on ZooKeeper');
+  expect(home.text).toMatch(/Your course: Autumn 3 of 43 points Due next .*Later .*All katas, by track/);
+  expect(home.each('h4').slice(0, 4)).toEqual([
+    clocks,
+    'Idempotent payments API',
+    'Raft leader election',
+    'Leader election on etcd',
+  ]);
+  expect(home.rowOf(clocks)).toMatch(/Late ?was due.*10 points/);
+  expect(home.rowOf('Raft')).toMatch(/Still missing: the one-sentence explanation.*0 of 25 points/);
+  expect(home.rowOf('Leader election on etcd')).toContain('3 of 3 points');
+  expect(home.rowOf('Idempotent payments API')).toMatch(/Locked until.*5 points/);
+  expect(home.text).not.toMatch(/Share your work/);
 });
 
-it('a default cohort’s home keeps one list, and adds only its points', async () => {
+it('a default cohort’s home lists its four katas without dates or headings', async () => {
   const home = await readHome(await learnerIn(await cohortOf()));
-  expect(home.text).toContain('Your course 0 of 4 points');
-  expect(home.text.match(/1 point/g)).toHaveLength(4);
-  expect(home.text.match(/Optional/g)).toHaveLength(3 + folderKatas.length);
-  expect(home.text).toMatch(/Raft leader election.*Raft log replication.*the sequel to kata 2.*Idempotent payments/);
-  expect(home.text).not.toMatch(/Not part of|Still missing/);
+  expect(home.text).toContain(`Your course: Autumn 0 of 4 points ${clocks} 1 point Raft`);
+  expect(home.text).not.toMatch(/Due next|Later|Past|Still missing/);
 });
 
 it('the home page gives the reasons for adjustments, except during an attempt from memory', async () => {
@@ -147,9 +168,9 @@ it('the home page gives the reasons for adjustments, except during an attempt fr
     ],
   });
   const home = await readHome(learner);
-  expect(home.text).toContain('Your course 0.75 of 4 points');
+  expect(home.text).toContain('Your course: Autumn 0.75 of 4 points');
   expect(home.rowOf(clocks)).toMatch(
-    /0.75 of 1 point .*further work doesn’t change them. Reason: “Only the merge was wrong” Your own due time is .*09:00.*Reason: “Ill”/,
+    /further work doesn’t change them. Reason: “Only the merge was wrong” Your own due time is .*09:00.*Reason: “Ill”.*0.75 of 1 point/,
   );
   expect(home.text).not.toContain('Replaced');
 
@@ -159,22 +180,19 @@ it('the home page gives the reasons for adjustments, except during an attempt fr
   expect(hidden).not.toContain('Reason');
 });
 
-it('a learner who finished alone gets a record, and sees that a new cohort counts less', async () => {
+it('a learner who finished alone is led to their record, and on through their track', async () => {
   const learner = await someActor();
   await completeAlone(learner);
   const alone = await readHome(learner);
   expect(alone.text).toMatch(/5 of 5 ?requirements met/);
-  expect(alone.each('h2')).toContain('You have met the standard');
+  expect(alone.each('h2')).toContain('You have met the completion standard');
   expect(alone.targetsOf('Get your record of completion')).toEqual(['/standing#record']);
-  expect(alone.each('h2')).toContain(`Next: ${clocks} in Python`);
+  expect(alone.text).toMatch(/Next: .* the track “/);
 
-  await (await someClass()).admit(learner);
   await database().completionRecord.create({
     data: { accountId: learner.id, token: 'mine', name: 'Ada', evidence: {}, issuedAt: new Date(0) },
   });
-  const joined = await readHome(learner);
-  expect(joined.text).toMatch(/3 of 5 in \u2068Autumn\u2069.* 6 texts are awaiting review\./);
-  expect(joined.targetsOf('View your record of completion')).toEqual(['/records/mine']);
+  expect((await readHome(learner)).targetsOf('View your record of completion')).toEqual(['/records/mine']);
 });
 
 it('the home page shows a cohort’s notice, and asks a learner who doesn’t share yet', async () => {

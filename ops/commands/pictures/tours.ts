@@ -56,7 +56,7 @@ async function follow(page: Page, link: Locator): Promise<void> {
 
 async function openAtStep(page: Page, kata: string, step: number): Promise<void> {
   await page.goto(`/katas/${kata}`, { waitUntil: 'networkidle' });
-  for (let shown = 1; shown < step; shown += 1) await press(page, 'Next step');
+  for (let shown = 1; shown < step; shown += 1) await press(page, 'Next event');
 }
 
 export const tours: readonly Tour[] = [

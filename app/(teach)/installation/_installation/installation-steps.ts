@@ -16,7 +16,7 @@ export const listInstallationSteps = ({
     note:
       cohort === null
         ? 'For a class, a team or a reading group. You’ll be its first instructor.'
-        : 'See the cohort’s page for next steps.',
+        : 'See the cohort’s page for what to do next.',
     action: { label: 'Create cohort', href: '/cohorts' },
   },
   {

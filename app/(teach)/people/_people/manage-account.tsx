@@ -33,13 +33,13 @@ const changes = {
     action: removeAccount,
     act: 'Remove account',
     follows:
-      'Removing the account immediately signs them out everywhere. Their submitted work is kept, but gradebooks leave them out until you restore the account. Drafts of written work outside an attempt are deleted, and their record of completion is withdrawn. You can restore or erase the account later.',
+      'Removing the account immediately signs them out everywhere. Their submitted work is kept, but gradebooks leave them out until you restore the account. Drafts of written work outside an attempt are deleted, and their records are withdrawn. You can restore or erase the account later.',
   },
   restore: {
     action: restoreAccountByForm,
     act: 'Restore account',
     follows:
-      'They’ll be able to sign in with their old password and see their submitted work. Their record of completion stays withdrawn, but they can create a new one.',
+      'They’ll be able to sign in with their old password and see their submitted work. Their records stay withdrawn, but they can create new ones.',
   },
 } as const;
 

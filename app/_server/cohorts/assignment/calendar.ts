@@ -1,4 +1,5 @@
 /** Arranges a learner's assignments in one cohort by date. Pure. */
+import { byDate } from '#content/course/date-order.ts';
 import type { DateAt } from '#domain/work/access/own-courses.ts';
 import { pickNextDate, type NextDate } from './next-date.ts';
 import type { OwnGrade } from './own-grade.ts';
@@ -18,7 +19,7 @@ export interface Calendar {
 
 /** `lockOf` gives the end of a kata's lock, if it has one. */
 export function calendarOf(grades: readonly OwnGrade[], lockOf: (kata: string) => DateAt | null): Calendar {
-  const entries = grades.toSorted(byDate).map((grade) => ({ grade, date: dateOf(grade, lockOf) }));
+  const entries = grades.toSorted(inCalendarOrder).map((grade) => ({ grade, date: dateOf(grade, lockOf) }));
   const ahead = entries.filter(({ grade }) => asksForWork(grade) && !isBehind(grade));
   const firstMs = Math.min(...ahead.map(({ grade }) => placeMs(grade)));
   const isNext = ({ grade }: CalendarEntry): boolean => {
@@ -36,17 +37,22 @@ export function calendarOf(grades: readonly OwnGrade[], lockOf: (kata: string) =
 
 const never = Number.MAX_SAFE_INTEGER;
 
-/** Homework that has only a close is due then, and homework without either comes last. */
+/** Homework that has only a close is due then, and homework without either is never due. */
 const placeMs = ({ exam, due }: OwnGrade): number => (exam?.opens ?? due)?.atMs ?? never;
 
-/** The course lists its assignments in the order of their katas, so a secret one must not keep its place among them. */
-function byDate(one: OwnGrade, other: OwnGrade): number {
-  const opensMs = ({ listedOpens }: OwnGrade): number => listedOpens?.atMs ?? 0;
+/** The course lists its assignments in the order of their katas, so secret ones must not keep that order in a tie. */
+function inCalendarOrder(one: OwnGrade, other: OwnGrade): number {
   const secretTitle = ({ kata, title }: OwnGrade): string => (kata === null ? title : '');
-  return (
-    placeMs(one) - placeMs(other) || opensMs(one) - opensMs(other) || secretTitle(one).localeCompare(secretTitle(other))
-  );
+  return byDate(timesOf(one), timesOf(other)) || secretTitle(one).localeCompare(secretTitle(other));
 }
+
+const timesOf = ({ title, exam, listedOpens, due, closes }: OwnGrade) => ({
+  title,
+  supervised: exam !== null,
+  opens: (exam?.opens ?? listedOpens)?.atMs ?? null,
+  due: due?.atMs ?? null,
+  closes: closes?.atMs ?? null,
+});
 
 /** Whether homework still waits for the learner, rather than for a reviewer. */
 const asksForWork = ({ followsWork, state }: OwnGrade): boolean =>

@@ -51,7 +51,7 @@ export function NextPanel({ home }: { home: Home }) {
             {isWorthShowing(dated.grade) && <b>{pointsWords(dated.grade)}</b>}
           </div>
         )}
-        <p className="mt-0.5 max-w-[72ch] text-ink-2">{text}</p>
+        <p className="mt-0.5 max-w-[80ch] text-ink-2">{text}</p>
         <p className="mt-3 flex flex-wrap gap-2">
           <Link href={href} className={buttonClass({ look: 'primary' }, 'max-wide:flex-1')}>
             {act}

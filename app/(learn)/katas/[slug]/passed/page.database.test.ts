@@ -51,7 +51,7 @@ it('a cohort’s solutions open after a whole pass, and close during a timed att
   const id = await judged(await pastAttempt(learner), 12, pass, { language: 'python' });
   const whole = await readPassed(learner);
   expect(whole.text).toContain(
-    ', passed You solved it in time. The standard’s first requirement is met. Passed in 12:00 of 20:00.',
+    ', passed You solved it in time. The completion standard’s first requirement is met. Passed in 12:00 of 20:00.',
   );
   expect(whole.each('figcaption')).toEqual(['Yours, Python, 1 line', expect.stringContaining(', Python, ')]);
   expect(whole.targetsOf('See the verdict')).toEqual([`/submissions/${id}`]);
@@ -120,7 +120,7 @@ it('a learner is told that the standard needs an argument with a payments pass',
   const learner = await someActor();
   await judged(await pastAttempt(learner, { kata: 'idempotent-payments' }), 5, pass);
   const { text } = await readPassed(learner, 'idempotent-payments');
-  expect(text).toContain('Your code passed, but the standard also needs a finished argument in time.');
+  expect(text).toContain('Your code passed, but the completion standard also needs a finished argument in time.');
 });
 
 it('a sentence’s addresses lead to the pass, unless a clock in the family has closed that page', async () => {
@@ -158,7 +158,7 @@ it('the page of the last sentence announces the standard, and a later pass does 
   const where = { reviewerId: learner.id, writing: { kata: raft } };
   await database().review.updateMany({ where, data: { createdAt: new Date('2025-12-01') } });
   const announces = async (kata: string) =>
-    (await readPassed(learner, kata)).text.includes('You have met the standard');
+    (await readPassed(learner, kata)).text.includes('You have met the completion standard');
   expect(await announces(raft)).toBe(true);
   expect(await announces(clocks)).toBe(false);
   await judged(await pastAttempt(learner, { kata: raft }), 5, pass, { createdAt: new Date('2025-12-02') });
