@@ -229,6 +229,7 @@ test('an instructor uploads a kata and sets it as an exam, which a learner sees 
     const release = async (level: RegExp, shown: string) => {
       await desk.getByRole('button', { name: 'Release', exact: true }).click();
       await desk.getByRole('radio', { name: level }).check();
+      await takeScreenshots(desk, 'own-kata-release');
       await desk.keyboard.press('Enter');
       await expect(desk.getByRole('definition').getByText(shown, { exact: true })).toBeVisible();
       await page.reload();

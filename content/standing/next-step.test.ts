@@ -13,6 +13,7 @@ import { milestonesOf } from './milestones.ts';
 import { dueRepeat, nextStepOf } from './next-step.ts';
 import { requirementsOf } from './standard.ts';
 import type { NextBestStep, PlannedKata, RequirementStanding } from './standing.ts';
+import { trackProgress } from './track-progress.ts';
 import type { AttemptItem, ReviewState, WorkItem } from './work.ts';
 
 /** Long after all the work, so that no repeat waits and every repetition is due. */
@@ -92,8 +93,10 @@ function follow(step: NextBestStep, work: WorkItem[], katas: readonly Kata[]): W
   return kata.prose ? [...work, pass, argument(started, { review: unchecked })] : [...work, pass];
 }
 
+/** A kata counts once for any pass, and again for a whole one. */
 const countSolved = (work: WorkItem[], katas: readonly Kata[]): number =>
-  katas.filter(({ slug }) => isSolved(work, slug)).length;
+  katas.filter(({ slug }) => isSolved(work, slug)).length -
+  trackProgress(work, katas).flatMap(({ left }) => left).length;
 
 /** Rises with any kata's first pass, and with each part of a requirement. */
 const towardsStandard = (work: WorkItem[], katas: readonly Kata[]): number =>

@@ -80,10 +80,15 @@ function turnOf(learner: Learner, one: RequirementStep, justPassed: string | und
 }
 
 /** A required kata that is new to the learner also leads into a track. */
-function withPlace(step: NextBestStep, { read, studyPlan: { katas } }: Learner): NextBestStep {
+function withPlace(step: NextBestStep, { read, studyPlan: { katas, inCourse } }: Learner): NextBestStep {
   const kata = katas.find(({ slug }) => slug === step.kata);
   if (!kata?.track || step.kind !== 'begin' || isSolved(read.work, kata.slug)) return step;
-  return stepIntoNew(kata, read, katas, read.work.length > 0 ? 'The completion standard requires it.' : '');
+  return stepIntoNew(
+    kata,
+    read,
+    katas,
+    read.work.length > 0 && !inCourse ? 'The completion standard requires it.' : '',
+  );
 }
 
 const towardsFluent = (learner: Learner): NextBestStep[] =>

@@ -40,7 +40,8 @@ it('the home page invites a new learner to practise the first kata', async () =>
 });
 
 it('a visitor sees the same map', async () => {
-  const [visitor, learner] = [await readPage(RootPage, null), await readHome(await someActor())];
+  const visitor = await readPage(RootPage, null);
+  const learner = await readHome(await someActor());
   expect(visitor.each('h3')).toEqual(learner.each('h3'));
   expect(visitor.each('li').slice(-learner.each('li').length)).toEqual(learner.each('li'));
 });

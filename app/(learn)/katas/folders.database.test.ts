@@ -26,7 +26,7 @@ it('a folder’s opening is a text with links to the glossary, and an execution 
   const page = await readPage(WorkbenchPage, await someActor(), { params: { slug } });
   expect(page.each('h2').slice(0, 2)).toEqual(['The idea', 'Task']);
   expect(page.targets).toContain('/concepts/quorums');
-  expect(page.text).toContain('Kata 5');
+  expect(page.text).toContain('Replication · A quorum register');
   expect(page.text).toContain('Next event');
 });
 

@@ -106,7 +106,7 @@ it.each([
 it('home shows the dates and points of homework that has yet to open, and then its kata', async () => {
   const { learner, slug } = await ownClass(homework);
   const homeAt = (minute: number) => withClock(examMinute(minute), () => readPage(HomePage, learner));
-  expect((await homeAt(-30)).text).toMatch(/Upcoming homework 1 40 points to earn Opens .*10:00.* due /);
+  expect((await homeAt(-30)).text).toMatch(/Upcoming homework 1 Opens .*10:00.* due .* 40 points Later/);
   const { text, targets } = await homeAt(0);
   expect(text).toContain('Next: Zebra census');
   expect(targets).toContain(`/katas/${slug}`);

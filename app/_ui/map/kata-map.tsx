@@ -32,13 +32,23 @@ interface KataCardProps {
   /** A visitor's links must load whole pages. */
   Anchor: ElementType<{ href: string; children: ReactNode }>;
   standing?: 'next' | 'solved' | undefined;
+  /** Whether to mark it as required, if it is. */
+  withStandard?: boolean;
   /** Follows a variant's link. */
   afterVariant?: (variant: Kata) => ReactNode;
   /** The reader's own progress. */
   children?: ReactNode;
 }
 
-export function KataCard({ kata, katas, Anchor, standing, afterVariant, children }: KataCardProps) {
+export function KataCard({
+  kata,
+  katas,
+  Anchor,
+  standing,
+  withStandard = true,
+  afterVariant,
+  children,
+}: KataCardProps) {
   const { slug, title, summary, limitMinutes, required } = kata;
   const prerequisites = prerequisitesOf(kata, katas).map((one) => one.title.replace(/^An? /, (a) => a.toLowerCase()));
   const variants = variantsOf(kata, katas);
@@ -51,7 +61,7 @@ export function KataCard({ kata, katas, Anchor, standing, afterVariant, children
       </h4>
       <p>{summary}</p>
       <small>
-        {required && (
+        {required && withStandard && (
           <>
             <b className="tag tag-ai">Required</b>{' '}
           </>

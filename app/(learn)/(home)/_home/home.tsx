@@ -60,7 +60,8 @@ export async function Home() {
         <section aria-labelledby="map" className="mt-8">
           <div className="side-head flex-wrap gap-x-6 gap-y-1">
             <h2 id="map">All katas, by track</h2>
-            <StandardLine home={home} />
+            {/* A course without clocks speaks of points and dates. Its learners find the standard under Progress. */}
+            {!course.untimed && <StandardLine home={home} />}
           </div>
           <OwnMap home={home} />
         </section>

@@ -138,7 +138,7 @@ describe('work that a learner assessed before joining', () => {
     for (const id of [argument, ...analyses, ...sentences]) await cohort.review(id, 'accepted');
     expect(await selectOptionalPulse(cohort.instructor, cohort.id)).not.toBe(pulse);
     expect([(await cohort.work()).met, await cohort.queue()]).toEqual([4, []]);
-    expect((await selectNextStep(learner)).title).toBe('Lamport and vector clocks in Python');
+    expect((await selectNextStep(learner)).title).toBe('An exactly-once link');
     expect((await readRecord(await issue(learner))).by).toEqual(Array(6).fill('Somebody'));
   });
 
@@ -148,7 +148,7 @@ describe('work that a learner assessed before joining', () => {
       standing: { met: 5 },
       cohorts: [{ name: 'Autumn', standing: { met: 3, waiting: 6 } }],
     });
-    expect((await selectNextStep(learner)).title).toBe('Your part is done');
+    expect((await selectNextStep(learner)).title).toBe('An exactly-once link');
     await leaveCohort(learner, cohort.id);
     expect([(await selectProgress(learner)).cohorts, await cohort.queue()]).toEqual([[], []]);
     await cohort.join(learner);

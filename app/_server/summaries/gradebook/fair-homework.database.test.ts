@@ -162,7 +162,7 @@ test('late work earns its percentage of what it gained, in every export, and the
   const expected = [17, 15, 12, 16, 20];
   expect(exportCaveats(await term.gradebook()).lateInFull).toEqual([]);
   expect(await homeOn(19, term.improver)).toContain(
-    '17 of 20 points That is 8 points on time + 75% of 12 gained late.',
+    'That is 8 points on time + 75% of 12 gained late. 17 of 20 points',
   );
   const rows = await (await clientOf(term.instructor, 'read')).all(`/cohorts/${term.cohortId}/gradebook`);
   expect(rows.find(({ name }) => name === 'Ada')).toMatchObject({
@@ -202,7 +202,7 @@ test('an exemption leaves the total and its maximum, and no export holds a 0 for
 
   const home = await homeOn(30, sick);
   expect(home).toContain('4 of 5 points');
-  expect(home).toContain('“\u2068Week 2\u2069”, so it doesn’t count towards your total. Reason: “Ill.”');
+  expect(home).toContain('exempt from this assignment, so it doesn’t count towards your total. Reason: “Ill.”');
   expect(home).not.toMatch(/overdue|closed/i);
   expect(exportCaveats(await term.gradebook()).exempt).toEqual([{ name: 'Ada', titles: ['Week 2'] }]);
   const rows = await (await clientOf(instructor, 'read')).all(`/cohorts/${cohortId}/gradebook`);

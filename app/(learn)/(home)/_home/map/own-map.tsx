@@ -48,6 +48,7 @@ function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boole
       katas={katas}
       Anchor={Link}
       standing={isLeft ? (isNext ? 'next' : undefined) : 'solved'}
+      withStandard={!course.untimed}
       afterVariant={({ slug }) => summaries[slug]!.solved && solvedSign}
     >
       {solved && <Steps steps={familySteps(home.work, kata, katas)} marks={marksOf(home, kata, katas)} />}

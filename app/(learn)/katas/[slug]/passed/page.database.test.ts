@@ -99,7 +99,7 @@ it('a first pass leads to the next kata, and leaves the repeat for another day',
   const learner = await someActor();
   await judged(await pastAttempt(learner, untimed), 5, pass, { createdAt: new Date() });
   const page = await readPassed(learner);
-  expect(page.text).toMatch(/You solved it\. .*A clean run.*Next: Raft leader election.*Sleep on it first/);
+  expect(page.text).toMatch(/You solved it\. .*A clean run.*Next: Causal broadcast.*Sleep on it first/);
   expect(page.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
 });
 
