@@ -139,8 +139,8 @@ test('an instructor sets one kata in Python and opens another later, and the lea
   await expect(own).toContainText('0 of 100 points');
   await expect(own.locator('[data-assigned]')).toHaveText([
     /Raft.*Late.*in Python.*60 points/,
-    /clocks.*Locked until/,
     /payments.*Opens .* 2098, 09:00.*40 points/,
+    /clocks.*Locked until/,
   ]);
   await takeScreenshots(page, 'home-course', expectAccessible);
   await page.goto('/katas/idempotent-payments');

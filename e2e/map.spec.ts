@@ -56,7 +56,7 @@ test('a newcomer sees all katas within two screens, and reaches Paxos by keyboar
   await expect(page.locator(':focus')).toHaveText('Break it: 3 levels');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('main')).toContainText('Consensus · Paxos · Builds on A quorum register');
+  await expect(page.getByRole('main')).toContainText('Consensus · Paxos · Builds on Raft leader election');
 });
 
 test('the next kata follows the learner’s track, with a due repeat beside it @slow', async ({
@@ -80,7 +80,10 @@ test('the next kata follows the learner’s track, with a due repeat beside it @
   await solve(database, account, 'raft-log', 0);
   await page.goto('/');
   await expect(nextPanel(page)).toContainText(/Explain Raft leader election.*Due for a repeat/);
-  await expect(page.getByRole('link', { name: 'Record: Time and order' })).toHaveAttribute('href', '/standing#records');
+  await expect(page.getByRole('link', { name: 'Your record: Time and order' })).toHaveAttribute(
+    'href',
+    '/standing#records',
+  );
   await expect(page.locator('[data-kata]:has([data-reached])')).toHaveCount(7);
   await lookAtBoth(page, 'map-half');
 });
@@ -93,7 +96,7 @@ test('a learner who has solved everything sees five finished tracks @slow', asyn
   await meetAllButOnePass(database, account);
   for (const { slug } of judgedKatas) await solve(database, account, slug, 1, true);
   await page.goto('/');
-  await expect(page.getByRole('link', { name: /^Record: / })).toHaveCount(tracks.length);
+  await expect(page.getByRole('link', { name: /^Your record: / })).toHaveCount(tracks.length);
   await expect(page.getByRole('main')).toContainText('5 of 5 requirements met');
   await lookAtBoth(page, 'map-complete');
 });
@@ -133,7 +136,7 @@ test('a student in week 7 sees that week’s homework first, and the past folded
   ]);
   await expect(course.locator('[data-when=next]')).toContainText(/a pass.*10 points/);
   await takeScreenshots(page, 'calendar', expectAccessible, { thorough: true });
-  await course.getByText('Past', { exact: true }).press('Enter');
+  await course.locator('summary').press('Enter');
   await expect(course.locator('[data-when=past]').getByRole('heading')).toHaveText(
     weeks.slice(0, 6).map(({ title }) => title),
   );

@@ -2,9 +2,10 @@
 import { withAnd } from '#contract/text/lists.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { prerequisitesOf, trackOf } from '../kata-definition/tracks.ts';
+import { isGivenUp } from './evidence.ts';
 import { isSolved, isSuccess } from './family-steps.ts';
 import { wayInto } from './next-best-step.ts';
-import type { NextBestStep, PlannedKata } from './standing.ts';
+import { awaitsWriter, type NextBestStep, type PlannedKata } from './standing.ts';
 import { trackProgress, type TrackProgress } from './track-progress.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
 
@@ -17,11 +18,19 @@ export interface Done {
 /** A course's own katas are among the needed steps, or else are not asked for. */
 export const isOpen = ({ isLocked, own }: PlannedKata): boolean => !isLocked && !own;
 
+/** A learner cannot get further with an analysis that awaits an instructor. */
+const takesWork = (kata: PlannedKata, { work }: Done): boolean =>
+  isOpen(kata) &&
+  !work.some(
+    (item) =>
+      item.kata === kata.slug && item.kind === 'analysis' && item.review.kind === 'waiting' && !awaitsWriter(item),
+  );
+
 /** Goes on with the kata that the learner has begun, or else with its track. Null once that is finished. */
 export function stepInTrack(done: Done, katas: readonly PlannedKata[]): NextBestStep | null {
   const latest = learntLast(done, katas);
   if (!latest) return null;
-  if (isOpen(latest) && !isSolved(done.work, latest.slug)) return stepInto(latest, 'You have begun it.');
+  if (takesWork(latest, done) && !isSolved(done.work, latest.slug)) return stepInto(latest, 'You have begun it.');
   const track = trackProgress(done.work, katas).find(({ id }) => id === trackOf(latest, katas))!;
   const kata = readiest(track, done, katas);
   return kata ? stepIntoNew(kata, done, katas) : null;
@@ -38,6 +47,8 @@ export function stepOnMap(done: Done, katas: readonly PlannedKata[]): NextBestSt
 /** Takes a kata that has a track. The text says where it stands there, and what it builds on. */
 export function stepIntoNew(kata: Kata, { work }: Done, katas: readonly Kata[], also = ''): NextBestStep {
   const { title, katas: all, left } = trackProgress(work, katas).find(({ id }) => id === kata.track)!;
+  if (isSolved(work, kata.slug))
+    return stepInto(kata, `You have solved a part, and the track “${title}” needs all of it.`);
   const verb = all.indexOf(kata) === 0 ? 'opens' : left.length < all.length ? 'comes next in' : 'belongs to';
   const prerequisites = prerequisitesOf(kata, katas);
   const missing = prerequisites.filter(({ slug }) => !isSolved(work, slug));
@@ -60,7 +71,10 @@ const stepInto = (kata: Kata, why: string): NextBestStep => ({
 
 /** The kata of ours with the newest work up to its first pass. A later repeat leaves the learner in their track. */
 function learntLast({ work, attempts }: Done, katas: readonly PlannedKata[]): PlannedKata | undefined {
-  const moments = [...attempts.map(({ kata, startedAt }) => ({ kata, at: startedAt })), ...work];
+  const moments = [
+    ...attempts.map((attempt) => ({ kata: attempt.kata, at: attempt.startedAt, attempt })),
+    ...work,
+  ].filter(({ attempt }) => !attempt || !isGivenUp(attempt));
   const solvedAt = new Map(
     work
       .filter(isSuccess)
@@ -74,7 +88,7 @@ function learntLast({ work, attempts }: Done, katas: readonly PlannedKata[]): Pl
 }
 
 /** The track's first open kata whose prerequisites are solved. They only advise, so otherwise its first open one. */
-function readiest({ left }: TrackProgress<PlannedKata>, { work }: Done, katas: readonly Kata[]): Kata | undefined {
-  const open = left.filter(isOpen);
-  return open.find((kata) => prerequisitesOf(kata, katas).every(({ slug }) => isSolved(work, slug))) ?? open[0];
+function readiest({ left }: TrackProgress<PlannedKata>, done: Done, katas: readonly Kata[]): Kata | undefined {
+  const open = left.filter((kata) => takesWork(kata, done));
+  return open.find((kata) => prerequisitesOf(kata, katas).every(({ slug }) => isSolved(done.work, slug))) ?? open[0];
 }

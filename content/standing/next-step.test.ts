@@ -6,7 +6,16 @@ import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { catalogue, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
-import { analysis, argument, attempt, explanation, into, selfAssessed, submission } from '../testing/work-items.ts';
+import {
+  analysis,
+  argument,
+  attempt,
+  explanation,
+  into,
+  selfAssessed,
+  submission,
+  waiting,
+} from '../testing/work-items.ts';
 import { familySteps, isSolved } from './family-steps.ts';
 import type { KataScores } from './level-scores.ts';
 import { milestonesOf } from './milestones.ts';
@@ -196,8 +205,8 @@ describe('alone', () => {
     [[], 'It opens the track “Time and order”.'],
     [['raft-election'], 'It comes next in the track “Consensus”. It builds on “Raft leader election”.'],
     [
-      ['raft-election', 'raft-log'],
-      'It comes next in the track “Consensus”. You may want to solve “A quorum register” first.',
+      ['quorum-register'],
+      'It comes next in the track “Replication”. You may want to solve “Lamport and vector clocks” first.',
     ],
     [
       ['logical-clocks', 'causal-broadcast', 'global-snapshot', 'lease-lock'],
@@ -216,6 +225,22 @@ describe('alone', () => {
 
   test('a repeat leaves the learner in their track', () => {
     expect(stepAfter(solvedInTurn('logical-clocks', 'raft-election', 'logical-clocks')).kata).toBe('raft-log');
+  });
+
+  test('a learner who follows the button is never advised to solve another kata first', () => {
+    const slugs: string[] = [];
+    while (slugs.length < 16) {
+      const { kata, text } = stepAfter(solvedInTurn(...slugs));
+      expect(text).not.toContain('first');
+      slugs.push(kata!);
+    }
+  });
+
+  test('neither an attempt that was given up nor an analysis in review is the next thing', () => {
+    const attempts = [attempt('paxos', 'timed', { end: 'abandoned', startedAt: new Date(at.getTime() + 1) })];
+    expect(stepAfter(clocks, { attempts }).kata).toBe('causal-broadcast');
+    const inReview = analysis(attempt('outage-postmortem', 'timed', { incident: 'a' }), { at, review: waiting });
+    expect(stepAfter([inReview]).kata).toBe('exactly-once-link');
   });
 
   test('a locked kata is passed over', () => {

@@ -35,7 +35,7 @@ it('the home page invites a new learner to practise the first kata', async () =>
   expect(home.text).not.toMatch(/Solved|In time|cohort|review|requirement|Set up this installation/);
   expect(home.targetsOf('Raft leader election')).toEqual(['/katas/raft-election']);
   expect(home.rowOf('Raft leader')).toMatch(/Required 60 min Also on etcd or on ZooKeeper ?Break it: 8 levels$/);
-  expect(home.rowOf('Paxos')).toBe(`Paxos ${findKata('paxos')!.summary} 90 min · Builds on a quorum register`);
+  expect(home.rowOf('Paxos')).toBe(`Paxos ${findKata('paxos')!.summary} 90 min · Builds on Raft leader election`);
   expect(home.each('li').filter((card) => card.includes('Required'))).toHaveLength(4);
 });
 

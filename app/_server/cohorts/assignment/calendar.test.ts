@@ -92,3 +92,12 @@ test('the order of two exams on one day does not give their katas away', () => {
   ].map(([first, second]) => read([courseOf({ 'raft-log': exam(first!, 3), paxos: exam(second!, 3) })]));
   expect(orders[0]).toEqual(orders[1]);
 });
+
+test('the order of homework on one day does not give an exam’s kata away', () => {
+  const slugs = ['logical-clocks', 'raft-election', 'paxos'];
+  for (const examined of slugs) {
+    const homework = slugs.map((slug) => [slug === examined ? `${slug}--2` : slug, week(slug, 3)]);
+    const course = courseOf({ [examined]: exam('Final', 9), ...Object.fromEntries(homework) });
+    expect(read([course])[0]!.next).toEqual(slugs.map((slug) => `${slug} due`));
+  }
+});

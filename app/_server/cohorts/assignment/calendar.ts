@@ -1,5 +1,6 @@
 /** Arranges a learner's assignments in one cohort by date. Pure. */
 import { byDate } from '#content/course/date-order.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { DateAt } from '#domain/work/access/own-courses.ts';
 import { pickNextDate, type NextDate } from './next-date.ts';
 import type { OwnGrade } from './own-grade.ts';
@@ -23,7 +24,7 @@ export function calendarOf(grades: readonly OwnGrade[], lockOf: (kata: string) =
   const ahead = entries.filter(({ grade }) => asksForWork(grade) && !isBehind(grade));
   const firstMs = Math.min(...ahead.map(({ grade }) => placeMs(grade)));
   const isNext = ({ grade }: CalendarEntry): boolean => {
-    if (grade.exam) return grade.exam.state === 'due' || grade.exam.state === 'running';
+    if (grade.exam) return ['due', 'running'].includes(grade.exam.state) && !grade.exam.isCalledOff;
     if (!asksForWork(grade)) return false;
     return isBehind(grade) || grade.state === 'returned' || (placeMs(grade) === firstMs && firstMs < never);
   };
@@ -40,10 +41,14 @@ const never = Number.MAX_SAFE_INTEGER;
 /** Homework that has only a close is due then, and homework without either is never due. */
 const placeMs = ({ exam, due }: OwnGrade): number => (exam?.opens ?? due)?.atMs ?? never;
 
-/** The course lists its assignments in the order of their katas, so secret ones must not keep that order in a tie. */
-function inCalendarOrder(one: OwnGrade, other: OwnGrade): number {
-  const secretTitle = ({ kata, title }: OwnGrade): string => (kata === null ? title : '');
-  return byDate(timesOf(one), timesOf(other)) || secretTitle(one).localeCompare(secretTitle(other));
+/** In the course's own order, homework that stands late would show that a secret exam is its kata's first assignment. */
+const inCalendarOrder = (one: OwnGrade, other: OwnGrade): number =>
+  byDate(timesOf(one), timesOf(other)) || rankOf(one) - rankOf(other) || one.title.localeCompare(other.title, 'en');
+
+/** Own and secret katas follow ours. */
+function rankOf({ kata }: OwnGrade): number {
+  const index = publicKatas.all.findIndex(({ slug }) => slug === kata);
+  return index < 0 ? publicKatas.all.length : index;
 }
 
 const timesOf = ({ title, exam, listedOpens, due, closes }: OwnGrade) => ({

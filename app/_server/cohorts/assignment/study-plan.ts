@@ -166,9 +166,10 @@ function withReturnedArgument(standing: RequirementStanding, work: readonly Work
 function withPoints(standing: RequirementStanding, askers: readonly Asker[]): RequirementStanding {
   const clock = (['urgent', 'needed'] as const).find((one) => askers.some(({ grade }) => grade.clock === one));
   const isRepeat = clock === 'needed' && askers.some(({ grade }) => grade.outside === 'early');
-  if (!clock) return standing;
-  const due = earliest(askers.map(({ grade }) => (grade.clock === 'needless' ? null : (grade.due ?? grade.closes))));
-  return { ...standing, clock: isRepeat ? 'again' : clock, ...(due && { dueMs: due.atMs }) };
+  // Homework that is worth no points still has its date.
+  const dated = askers.filter(({ grade }) => grade.clock !== 'needless' || (grade.outOf === 0 && grade.owed));
+  const due = earliest(dated.map(({ grade }) => grade.due ?? grade.closes));
+  return { ...standing, ...(clock && { clock: isRepeat ? 'again' : clock }), ...(due && { dueMs: due.atMs }) };
 }
 
 /** Tells a learner why work that meets the standard may not be enough. Null if the course takes any. */

@@ -89,7 +89,7 @@ it('a track’s record says how each kata was solved, and that it is not the rec
       'Passed (the clock rules only) in TypeScript on 1 Mar 2020, from memory, within the limit',
     ],
     ['Passed in Python on 1 Mar 2020, against the clock, within the limit'],
-    ['Passed in Go on 1 Mar 2020, against the clock, but after the limit'],
+    ['Passed in Go on 1 Mar 2020, against the clock, but after the kata’s usual limit'],
   ]);
   expect(text).toMatch(/record of one track Somebody has solved the four exercises in “Time and order”/);
   expect(text).toMatch(/This is not the site’s record of completion.*These entries match/);

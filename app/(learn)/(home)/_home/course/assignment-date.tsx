@@ -31,7 +31,7 @@ export function AssignmentDate({ date }: { date: NextDate }) {
   const { when, there } = wordsOf(date);
   const [mark, verb] = leads[kind];
   return (
-    <p className="flex flex-wrap items-center gap-x-1.5 text-13" data-date={kind}>
+    <p className="flex flex-wrap items-baseline gap-x-1.5 text-13 *:first:self-center" data-date={kind}>
       {mark}
       <span>
         {verb} <time dateTime={new Date(atMs).toISOString()}>{when}</time>

@@ -27,12 +27,9 @@ export const OwnMap = ({ home }: { home: Home }) => (
 function progressIn({ title, katas, left }: TrackProgress) {
   if (left.length > 0) return left.length < katas.length && `${katas.length - left.length} of ${katas.length} solved`;
   return (
-    <span>
-      Finished ·{' '}
-      <Link href="/standing#records" aria-label={`Record: ${title}`}>
-        Record
-      </Link>
-    </span>
+    <Link href="/standing#records" aria-label={`Your record: ${title}`}>
+      Your record
+    </Link>
   );
 }
 
@@ -40,8 +37,9 @@ function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boole
   const { katas, summaries, next, course } = home;
   const { solved } = summaries[kata.slug]!;
   const isNext = next.kind === 'advance' && next.step.kata === kata.slug;
-  // The course's rows already say how its katas stand.
-  const unset = kataFamily(kata, katas).filter(({ slug }) => !course.set.includes(slug));
+  // The course's rows already say how their katas stand, unless they are folded away.
+  const listed = course.calendars.flatMap(({ next: due, later }) => [...due, ...later]);
+  const unlisted = kataFamily(kata, katas).filter(({ slug }) => !listed.some(({ grade }) => grade.kata === slug));
   return (
     <KataCard
       kata={kata}
@@ -53,7 +51,7 @@ function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boole
     >
       {solved && <Steps steps={familySteps(home.work, kata, katas)} marks={marksOf(home, kata, katas)} />}
       {solved && isLeft && <p>You have solved a part. The track needs the whole kata.</p>}
-      {unset.map((one) => (
+      {unlisted.map((one) => (
         <KataState key={one.slug} home={home} kata={one} named={one !== kata} />
       ))}
     </KataCard>

@@ -1,5 +1,5 @@
 /** The next step, with the page's only filled button. */
-import { pointsWords } from '#app/(learn)/_course/grade-words.ts';
+import { inCohort, pointsWords } from '#app/(learn)/_course/grade-words.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { CalendarEntry } from '#server/cohorts/assignment/calendar.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
@@ -48,7 +48,7 @@ export function NextPanel({ home }: { home: Home }) {
         {dated && (
           <div className="mt-1 flex flex-wrap gap-x-3 text-13">
             <AssignmentDate date={dated.date!} />
-            {isWorthShowing(dated.grade) && <b>{pointsWords(dated.grade)}</b>}
+            {isWorthShowing(dated.grade) && <b>{pointsWords(dated.grade) + inCohort(dated.grade)}</b>}
           </div>
         )}
         <p className="mt-0.5 max-w-[80ch] text-ink-2">{text}</p>
@@ -72,7 +72,8 @@ export function NextPanel({ home }: { home: Home }) {
 const datedWork = ({ course }: Home, kata: string | null): CalendarEntry | undefined =>
   course.calendars
     .flatMap(({ next, later }) => [...next, ...later])
-    .find(({ grade, date }) => kata !== null && grade.kata === kata && grade.owed && grade.followsWork && date);
+    .filter(({ grade, date }) => kata !== null && grade.kata === kata && grade.owed && grade.followsWork && date)
+    .toSorted((one, other) => one.date!.atMs - other.date!.atMs)[0];
 
 const Repeat = ({ step: { title, act, href } }: { step: NextBestStep }) => (
   <div className="flex-none border-line text-13 max-wide:order-3 max-wide:border-t max-wide:pt-3 wide:w-60 wide:border-l wide:py-1 wide:pl-6">

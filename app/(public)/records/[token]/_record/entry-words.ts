@@ -67,7 +67,7 @@ export function trackFacts(entry: RecordEntry, { revised, afterKey }: Omit<Solve
 function clockWords({ attempt: { mode }, withinLimit }: Exclude<RecordEntry, { kind: 'explanation' }>): string {
   if (mode === 'practice') return 'as practice, without a clock';
   const how = mode === 'timed' ? 'against the clock' : 'from memory';
-  return `${how}, ${withinLimit ? 'within the limit' : 'but after the limit'}`;
+  return `${how}, ${withinLimit ? 'within the limit' : 'but after the kata’s usual limit'}`;
 }
 
 function acceptedWords({ accepted }: RecordWriting): string {
