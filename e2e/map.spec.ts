@@ -51,12 +51,15 @@ test('a newcomer sees all katas within two screens, and reaches Paxos by keyboar
   await expect.poll(() => picture.evaluate((use: SVGUseElement) => use.getBBox().width)).toBeGreaterThan(200);
   await lookAtBoth(page, 'map-empty');
 
+  const loadedAt = () => page.evaluate(() => performance.timeOrigin);
+  const before = await loadedAt();
   await map.getByRole('link', { name: 'Raft log replication' }).focus();
   await page.keyboard.press('Tab');
   await expect(page.locator(':focus')).toHaveText('Break it: 3 levels');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('main')).toContainText('Consensus · Paxos · Builds on Raft leader election');
+  expect(await loadedAt()).toBe(before);
 });
 
 test('the next kata follows the learner’s track, with a due repeat beside it @slow', async ({

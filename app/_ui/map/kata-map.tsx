@@ -1,5 +1,6 @@
-/** The map: a column per track, and a card per kata. Without styles, it is a list of lists. */
-import { Fragment, type ElementType, type ReactNode } from 'react';
+/** The map: a column per track, and a card per kata. Without styles, it is a list of lists. Its links are plain, because a
+ * visitor's must load whole pages. */
+import { Fragment, type ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { prerequisitesOf, type Track } from '#content/kata-definition/tracks.ts';
 import { onService, variantsOf } from '#content/kata-definition/variants.ts';
@@ -29,8 +30,6 @@ export const TrackColumn = ({ track: { id, title }, aside, children }: TrackColu
 interface KataCardProps {
   kata: Kata;
   katas: readonly Kata[];
-  /** A visitor's links must load whole pages. */
-  Anchor: ElementType<{ href: string; children: ReactNode }>;
   standing?: 'next' | 'solved' | undefined;
   /** Whether to mark it as required, if it is. */
   withStandard?: boolean;
@@ -40,15 +39,7 @@ interface KataCardProps {
   children?: ReactNode;
 }
 
-export function KataCard({
-  kata,
-  katas,
-  Anchor,
-  standing,
-  withStandard = true,
-  afterVariant,
-  children,
-}: KataCardProps) {
+export function KataCard({ kata, katas, standing, withStandard = true, afterVariant, children }: KataCardProps) {
   const { slug, title, summary, limitMinutes, required } = kata;
   const prerequisites = prerequisitesOf(kata, katas).map((one) => one.title.replace(/^An? /, (a) => a.toLowerCase()));
   const variants = variantsOf(kata, katas);
@@ -57,7 +48,7 @@ export function KataCard({
     <li data-kata={slug} data-standing={standing}>
       <KataPicture slug={slug} />
       <h4>
-        <Anchor href={`/katas/${slug}`}>{title}</Anchor>
+        <a href={`/katas/${slug}`}>{title}</a>
       </h4>
       <p>{summary}</p>
       <small>
@@ -73,12 +64,12 @@ export function KataCard({
           {variants.map((variant, index) => (
             <Fragment key={variant.slug}>
               {index === 0 ? 'Also ' : ' or '}
-              <Anchor href={`/katas/${variant.slug}`}>{onService(variant)}</Anchor>
+              <a href={`/katas/${variant.slug}`}>{onService(variant)}</a>
               {afterVariant?.(variant)}
             </Fragment>
           ))}
           {variants.length > 0 && levels && <br />}
-          {levels && <Anchor href={`/learn#${slug}`}>{`Break it: ${levels} levels`}</Anchor>}
+          {levels && <a href={`/learn#${slug}`}>{`Break it: ${levels} levels`}</a>}
         </small>
       )}
       {children}

@@ -6,6 +6,7 @@ import { familySteps } from '#content/standing/family-steps.ts';
 import { marksOf } from '#content/standing/marks.ts';
 import { trackProgress, type TrackProgress } from '#content/standing/track-progress.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { PlainLinks } from '#ui/controls/plain-links.tsx';
 import { KataCard, KataMap, TrackColumn } from '#ui/map/kata-map.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Steps } from '#ui/standing/steps.tsx';
@@ -13,15 +14,17 @@ import { KataState } from '../kata/kata-state.tsx';
 import type { Home } from '../load-home.ts';
 
 export const OwnMap = ({ home }: { home: Home }) => (
-  <KataMap>
-    {trackProgress(home.work, home.katas).map((track) => (
-      <TrackColumn key={track.id} track={track} aside={progressIn(track)}>
-        {track.katas.map((kata) => (
-          <OwnCard key={kata.slug} home={home} kata={kata} isLeft={track.left.includes(kata)} />
-        ))}
-      </TrackColumn>
-    ))}
-  </KataMap>
+  <PlainLinks>
+    <KataMap>
+      {trackProgress(home.work, home.katas).map((track) => (
+        <TrackColumn key={track.id} track={track} aside={progressIn(track)}>
+          {track.katas.map((kata) => (
+            <OwnCard key={kata.slug} home={home} kata={kata} isLeft={track.left.includes(kata)} />
+          ))}
+        </TrackColumn>
+      ))}
+    </KataMap>
+  </PlainLinks>
 );
 
 function progressIn({ title, katas, left }: TrackProgress) {
@@ -44,7 +47,6 @@ function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boole
     <KataCard
       kata={kata}
       katas={katas}
-      Anchor={Link}
       standing={isLeft ? (isNext ? 'next' : undefined) : 'solved'}
       withStandard={!course.untimed}
       afterVariant={({ slug }) => summaries[slug]!.solved && solvedSign}
