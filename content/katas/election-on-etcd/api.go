@@ -184,7 +184,7 @@ func WithLease(id LeaseID) Option { return func(o *Options) { o.Lease = id } }
 // before the call.
 func WithRev(rev int64) Option { return func(o *Options) { o.Rev = rev } }
 
-// A Txn is one atomic operation. If every comparison holds, etcd carries out Then's
+// A Txn is one atomic call. If every comparison holds, etcd carries out Then's
 // operations, and otherwise Else's. Each operation sees those before it. All
 // changes share one new revision; without a change there is none.
 type Txn struct {

@@ -179,7 +179,7 @@ class Etcd:
         success: Sequence[Operation] = (),
         failure: Sequence[Operation] = (),
     ) -> TxnResponse:
-        """One atomic operation. If every comparison holds, etcd carries out
+        """One atomic call. If every comparison holds, etcd carries out
         `success`, and otherwise `failure`. Each operation sees those before it.
         All changes share one new revision; without a change there is none. If a
         put's lease has ended, nothing changes, and it raises `LeaseNotFound`.
