@@ -1,5 +1,5 @@
 'use client';
-/** Makes the plain links inside it navigate as `Link` does. Dozens of those would cost a page a tenth of its CPU time. */
+/** Makes the plain links inside it navigate as `Link` does. Markup that was rendered once can hold no other kind. */
 import { useRouter } from 'next/navigation';
 import type { MouseEvent, ReactNode } from 'react';
 

@@ -28,51 +28,74 @@ export const TrackColumn = ({ track: { id, title }, aside, children }: TrackColu
 );
 
 interface KataCardProps {
-  kata: Kata;
+  slug: string;
+  /** The catalogue, with its usual limits. */
   katas: readonly Kata[];
   standing?: 'next' | 'solved' | undefined;
   /** Whether to mark it as required, if it is. */
   withStandard?: boolean;
-  /** Follows a variant's link. */
-  afterVariant?: (variant: Kata) => ReactNode;
+  /** The slugs of those of its variants that the reader has solved. */
+  solvedVariants?: readonly string[];
   /** The reader's own progress. */
   children?: ReactNode;
 }
 
-export function KataCard({ kata, katas, standing, withStandard = true, afterVariant, children }: KataCardProps) {
-  const { slug, title, summary, limitMinutes, required } = kata;
+// Next refuses to bundle it for a server component, so Node loads it.
+const { renderToStaticMarkup } = await import(/* turbopackIgnore: true */ 'react-dom/server');
+
+/** A kata's facts take few forms, and are most of the page's elements, so each form is rendered once. */
+const rendered = new Map<string, string>();
+
+export function KataCard({ slug, katas, standing, withStandard = true, solvedVariants = [], children }: KataCardProps) {
+  const key = [slug, withStandard, ...solvedVariants].join();
+  if (!rendered.has(key))
+    rendered.set(key, renderToStaticMarkup(<KataFacts {...{ slug, katas, withStandard, solvedVariants }} />));
+  return (
+    <li data-kata={slug} data-standing={standing}>
+      <div dangerouslySetInnerHTML={{ __html: rendered.get(key)! }} />
+      {children}
+    </li>
+  );
+}
+
+function KataFacts({
+  slug,
+  katas,
+  withStandard,
+  solvedVariants,
+}: Required<Omit<KataCardProps, 'standing' | 'children'>>) {
+  const kata = katas.find((one) => one.slug === slug)!;
+  const { title, summary, limitMinutes, required } = kata;
   const prerequisites = prerequisitesOf(kata, katas).map((one) => one.title.replace(/^An? /, (a) => a.toLowerCase()));
   const variants = variantsOf(kata, katas);
   const levels = levelCounts[slug];
   return (
-    <li data-kata={slug} data-standing={standing}>
+    <>
       <KataPicture slug={slug} />
       <h4>
         <a href={`/katas/${slug}`}>{title}</a>
       </h4>
       <p>{summary}</p>
       <small>
-        {required && withStandard && (
-          <>
-            <b className="tag tag-ai">Required</b>{' '}
-          </>
-        )}
-        {`${limitMinutes} min${prerequisites.length > 0 ? ` · Builds on ${withAnd(prerequisites)}` : ''}`}
+        {required && withStandard && <b className="tag tag-ai">Required</b>} {limitMinutes} min
+        {prerequisites.length > 0 && ` · Builds on ${withAnd(prerequisites)}`}
       </small>
-      {(variants.length > 0 || levels) && (
+      {variants.length > 0 && (
         <small>
           {variants.map((variant, index) => (
             <Fragment key={variant.slug}>
               {index === 0 ? 'Also ' : ' or '}
               <a href={`/katas/${variant.slug}`}>{onService(variant)}</a>
-              {afterVariant?.(variant)}
+              {solvedVariants.includes(variant.slug) && ' (solved)'}
             </Fragment>
           ))}
-          {variants.length > 0 && levels && <br />}
-          {levels && <a href={`/learn#${slug}`}>{`Break it: ${levels} levels`}</a>}
         </small>
       )}
-      {children}
-    </li>
+      {levels && (
+        <small>
+          <a href={`/learn#${slug}`}>Break it: {levels} levels</a>
+        </small>
+      )}
+    </>
   );
 }

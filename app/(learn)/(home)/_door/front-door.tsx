@@ -80,7 +80,7 @@ function Katas() {
         {tracksOf(katas).map((track) => (
           <TrackColumn key={track.id} track={track}>
             {track.katas.map((kata) => (
-              <KataCard key={kata.slug} kata={kata} katas={katas} />
+              <KataCard key={kata.slug} slug={kata.slug} katas={katas} />
             ))}
           </TrackColumn>
         ))}

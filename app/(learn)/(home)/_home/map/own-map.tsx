@@ -1,14 +1,13 @@
 /** The map with the learner's own progress on it. */
-import { Check } from 'lucide-react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { kataFamily } from '#content/kata-definition/variants.ts';
+import { kataFamily, variantsOf } from '#content/kata-definition/variants.ts';
 import { familySteps } from '#content/standing/family-steps.ts';
 import { marksOf } from '#content/standing/marks.ts';
 import { trackProgress, type TrackProgress } from '#content/standing/track-progress.ts';
+import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { PlainLinks } from '#ui/controls/plain-links.tsx';
 import { KataCard, KataMap, TrackColumn } from '#ui/map/kata-map.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Steps } from '#ui/standing/steps.tsx';
 import { KataState } from '../kata/kata-state.tsx';
 import type { Home } from '../load-home.ts';
@@ -45,11 +44,11 @@ function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boole
   const unlisted = kataFamily(kata, katas).filter(({ slug }) => !listed.some(({ grade }) => grade.kata === slug));
   return (
     <KataCard
-      kata={kata}
-      katas={katas}
+      slug={kata.slug}
+      katas={publicKatas.all}
       standing={isLeft ? (isNext ? 'next' : undefined) : 'solved'}
       withStandard={!course.untimed}
-      afterVariant={({ slug }) => summaries[slug]!.solved && solvedSign}
+      solvedVariants={variantsOf(kata, katas).flatMap(({ slug }) => (summaries[slug]!.solved ? slug : []))}
     >
       {solved && <Steps steps={familySteps(home.work, kata, katas)} marks={marksOf(home, kata, katas)} />}
       {solved && isLeft && <p>You have solved a part. The track needs the whole kata.</p>}
@@ -59,10 +58,3 @@ function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boole
     </KataCard>
   );
 }
-
-const solvedSign = (
-  <>
-    <Check {...smallIcon} className="ml-0.5 inline text-ai" />
-    <span className="sr-only"> (solved)</span>
-  </>
-);
