@@ -33,7 +33,7 @@ test('a pass in practice recalls each mistake with its picture, and leads to the
   const beaten = page.getByRole('region', { name: 'You beat 2 mistakes on the way' });
   await expect(beaten.getByRole('link')).toHaveText([mistakes[0]!.headline, mistakes[2]!.headline]);
   await expect(beaten.getByRole('img')).toHaveCount(2);
-  await expect(page.getByRole('region', { name: 'What’s next' })).toContainText('Next: Raft leader election');
+  await expect(page.getByRole('region', { name: 'What’s next' })).toContainText('Next: Causal broadcast');
   await expectPlainWords(page);
   await takeScreenshots(page, 'passed-beaten', expectAccessible, { thorough: true });
 

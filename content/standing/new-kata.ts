@@ -49,7 +49,7 @@ export function stepIntoNew(kata: Kata, { work }: Done, katas: readonly Kata[], 
   const { title, katas: all, left } = trackProgress(work, katas).find(({ id }) => id === kata.track)!;
   if (isSolved(work, kata.slug))
     return stepInto(kata, `You have solved a part, and the track “${title}” needs all of it.`);
-  const verb = all.indexOf(kata) === 0 ? 'opens' : left.length < all.length ? 'comes next in' : 'belongs to';
+  const verb = all.indexOf(kata) === 0 ? 'is the first in' : left.length < all.length ? 'comes next in' : 'belongs to';
   const prerequisites = prerequisitesOf(kata, katas);
   const missing = prerequisites.filter(({ slug }) => !isSolved(work, slug));
   const advice =

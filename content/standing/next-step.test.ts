@@ -202,7 +202,7 @@ describe('alone', () => {
   });
 
   test.each([
-    [[], 'It opens the track “Time and order”.'],
+    [[], 'It is the first in the track “Time and order”.'],
     [['raft-election'], 'It comes next in the track “Consensus”. It builds on “Raft leader election”.'],
     [
       ['quorum-register'],
@@ -210,7 +210,7 @@ describe('alone', () => {
     ],
     [
       ['logical-clocks', 'causal-broadcast', 'global-snapshot', 'lease-lock'],
-      'It opens the track “Consensus”. The completion standard requires it.',
+      'It is the first in the track “Consensus”. The completion standard requires it.',
     ],
   ])('after %j, the step says why', (slugs, why) => {
     const { kata, text } = stepAfter(solvedInTurn(...slugs));
@@ -231,7 +231,7 @@ describe('alone', () => {
     const slugs: string[] = [];
     while (slugs.length < 16) {
       const { kata, text } = stepAfter(solvedInTurn(...slugs));
-      expect(text).not.toContain('first');
+      expect(text).not.toContain('You may want');
       slugs.push(kata!);
     }
   });

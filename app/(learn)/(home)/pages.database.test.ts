@@ -31,7 +31,7 @@ it('the home page invites a new learner to practise the first kata', async () =>
   const home = await readHome(await someActor());
   expect(home.each('h2')).toContain('Start with logical clocks');
   expect(home.targetsOf('Open kata')).toEqual(['/katas/logical-clocks?start=practice']);
-  expect(home.text).toContain('It opens the track “Time and order”.');
+  expect(home.text).toContain('It is the first in the track “Time and order”.');
   expect(home.text).not.toMatch(/Solved|In time|cohort|review|requirement|Set up this installation/);
   expect(home.targetsOf('Raft leader election')).toEqual(['/katas/raft-election']);
   expect(home.rowOf('Raft leader')).toMatch(/Required 60 min Also on etcd or on ZooKeeper ?Break it: 8 levels$/);

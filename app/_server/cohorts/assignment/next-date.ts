@@ -56,6 +56,8 @@ export function inOrderOfDates(
     const date = katas.length === 1 ? dates[katas[0]!] : undefined;
     // Work that can still just be in time comes before work that is late already.
     if (date?.kind === 'due' && clock === 'urgent') return [-1, date.atMs];
+    // Late work loses no more until its close, so work that is due by then comes first.
+    if (date?.kind === 'late' && date.closes) return [0, date.closes.atMs + 1];
     if (date === undefined || date.kind === 'closed') return [1, 0];
     return [date.kind === 'opens' || date.kind === 'locked' ? 2 : 0, date.atMs];
   };

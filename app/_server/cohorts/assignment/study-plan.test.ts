@@ -57,6 +57,15 @@ test('a cohort with default settings requires the completion standard', () => {
 });
 
 describe('the next step', () => {
+  test('late work goes before this week’s only if it closes sooner', () => {
+    const firstWith = (closes: number) => {
+      const late = { title: 'Week 6', due: wall(-4), closes: wall(closes) };
+      const course = someCourse({ ...others, [raft]: late, [etcd]: { title: 'Week 7', due: wall(3) } });
+      return see([course]).requirements[0]!.requirement.katas[0];
+    };
+    expect([2, 3].map(firstWith)).toEqual([raft, etcd]);
+  });
+
   test('a variant that an earlier version only dated is never the next step', () => {
     const dated = see([someCourse({ [etcd]: { due: wall(1) } }, { datesOnly: true })]);
     expect(dated.requirements).toMatchObject(requirementsOf([]));

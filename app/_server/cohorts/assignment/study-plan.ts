@@ -145,7 +145,7 @@ function untimedStanding(asker: Asker, work: readonly WorkItem[], katas: readonl
   const standing: RequirementStanding = { ...standingOn(requirementOf(assignment), counted, katas), untimed: true };
   if (grade.missing.includes('new-argument')) return withReturnedArgument(standing, counted);
   if (standing.missing === null) return standing;
-  const missing = `For your points, you need ${missingWords(grade)}.`;
+  const missing = `For your points, you need ${missingWords(grade)}. Practice counts.`;
   const repeat = grade.outside === 'early' ? 'Work from before the opening counts only if you submit it again.' : null;
   const kata = katas.find(({ slug }) => slug === assignment.kata)!;
   return withCondition(withCondition({ ...standing, missing }, repeat), conditionOf(asker, kata, work));

@@ -129,7 +129,7 @@ test.each(['logical-clocks', 'idempotent-payments', 'quorum-register'])(
     await editorOf(term.cohortId, term.instructor).add(kata, { title: 'Week 1', points: 20, ...window });
     const learner = await term.member('Ada');
     expect(await withClock(october(15), () => selectNextStep(learner))).toMatchObject({
-      text: 'For your points, you need a pass.',
+      text: 'For your points, you need a pass. Practice counts.',
       href: `/katas/${kata}?start=practice`,
     });
     await practise(learner, { 15: pass }, kata);

@@ -1,5 +1,5 @@
 /** The next step, with the page's only filled button. */
-import { inCohort, pointsWords } from '#app/(learn)/_course/grade-words.ts';
+import { inCohort, lateRule, pointsWords } from '#app/(learn)/_course/grade-words.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { CalendarEntry } from '#server/cohorts/assignment/calendar.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
@@ -49,6 +49,7 @@ export function NextPanel({ home }: { home: Home }) {
           <div className="mt-1 flex flex-wrap gap-x-3 text-13">
             <AssignmentDate date={dated.date!} />
             {isWorthShowing(dated.grade) && <b>{pointsWords(dated.grade) + inCohort(dated.grade)}</b>}
+            {dated.grade.lateness === 'overdue' && lateRule(dated.grade)}
           </div>
         )}
         <p className="mt-0.5 max-w-[80ch] text-ink-2">{text}</p>
