@@ -10,7 +10,12 @@ export interface Track<K extends Kata = Kata> {
 }
 
 export function tracksOf<K extends Kata>(katas: readonly K[]): Track<K>[] {
-  const depthOf = (kata: K): number => Math.max(0, ...prerequisitesOf(kata, katas).map((one) => depthOf(one) + 1));
+  const depths = new Map<K, number>();
+  function depthOf(kata: K): number {
+    if (!depths.has(kata))
+      depths.set(kata, Math.max(0, ...prerequisitesOf(kata, katas).map((one) => depthOf(one) + 1)));
+    return depths.get(kata)!;
+  }
   return trackIds.map((id) => ({
     id,
     title: trackTitles[id],
@@ -20,7 +25,9 @@ export function tracksOf<K extends Kata>(katas: readonly K[]): Track<K>[] {
 
 /** The katas that it helps to have solved before this one. */
 export const prerequisitesOf = <K extends Kata>({ sequelOf, buildsOn = [] }: Kata, katas: readonly K[]): K[] =>
-  [sequelOf, ...buildsOn].flatMap((slug) => katas.find((kata) => kata.slug === slug) ?? []);
+  (sequelOf ? [sequelOf, ...buildsOn] : buildsOn)
+    .map((slug) => katas.find((kata) => kata.slug === slug))
+    .filter((kata) => kata !== undefined);
 
 /** A variant's track is its kata's. Undefined for an own kata. */
 export const trackOf = ({ track, variantOf }: Kata, katas: readonly Kata[]): TrackId | undefined =>

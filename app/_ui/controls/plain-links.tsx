@@ -1,5 +1,5 @@
 'use client';
-/** Makes the plain links inside it navigate as `Link` does. Markup that was rendered once can hold no other kind. */
+/** Makes the plain links inside it navigate as `Link` does. Dozens of those would cost the server more than one listener. */
 import { useRouter } from 'next/navigation';
 import type { MouseEvent, ReactNode } from 'react';
 

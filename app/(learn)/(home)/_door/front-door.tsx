@@ -3,13 +3,13 @@
  * a session.
  */
 import { WayIn } from '#app/(account)/_enter/way-in.tsx';
-import { tracksOf } from '#content/kata-definition/tracks.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { maySignUp } from '#server/people/account/policy.ts';
 import { selectOptionalDemo, installationIsNew } from '#server/people/account/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { KataCard, KataMap, TrackColumn } from '#ui/map/kata-map.tsx';
+import { KataMap } from '#ui/map/kata-map.tsx';
+import { mapFacts } from '#ui/map/map-facts.ts';
 import { Mark } from '#ui/shell/brand.tsx';
 import { LazyPlayer } from './lazy-player.tsx';
 import { fixedVersion, wrongVersion } from './versions.tsx';
@@ -69,22 +69,13 @@ export async function FrontDoor() {
 }
 
 function Katas() {
-  const katas = publicKatas.all;
   return (
     <section aria-labelledby="katas" className="mt-8">
       <div className="side-head flex-wrap gap-x-6">
         <h2 id="katas">The katas, by track</h2>
         <span className="text-13 text-ink-2">Solve each at your own pace, or against the clock.</span>
       </div>
-      <KataMap>
-        {tracksOf(katas).map((track) => (
-          <TrackColumn key={track.id} track={track}>
-            {track.katas.map((kata) => (
-              <KataCard key={kata.slug} slug={kata.slug} katas={katas} />
-            ))}
-          </TrackColumn>
-        ))}
-      </KataMap>
+      <KataMap facts={mapFacts(publicKatas.all)} />
     </section>
   );
 }

@@ -28,6 +28,8 @@ export function KataState({ home, kata, named }: KataStateProps) {
   );
 }
 
+export const hasState = (home: Home, kata: Kata): boolean => Boolean(wordsOf(home, kata));
+
 /** While the learner can start an `exam` that names a kata, other katas are `closed`. */
 function accessTo({ course }: Home, { slug }: Kata): 'usual' | 'exam' | 'closed' {
   if (course.grades[slug]!.some(({ exam }) => exam?.state === 'due' && !exam.isCalledOff)) return 'exam';

@@ -1,30 +1,39 @@
 /** The map with the learner's own progress on it. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { kataFamily, variantsOf } from '#content/kata-definition/variants.ts';
+import { kataFamily } from '#content/kata-definition/variants.ts';
 import { familySteps } from '#content/standing/family-steps.ts';
 import { marksOf } from '#content/standing/marks.ts';
 import { trackProgress, type TrackProgress } from '#content/standing/track-progress.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { PlainLinks } from '#ui/controls/plain-links.tsx';
-import { KataCard, KataMap, TrackColumn } from '#ui/map/kata-map.tsx';
+import { KataMap } from '#ui/map/kata-map.tsx';
+import { mapFacts } from '#ui/map/map-facts.ts';
 import { Steps } from '#ui/standing/steps.tsx';
-import { KataState } from '../kata/kata-state.tsx';
+import { hasState, KataState } from '../kata/kata-state.tsx';
 import type { Home } from '../load-home.ts';
 
-export const OwnMap = ({ home }: { home: Home }) => (
-  <PlainLinks>
-    <KataMap>
-      {trackProgress(home.work, home.katas).map((track) => (
-        <TrackColumn key={track.id} track={track} aside={progressIn(track)}>
-          {track.katas.map((kata) => (
-            <OwnCard key={kata.slug} home={home} kata={kata} isLeft={track.left.includes(kata)} />
-          ))}
-        </TrackColumn>
-      ))}
-    </KataMap>
-  </PlainLinks>
-);
+export function OwnMap({ home }: { home: Home }) {
+  const { work, katas, summaries, next, course } = home;
+  const tracks = trackProgress(work, katas);
+  const left = tracks.flatMap((track) => track.left);
+  const solved = katas.filter((kata) => !kata.own && summaries[kata.slug]!.solved && !left.includes(kata));
+  const notes = tracks
+    .flatMap((track) => track.katas)
+    .map((kata) => [kata.slug, notesOn(kata, home, left.includes(kata))] as const);
+  return (
+    <PlainLinks>
+      <KataMap
+        facts={mapFacts(publicKatas.all)}
+        withStandard={!course.untimed}
+        next={next.kind === 'advance' ? next.step.kata : null}
+        solved={solved.map(({ slug }) => slug)}
+        progress={Object.fromEntries(tracks.map((track) => [track.id, progressIn(track)]))}
+        notes={Object.fromEntries(notes.filter(([, note]) => note))}
+      />
+    </PlainLinks>
+  );
+}
 
 function progressIn({ title, katas, left }: TrackProgress) {
   if (left.length > 0) return left.length < katas.length && `${katas.length - left.length} of ${katas.length} solved`;
@@ -35,26 +44,23 @@ function progressIn({ title, katas, left }: TrackProgress) {
   );
 }
 
-function OwnCard({ home, kata, isLeft }: { home: Home; kata: Kata; isLeft: boolean }) {
-  const { katas, summaries, next, course } = home;
+/** Null for a kata that is untouched, as most are. */
+function notesOn(kata: Kata, home: Home, isLeft: boolean) {
+  const { work, katas, summaries, course } = home;
   const { solved } = summaries[kata.slug]!;
-  const isNext = next.kind === 'advance' && next.step.kata === kata.slug;
   // The course's rows already say how their katas stand, unless they are folded away.
-  const listed = course.calendars.flatMap(({ next: due, later }) => [...due, ...later]);
-  const unlisted = kataFamily(kata, katas).filter(({ slug }) => !listed.some(({ grade }) => grade.kata === slug));
+  const listed = course.calendars.flatMap(({ next, later }) => [...next, ...later]);
+  const underWay = kataFamily(kata, katas).filter(
+    (one) => hasState(home, one) && !listed.some(({ grade }) => grade.kata === one.slug),
+  );
+  if (!solved && underWay.length === 0) return null;
   return (
-    <KataCard
-      slug={kata.slug}
-      katas={publicKatas.all}
-      standing={isLeft ? (isNext ? 'next' : undefined) : 'solved'}
-      withStandard={!course.untimed}
-      solvedVariants={variantsOf(kata, katas).flatMap(({ slug }) => (summaries[slug]!.solved ? slug : []))}
-    >
-      {solved && <Steps steps={familySteps(home.work, kata, katas)} marks={marksOf(home, kata, katas)} />}
+    <>
+      {solved && <Steps steps={familySteps(work, kata, katas)} marks={marksOf(home, kata, katas)} />}
       {solved && isLeft && <p>You have solved a part. The track needs the whole kata.</p>}
-      {unlisted.map((one) => (
+      {underWay.map((one) => (
         <KataState key={one.slug} home={home} kata={one} named={one !== kata} />
       ))}
-    </KataCard>
+    </>
   );
 }
