@@ -1,7 +1,7 @@
 /** Non-interference: if only an unnamed exam's kata changes, nothing that a learner gets may change. */
 import { expect, it, vi } from 'vitest';
 import SettingsPage from '#app/(account)/settings/page.tsx';
-import { loadHome } from '#app/(learn)/(home)/_home/load-home.ts';
+import { loadHome } from '#app/(learn)/(home)/_home/state/load-home.ts';
 import HomePage from '#app/(learn)/(home)/katas/page.tsx';
 import AttemptsPage from '#app/(learn)/attempts/page.tsx';
 import KataPage from '#app/(learn)/katas/[slug]/page.tsx';

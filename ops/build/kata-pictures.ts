@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { catalogue } from '#content/catalogue.ts';
 import { ofKata } from '#content/find-words.ts';
 import { readShippedMaterial } from '#content/kata-files/material.ts';
-import { workedPicture } from '#content/katas/outage-postmortem/worked-picture.ts';
-import { drawPictures, type Pictured } from '#content/opening/picture.ts';
+import { workedTrace } from '#content/katas/outage-postmortem/worked-trace.ts';
+import { drawPictures, type Pictured } from './draw-pictures.ts';
 import { root } from './root.ts';
 
 export const picturesPath = join(root, 'public/kata-pictures.svg');
+
+const workedPicture: Pictured = { trace: workedTrace, told: [...workedTrace.events.keys()] };
 
 export async function drawKataPictures(): Promise<string> {
   const pictures = new Map<string, Pictured>();

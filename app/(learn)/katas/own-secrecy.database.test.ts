@@ -23,7 +23,7 @@ import { startClock } from '#server/work/level/testing/player.ts';
 import { learnerIn } from '#server/work/review/testing/classroom.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 import { answerSubmissionList, answerSubmit } from '#server/work/submission/requests.ts';
-import { loadHome } from '../(home)/_home/load-home.ts';
+import { loadHome } from '../(home)/_home/state/load-home.ts';
 import HomePage from '../(home)/katas/page.tsx';
 import AttemptPage from '../attempts/[id]/page.tsx';
 import HistoryPage, { generateMetadata as historyTitle } from '../attempts/page.tsx';

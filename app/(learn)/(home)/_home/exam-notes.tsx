@@ -10,7 +10,7 @@ import { dayMs } from '#contract/time-units.ts';
 import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import type { Home } from './load-home.ts';
+import type { Home } from './state/load-home.ts';
 
 /** From a week before its window until a day after. The course's list names it at all times. */
 const isAtHand = ({ readMs, exam }: ExamGrade): boolean =>

@@ -14,7 +14,7 @@ import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 import { CourseCalendar } from './course/course-calendar.tsx';
 import { ExamNotes } from './exam-notes.tsx';
 import { Invitations } from './invitations.tsx';
-import { loadHome } from './load-home.ts';
+import { loadHome } from './state/load-home.ts';
 import { OwnMap } from './map/own-map.tsx';
 import { StandardLine } from './map/standard-line.tsx';
 import { NextPanel } from './next/next-panel.tsx';

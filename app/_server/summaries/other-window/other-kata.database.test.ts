@@ -1,6 +1,6 @@
 /** Resits and make-ups that ask another kata than their exam's. */
 import { expect, it, vi } from 'vitest';
-import { loadHome } from '#app/(learn)/(home)/_home/load-home.ts';
+import { loadHome } from '#app/(learn)/(home)/_home/state/load-home.ts';
 import KataPage from '#app/(learn)/katas/[slug]/page.tsx';
 import MarkingPage from '#app/(teach)/cohorts/[id]/exams/[assignment]/[account]/page.tsx';
 import LearnerPage from '#app/(teach)/cohorts/[id]/learners/[account]/page.tsx';

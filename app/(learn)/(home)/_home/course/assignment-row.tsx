@@ -18,7 +18,7 @@ import { isWorthShowing, type OwnGrade } from '#server/cohorts/assignment/own-gr
 import { Link } from '#ui/controls/link.tsx';
 import { Held } from '#ui/signs/status.tsx';
 import { KataState } from '../kata/kata-state.tsx';
-import type { Home } from '../load-home.ts';
+import type { Home } from '../state/load-home.ts';
 import { AssignmentDate } from './assignment-date.tsx';
 
 export function AssignmentRow({ home, date, isNext, ...entry }: CalendarEntry & { home: Home; isNext: boolean }) {

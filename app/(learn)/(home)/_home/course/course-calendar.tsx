@@ -6,7 +6,7 @@ import { counted, grouped } from '#contract/text/counted.ts';
 import type { CalendarEntry } from '#server/cohorts/assignment/calendar.ts';
 import type { CohortCourse } from '#server/cohorts/assignment/course-progress.ts';
 import { Fold } from '#ui/controls/fold.tsx';
-import type { Home } from '../load-home.ts';
+import type { Home } from '../state/load-home.ts';
 import { AssignmentRow } from './assignment-row.tsx';
 
 export function CourseCalendar({ home, course }: { home: Home; course: CohortCourse }) {

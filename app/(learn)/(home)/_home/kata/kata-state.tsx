@@ -7,7 +7,7 @@ import { waitWords } from '#domain/kata/policy.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
-import type { Home } from '../load-home.ts';
+import type { Home } from '../state/load-home.ts';
 
 interface KataStateProps {
   home: Home;

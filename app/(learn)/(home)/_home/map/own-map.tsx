@@ -11,7 +11,7 @@ import { KataMap } from '#ui/map/kata-map.tsx';
 import { mapFacts } from '#ui/map/map-facts.ts';
 import { Steps } from '#ui/standing/steps.tsx';
 import { hasState, KataState } from '../kata/kata-state.tsx';
-import type { Home } from '../load-home.ts';
+import type { Home } from '../state/load-home.ts';
 
 export function OwnMap({ home }: { home: Home }) {
   const { work, katas, summaries, next, course } = home;

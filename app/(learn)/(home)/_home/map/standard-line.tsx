@@ -1,7 +1,7 @@
 /** The way to the completion standard, above the map: its four katas, and how far the learner is. */
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { Link } from '#ui/controls/link.tsx';
-import type { Home } from '../load-home.ts';
+import type { Home } from '../state/load-home.ts';
 
 export function StandardLine({ home: { katas, standing } }: { home: Home }) {
   const required = katas.filter((kata) => kata.required);

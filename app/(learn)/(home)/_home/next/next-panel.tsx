@@ -9,7 +9,7 @@ import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
 import { KataPicture } from '#ui/map/kata-picture.tsx';
 import { BudgetChart } from '#ui/verdict/budget/budget-chart.tsx';
 import { AssignmentDate } from '../course/assignment-date.tsx';
-import type { Home } from '../load-home.ts';
+import type { Home } from '../state/load-home.ts';
 import { nextWords } from './next-words.tsx';
 
 export function NextPanel({ home }: { home: Home }) {

@@ -8,7 +8,7 @@ import type { Violation } from '#contract/verdict/verdict.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { Moment } from '#ui/time/moment.tsx';
-import type { NextStep } from './next-step.ts';
+import type { NextStep } from '../state/next-step.ts';
 
 export interface NextWords {
   title: string;

@@ -4,7 +4,7 @@ import { nextBestStep } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { attempt, into, submission } from '#content/testing/work-items.ts';
-import { summariseKata } from '../kata/kata-summary.ts';
+import { summariseKata } from './kata-summary.ts';
 import { nextStep } from './next-step.ts';
 
 function situation(work: WorkItem[], now = new Date(0), more: AttemptItem[] = []) {

@@ -1,6 +1,5 @@
 /** The worked analysis's story as an execution, for the map. We wrote it from that story: no program played it. */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
-import type { Pictured } from '../../opening/picture.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 const primary = 0;
 const replicas = [1, 2, 3];
@@ -17,7 +16,7 @@ const events: Omit<TraceEvent, 'at' | 'state'>[] = [
   { node: primary, kind: 'restart' },
 ];
 
-export const workedPicture: Pictured = {
-  trace: { nodes: 1 + replicas.length, events: events.map((event, at) => ({ ...event, at, state: {} })) },
-  told: [...events.keys()],
+export const workedTrace: Trace = {
+  nodes: 1 + replicas.length,
+  events: events.map((event, at) => ({ ...event, at, state: {} })),
 };

@@ -4,7 +4,7 @@ import { wayInto } from '#content/standing/next-best-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
-import type { KataSummary } from '../kata/kata-summary.ts';
+import type { KataSummary } from './kata-summary.ts';
 
 export type NextStep =
   /** The learner can start an exam. */

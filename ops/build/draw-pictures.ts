@@ -2,9 +2,9 @@
  * Draws an opening's execution as a small picture for the map: a lane per node, with time running to the right. It has no
  * words, and takes its colours from the page that shows it. Pure.
  */
+import { wordsOf } from '#content/find-words.ts';
+import { pictureSize } from '#content/opening/picture-size.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { wordsOf } from '../find-words.ts';
-import { pictureSize } from './picture-size.ts';
 
 export interface Pictured {
   trace: Trace;

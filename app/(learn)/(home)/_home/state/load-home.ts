@@ -19,8 +19,8 @@ import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectOwnRecord } from '#server/summaries/record/records.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
-import { nextStep, type NextStep } from './next/next-step.ts';
+import { type KataSummary, summariseKata } from './kata-summary.ts';
+import { nextStep, type NextStep } from './next-step.ts';
 
 export interface Home extends Earner {
   /** Ours and the courses' own, with this learner's limits. */
