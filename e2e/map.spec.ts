@@ -1,7 +1,7 @@
 /** The home page's map and calendar, from a newcomer's first visit to a finished map. */
 import type { Page } from '@playwright/test';
 import { catalogue, judgedKatas } from '#content/catalogue.ts';
-import { tracksOf } from '#content/kata-definition/tracks.ts';
+import { groupByTrack } from '#content/kata-definition/tracks.ts';
 import { dayMs } from '#contract/time-units.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -13,7 +13,7 @@ import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 
-const tracks = tracksOf(catalogue);
+const tracks = groupByTrack(catalogue);
 const nextPanel = (page: Page) => page.getByRole('region', { name: /^(Next|Start with)/ });
 
 async function solve(

@@ -9,11 +9,11 @@ export interface Track<K extends Kata = Kata> {
   katas: K[];
 }
 
-export function tracksOf<K extends Kata>(katas: readonly K[]): Track<K>[] {
+export function groupByTrack<K extends Kata>(katas: readonly K[]): Track<K>[] {
   const depths = new Map<K, number>();
   function depthOf(kata: K): number {
     if (!depths.has(kata))
-      depths.set(kata, Math.max(0, ...prerequisitesOf(kata, katas).map((one) => depthOf(one) + 1)));
+      depths.set(kata, Math.max(0, ...listPrerequisites(kata, katas).map((one) => depthOf(one) + 1)));
     return depths.get(kata)!;
   }
   return trackIds.map((id) => ({
@@ -24,11 +24,11 @@ export function tracksOf<K extends Kata>(katas: readonly K[]): Track<K>[] {
 }
 
 /** The katas that it helps to have solved before this one. */
-export const prerequisitesOf = <K extends Kata>({ sequelOf, buildsOn = [] }: Kata, katas: readonly K[]): K[] =>
+export const listPrerequisites = <K extends Kata>({ sequelOf, buildsOn = [] }: Kata, katas: readonly K[]): K[] =>
   (sequelOf ? [sequelOf, ...buildsOn] : buildsOn)
     .map((slug) => katas.find((kata) => kata.slug === slug))
     .filter((kata) => kata !== undefined);
 
 /** A variant's track is its kata's. Undefined for an own kata. */
-export const trackOf = ({ track, variantOf }: Kata, katas: readonly Kata[]): TrackId | undefined =>
+export const findTrackId = ({ track, variantOf }: Kata, katas: readonly Kata[]): TrackId | undefined =>
   track ?? katas.find(({ slug }) => slug === variantOf)?.track;

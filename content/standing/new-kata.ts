@@ -1,7 +1,7 @@
 /** Chooses a kata that a learner has yet to solve, by the map's tracks, and says why. Pure. */
 import { withAnd } from '#contract/text/lists.ts';
 import type { Kata } from '../kata-definition/kata.ts';
-import { prerequisitesOf, trackOf } from '../kata-definition/tracks.ts';
+import { listPrerequisites, findTrackId } from '../kata-definition/tracks.ts';
 import { isGivenUp } from './evidence.ts';
 import { isSolved, isSuccess } from './family-steps.ts';
 import { wayInto } from './next-best-step.ts';
@@ -31,7 +31,7 @@ export function stepInTrack(done: Done, katas: readonly PlannedKata[]): NextBest
   const latest = learntLast(done, katas);
   if (!latest) return null;
   if (takesWork(latest, done) && !isSolved(done.work, latest.slug)) return stepInto(latest, 'You have begun it.');
-  const track = trackProgress(done.work, katas).find(({ id }) => id === trackOf(latest, katas))!;
+  const track = trackProgress(done.work, katas).find(({ id }) => id === findTrackId(latest, katas))!;
   const kata = readiest(track, done, katas);
   return kata ? stepIntoNew(kata, done, katas) : null;
 }
@@ -50,7 +50,7 @@ export function stepIntoNew(kata: Kata, { work }: Done, katas: readonly Kata[], 
   if (isSolved(work, kata.slug))
     return stepInto(kata, `You have solved a part, and the track “${title}” needs all of it.`);
   const verb = all.indexOf(kata) === 0 ? 'is the first in' : left.length < all.length ? 'comes next in' : 'belongs to';
-  const prerequisites = prerequisitesOf(kata, katas);
+  const prerequisites = listPrerequisites(kata, katas);
   const missing = prerequisites.filter(({ slug }) => !isSolved(work, slug));
   const advice =
     missing.length > 0
@@ -90,5 +90,5 @@ function learntLast({ work, attempts }: Done, katas: readonly PlannedKata[]): Pl
 /** The track's first open kata whose prerequisites are solved. They only advise, so otherwise its first open one. */
 function readiest({ left }: TrackProgress<PlannedKata>, done: Done, katas: readonly Kata[]): Kata | undefined {
   const open = left.filter((kata) => takesWork(kata, done));
-  return open.find((kata) => prerequisitesOf(kata, katas).every(({ slug }) => isSolved(done.work, slug))) ?? open[0];
+  return open.find((kata) => listPrerequisites(kata, katas).every(({ slug }) => isSolved(done.work, slug))) ?? open[0];
 }

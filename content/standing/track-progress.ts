@@ -1,6 +1,6 @@
 /** How far a learner is in each track. Pure. */
 import type { Kata } from '../kata-definition/kata.ts';
-import { tracksOf, type Track } from '../kata-definition/tracks.ts';
+import { groupByTrack, type Track } from '../kata-definition/tracks.ts';
 import { isSuccess } from './family-steps.ts';
 import type { WorkItem } from './work.ts';
 
@@ -13,5 +13,5 @@ export interface TrackProgress<K extends Kata = Kata> extends Track<K> {
 export function trackProgress<K extends Kata>(work: readonly WorkItem[], katas: readonly K[]): TrackProgress<K>[] {
   const whole = work.filter((item) => isSuccess(item) && (item.kind !== 'submission' || item.part === null));
   const solved = new Set(whole.map(({ kata }) => kata));
-  return tracksOf(katas).map((track) => ({ ...track, left: track.katas.filter(({ slug }) => !solved.has(slug)) }));
+  return groupByTrack(katas).map((track) => ({ ...track, left: track.katas.filter(({ slug }) => !solved.has(slug)) }));
 }

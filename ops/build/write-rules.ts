@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { z } from 'zod';
 import { catalogue, judgedKatas } from '#content/catalogue.ts';
-import { trackOf } from '#content/kata-definition/tracks.ts';
+import { findTrackId } from '#content/kata-definition/tracks.ts';
 import { findDescription } from '#content/kata-files/find-description.ts';
 import { folderRules } from '#content/kata-files/folder-texts.ts';
 import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
@@ -53,7 +53,7 @@ await runCommand(async () => {
 function kataNames() {
   return catalogue.map((kata) => {
     const { slug, title, shortTitle, concepts } = kata;
-    return { slug, title, shortTitle, concepts, track: trackOf(kata, catalogue) };
+    return { slug, title, shortTitle, concepts, track: findTrackId(kata, catalogue) };
   });
 }
 

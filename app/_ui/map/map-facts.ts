@@ -1,7 +1,7 @@
-/** What the map says about our katas, whoever reads it. Pure. */
+/** The map's facts about our katas, which are the same for every reader. Pure. */
 import { remembered } from '#content/course/remembered.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { prerequisitesOf, tracksOf } from '#content/kata-definition/tracks.ts';
+import { listPrerequisites, groupByTrack } from '#content/kata-definition/tracks.ts';
 import { onService, variantsOf } from '#content/kata-definition/variants.ts';
 import { levelCounts } from '#content/levels/counts.ts';
 import { withAnd } from '#contract/text/lists.ts';
@@ -26,7 +26,7 @@ export interface TrackFacts {
 /** `TrackFacts[]` as JSON, made once, because React would visit each value for every reader. */
 export const mapFacts = remembered((katas: readonly Kata[]): string =>
   JSON.stringify(
-    tracksOf(katas).map(({ id, title, katas: own }): TrackFacts => ({
+    groupByTrack(katas).map(({ id, title, katas: own }): TrackFacts => ({
       id,
       title,
       cards: own.map((kata) => cardFacts(kata, katas)),
@@ -36,7 +36,7 @@ export const mapFacts = remembered((katas: readonly Kata[]): string =>
 
 function cardFacts(kata: Kata, katas: readonly Kata[]): CardFacts {
   const { slug, title, summary, limitMinutes, required } = kata;
-  const prerequisites = prerequisitesOf(kata, katas).map((one) => one.title.replace(/^An? /, (a) => a.toLowerCase()));
+  const prerequisites = listPrerequisites(kata, katas).map((one) => one.title.replace(/^An? /, (a) => a.toLowerCase()));
   const variants = variantsOf(kata, katas).map((one) => ({ slug: one.slug, name: onService(one) }));
   return {
     slug,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import { glossary } from '#content/concepts/glossary.ts';
-import { tracksOf } from '#content/kata-definition/tracks.ts';
+import { groupByTrack } from '#content/kata-definition/tracks.ts';
 import { destinationsFor, matching } from './destinations.ts';
 import { subjects } from './subjects.ts';
 
@@ -25,7 +25,7 @@ test('Go to finds every concept by its name and its keywords, and with it the ka
 });
 
 test('a track’s name finds its katas, and their variants', () => {
-  for (const { title, katas } of tracksOf(catalogue))
+  for (const { title, katas } of groupByTrack(catalogue))
     expect(found(title)).toEqual(expect.arrayContaining(katas.map(({ slug }) => `/katas/${slug}`)));
   expect(found('transactions')).toContain('/katas/payments-on-redis');
 });

@@ -1,7 +1,7 @@
 /** The line above a start page's title: the kata's track, its family and what it builds on. */
 import { Fragment } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { prerequisitesOf, trackOf } from '#content/kata-definition/tracks.ts';
+import { listPrerequisites, findTrackId } from '#content/kata-definition/tracks.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { trackTitles } from '#contract/folder/tracks.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
@@ -13,7 +13,7 @@ const ours = publicKatas.all;
 /** `linked`: the page lies below the kata's own. */
 export const KataLine = ({ kata, linked = false }: { kata: Kata; linked?: boolean }) => (
   <p className="text-13 wrap-anywhere text-ink-3">
-    {kata.own ? 'Your course’s kata' : trackTitles[trackOf(kata, ours)!]} ·{' '}
+    {kata.own ? 'Your course’s kata' : trackTitles[findTrackId(kata, ours)!]} ·{' '}
     {linked ? <Link href={`/katas/${kata.slug}`}>{kata.title}</Link> : kata.title}
     <Relatives kata={kata} />
     <Prerequisites kata={kata} />
@@ -39,7 +39,7 @@ function Relatives({ kata }: { kata: Kata }) {
 }
 
 const Prerequisites = ({ kata }: { kata: Kata }) =>
-  prerequisitesOf(kata, ours).map(({ slug, title }, index) => (
+  listPrerequisites(kata, ours).map(({ slug, title }, index) => (
     <span key={slug} className="print:hidden">
       {index === 0 ? ' · Builds on ' : ' and '}
       <Link href={`/katas/${slug}`}>{title}</Link>

@@ -1,7 +1,7 @@
 /** Every concept beside the kata to start with, in that kata's track, and the way to the quiz. */
 import { SpottingLink } from '#app/(learn)/spotting/_drill/spotting-link.tsx';
 import { glossary } from '#content/concepts/glossary.ts';
-import { tracksOf, type Track } from '#content/kata-definition/tracks.ts';
+import { groupByTrack, type Track } from '#content/kata-definition/tracks.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -16,7 +16,7 @@ export function ConceptsSection({ account }: { account: string }) {
         Each has a short page, and katas that show it at work. Fifteen of them explain most outages.{' '}
         <SpottingLink account={account}>Take the quiz</SpottingLink> to find those in short stories.
       </p>
-      {tracksOf(publicKatas.all).map((track) => (
+      {groupByTrack(publicKatas.all).map((track) => (
         <TrackConcepts key={track.id} {...track} />
       ))}
     </section>

@@ -54,7 +54,7 @@ const term = courseOf({
   'causal-broadcast': exam('Final', 12),
 });
 
-test('a term goes by date, whatever the order of its katas', () => {
+test('the calendar sorts a term by date, not by kata', () => {
   expect(read([term], [passOf('quorum-register', -40)])).toEqual([
     {
       next: ['Week 6 late', 'Week 7 due'],

@@ -19,7 +19,7 @@ export interface Calendar {
 }
 
 /** `lockOf` gives the end of a kata's lock, if it has one. */
-export function calendarOf(grades: readonly OwnGrade[], lockOf: (kata: string) => DateAt | null): Calendar {
+export function arrangeCalendar(grades: readonly OwnGrade[], lockOf: (kata: string) => DateAt | null): Calendar {
   const entries = grades.toSorted(inCalendarOrder).map((grade) => ({ grade, date: dateOf(grade, lockOf) }));
   const ahead = entries.filter(({ grade }) => asksForWork(grade) && !isBehind(grade));
   const firstMs = Math.min(...ahead.map(({ grade }) => placeMs(grade)));

@@ -14,7 +14,7 @@ import {
   type OwnCourse,
   type Turn,
 } from '#domain/work/access/own-courses.ts';
-import { calendarOf, type Calendar } from './calendar.ts';
+import { arrangeCalendar, type Calendar } from './calendar.ts';
 import { pickNextDate, type NextDate } from './next-date.ts';
 import { ownGrades, type ExamProgress, type OwnGrade } from './own-grade.ts';
 
@@ -99,6 +99,6 @@ function cohortCourse(
     cohort,
     earned: totalOf(grades),
     possible: totalOf(assignments.filter(({ id }) => !isExempt(id, enrolment))),
-    ...calendarOf(grades, lockOf),
+    ...arrangeCalendar(grades, lockOf),
   };
 }

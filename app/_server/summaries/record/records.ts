@@ -1,7 +1,7 @@
 /** Records of completion and of tracks: a learner creates or withdraws theirs, and anyone with a link reads it. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
-import { tracksOf } from '#content/kata-definition/tracks.ts';
+import { groupByTrack } from '#content/kata-definition/tracks.ts';
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { standard, standingOf } from '#content/standing/standard.ts';
 import { trackIds, type TrackId } from '#contract/folder/tracks.ts';
@@ -39,7 +39,7 @@ async function issue(learner: Actor, trackId: TrackId | undefined): Promise<Reco
   const reviewers = await lockReviewers(database(), learner.id);
   const { work, hashes } = await readRecordedWork(unrestricted(database(), 'record'), learner.id);
   // Only an own kata's verdicts can await an exam's release, and no track has an own kata.
-  const track = tracksOf(publicKatas.all).find(({ id }) => id === trackId);
+  const track = groupByTrack(publicKatas.all).find(({ id }) => id === trackId);
   const snapshot = track ? trackSnapshot(track, work, hashes) : recordSnapshot(standingOf(work), hashes);
   const condition = track ? 'solved every kata in this track' : `met all ${countInWords(standard)} requirements`;
   const about = { accountId: learner.id, track: trackId ?? null };
