@@ -3,7 +3,7 @@ import { counted } from '#contract/text/counted.ts';
 import { dayMs, minuteMs } from '#contract/time-units.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { analysesOf, attemptsOf, isGivenUp, isWhole } from './evidence.ts';
-import { isSolved } from './family-steps.ts';
+import { isSolved } from './family-marks.ts';
 import { wayInto } from './next-best-step.ts';
 import { ratingOf, repetition, type Repetition, type RepetitionResult } from './repetition.ts';
 import type { AnalysisEvidence, AttemptEvidence, NextBestStep } from './standing.ts';

@@ -3,7 +3,7 @@ import { withAnd } from '#contract/text/lists.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { listPrerequisites, findTrackId } from '../kata-definition/tracks.ts';
 import { isGivenUp } from './evidence.ts';
-import { isSolved, isSuccess } from './family-steps.ts';
+import { isSolved, isSuccess } from './family-marks.ts';
 import { wayInto } from './next-best-step.ts';
 import { awaitsWriter, type NextBestStep, type PlannedKata } from './standing.ts';
 import { trackProgress, type TrackProgress } from './track-progress.ts';

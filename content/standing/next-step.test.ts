@@ -16,7 +16,7 @@ import {
   submission,
   waiting,
 } from '../testing/work-items.ts';
-import { familySteps, isSolved } from './family-steps.ts';
+import { familyMarks, isSolved } from './family-marks.ts';
 import type { KataScores } from './level-scores.ts';
 import { milestonesOf } from './milestones.ts';
 import { dueRepeat, nextStepOf } from './next-step.ts';
@@ -113,7 +113,7 @@ const towardsStandard = (work: WorkItem[], katas: readonly Kata[]): number =>
 
 const towardsFluent = (work: WorkItem[], katas: readonly Kata[]): number =>
   countSolved(work, katas) +
-  katas.filter((kata) => kata.required && familySteps(work, kata, katas).at(-1)!.reached).length;
+  katas.filter((kata) => kata.required && familyMarks(work, kata, katas).at(-1)!.reached).length;
 
 /** Every step must raise the measure, so the walk ends. */
 function walkTo(goal: 'standard' | 'fluent', history: WorkItem[], katas: readonly Kata[], seed = 0): WorkItem[] {

@@ -2,7 +2,7 @@
 import { dayMs, hourMs } from '#contract/time-units.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { kataFamily } from '../kata-definition/variants.ts';
-import { isSolved, isSuccess } from './family-steps.ts';
+import { isSolved, isSuccess } from './family-marks.ts';
 import { missingForFluent } from './fluent.ts';
 import { repetitionStep } from './kata-repetition.ts';
 import type { KataScores } from './level-scores.ts';

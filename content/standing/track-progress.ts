@@ -1,7 +1,7 @@
 /** How far a learner is in each track. Pure. */
 import type { Kata } from '../kata-definition/kata.ts';
 import { groupByTrack, type Track } from '../kata-definition/tracks.ts';
-import { isSuccess } from './family-steps.ts';
+import { isSuccess } from './family-marks.ts';
 import type { WorkItem } from './work.ts';
 
 export interface TrackProgress<K extends Kata = Kata> extends Track<K> {

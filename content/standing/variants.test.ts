@@ -6,7 +6,7 @@ import { catalogue, folderKatas } from '../catalogue.ts';
 import { isVariant } from '../kata-definition/variants.ts';
 import { accepted, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
-import { familySteps } from './family-steps.ts';
+import { familyMarks } from './family-marks.ts';
 import { isFluent } from './fluent.ts';
 import { repetitionOf } from './kata-repetition.ts';
 import { requiredKatas } from './required-katas.ts';
@@ -75,7 +75,7 @@ test('variants take Fluent from nobody, and give it only to learners who passed 
 test.each(folderKatas)('passes of $slug change neither the standing, nor any required kata’s steps', ({ slug }) => {
   const seen = (work: readonly WorkItem[]) => ({
     standing: standingOf(work, catalogue),
-    steps: catalogue.filter(({ required }) => required).map((kata) => familySteps(work, kata, catalogue)),
+    steps: catalogue.filter(({ required }) => required).map((kata) => familyMarks(work, kata, catalogue)),
   });
   const passes = modes.map((mode) => submission(attempt(slug, mode), { language: 'python' }));
   for (const { required: work } of histories.slice(0, 10)) expect(seen([...work, ...passes])).toEqual(seen(work));
@@ -85,7 +85,7 @@ test('passes of Raft’s log change neither the standing, nor the election’s s
   const election = catalogue.find(({ slug }) => slug === 'raft-election')!;
   const seen = (work: readonly WorkItem[]) => ({
     standing: standingOf(work, catalogue),
-    steps: familySteps(work, election, catalogue),
+    steps: familyMarks(work, election, catalogue),
     repetition: repetitionOf(work, election, new Date('2030-01-01')),
   });
   const passes = modes.map((mode) => submission(attempt('raft-log', mode), { language: 'python' }));

@@ -2,7 +2,7 @@
  * A requirement's state as a word and a glyph: full, half, a node within a node, a tick, or empty. The ring uses the
  * same glyphs.
  */
-import { isSuccess } from '#content/standing/family-steps.ts';
+import { isSuccess } from '#content/standing/family-marks.ts';
 import type { Evidence, RequirementStanding, RequirementState } from '#content/standing/standing.ts';
 
 /** `solved`: no work counts yet, but the kata is solved, and so must not look untouched. */

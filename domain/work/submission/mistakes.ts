@@ -1,7 +1,7 @@
 /** The mistakes that a learner beat on their way to a pass. Only the few that a page draws are read with their traces. */
 import { addsNoCode } from '#content/attempt/beyond-starter.ts';
 import type { Comparison } from '#content/attempt/comparison.ts';
-import { isSuccess } from '#content/standing/family-steps.ts';
+import { isSuccess } from '#content/standing/family-marks.ts';
 import type { SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
 import { withoutTypesetting } from '#content/words/visible-text.ts';

@@ -2,7 +2,7 @@
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import { isSuccess } from '#content/standing/family-steps.ts';
+import { isSuccess } from '#content/standing/family-marks.ts';
 import {
   awaitsWriter,
   type AnalysisEvidence,

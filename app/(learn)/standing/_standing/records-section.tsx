@@ -1,7 +1,7 @@
 /** The record of completion and one for each track: what it still needs, or the controls to create and share it. */
 import { Fragment, type ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { isSolved } from '#content/standing/family-steps.ts';
+import { isSolved } from '#content/standing/family-marks.ts';
 import { trackProgress } from '#content/standing/track-progress.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { isOpenToNetwork } from '#server/settings.ts';

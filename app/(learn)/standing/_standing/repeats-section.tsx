@@ -1,5 +1,5 @@
 /** The solved katas, in the order in which they are due for a repeat. */
-import { isSolved } from '#content/standing/family-steps.ts';
+import { isSolved } from '#content/standing/family-marks.ts';
 import { repetitionOf } from '#content/standing/kata-repetition.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import type { PlannedKata } from '#content/standing/standing.ts';

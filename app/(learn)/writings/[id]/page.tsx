@@ -1,7 +1,7 @@
 /** The learner's own submitted prose: the text, its review state, and the key once they may see it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { familySteps } from '#content/standing/family-steps.ts';
+import { familyMarks } from '#content/standing/family-marks.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { visibilityOfWriting } from '#domain/work/access/visibility.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
@@ -18,7 +18,7 @@ import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { Steps } from '#ui/standing/steps.tsx';
+import { FamilyMarks } from '#ui/standing/family-marks.tsx';
 import { SentenceAndStep } from '../../_sentence/sentence-and-step.tsx';
 import { sentencePage } from '../../_sentence/sentence-page.tsx';
 import { milestonesSince } from '../../_sentence/what-next.ts';
@@ -69,7 +69,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
   );
 }
 
-/** An analysis has no page after a pass, so its kata's steps and sentence stand here. */
+/** An analysis has no page after a pass, so its kata's marks and sentence stand here. */
 async function After({ actor, writing }: { actor: Actor; writing: WritingDetail }) {
   const { kind, kata, attemptId, createdAt } = writing;
   const [progress, sentence] = await Promise.all([
@@ -77,10 +77,10 @@ async function After({ actor, writing }: { actor: Actor; writing: WritingDetail 
     kind === 'analysis' ? selectOptionalSentence(actor, kata) : null,
   ]);
   const reached = milestonesSince(progress, { kata, attemptId, at: createdAt });
-  const steps = familySteps(progress.read.work, publicKatas.find(kata)!, progress.katas);
+  const marks = familyMarks(progress.read.work, publicKatas.find(kata)!, progress.katas);
   return (
     <>
-      {kind === 'analysis' && <Steps steps={steps} className="mt-5" />}
+      {kind === 'analysis' && <FamilyMarks marks={marks} className="mt-5" />}
       <SentenceAndStep account={actor.id} kata={kata} sentence={sentence} progress={progress} reached={reached} />
     </>
   );

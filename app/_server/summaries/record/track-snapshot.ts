@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import type { Track } from '#content/kata-definition/tracks.ts';
 import { analysesOf, attemptsOf, isWhole } from '#content/standing/evidence.ts';
-import { isSuccess } from '#content/standing/family-steps.ts';
+import { isSuccess } from '#content/standing/family-marks.ts';
 import type { AnalysisEvidence, AttemptEvidence } from '#content/standing/standing.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { TextHashes } from '#domain/work/standing/learner-work.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
 import { levelSets } from '#content/level-sets.ts';
-import { marksOf } from '#content/standing/marks.ts';
+import { listAwards } from '#content/standing/awards.ts';
 import { withClock } from '#domain/clock.ts';
 import { readActivity } from '#domain/work/standing/activity.ts';
 import { readVersions } from '#domain/work/standing/versions.ts';
@@ -44,7 +44,7 @@ it.each(levelSets)('winning every level of $name earns a mark, and meets no requ
   const actor = await withPass(await someActor(), set.kata);
   const before = await selectStanding(actor);
   const earned = async () =>
-    marksOf({ work: [], scores: await selectScores(actor), isFluent: false }, findKata(set.kata)!, catalogue).map(
+    listAwards({ work: [], scores: await selectScores(actor), isFluent: false }, findKata(set.kata)!, catalogue).map(
       ({ title }) => title,
     );
   await keepWin(actor.id, set.kata, 'a-withdrawn-level', ['wait']);

@@ -1,15 +1,15 @@
 /** The map with the learner's own progress on it. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { kataFamily } from '#content/kata-definition/variants.ts';
-import { familySteps } from '#content/standing/family-steps.ts';
-import { marksOf } from '#content/standing/marks.ts';
+import { familyMarks } from '#content/standing/family-marks.ts';
+import { listAwards } from '#content/standing/awards.ts';
 import { trackProgress, type TrackProgress } from '#content/standing/track-progress.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { PlainLinks } from '#ui/controls/plain-links.tsx';
 import { KataMap } from '#ui/map/kata-map.tsx';
 import { mapFacts } from '#ui/map/map-facts.ts';
-import { Steps } from '#ui/standing/steps.tsx';
+import { FamilyMarks } from '#ui/standing/family-marks.tsx';
 import { hasState, KataState } from '../kata/kata-state.tsx';
 import type { Home } from '../state/load-home.ts';
 
@@ -56,7 +56,7 @@ function notesOn(kata: Kata, home: Home, isLeft: boolean) {
   if (!solved && underWay.length === 0) return null;
   return (
     <>
-      {solved && <Steps steps={familySteps(work, kata, katas)} marks={marksOf(home, kata, katas)} />}
+      {solved && <FamilyMarks marks={familyMarks(work, kata, katas)} awards={listAwards(home, kata, katas)} />}
       {solved && isLeft && <p>You have solved a part. The track needs the whole kata.</p>}
       {underWay.map((one) => (
         <KataState key={one.slug} home={home} kata={one} named={one !== kata} />

@@ -1,7 +1,7 @@
 /** What a learner has under way in one kata. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { analysesOf, explanationsOf } from '#content/standing/evidence.ts';
-import { isSolved } from '#content/standing/family-steps.ts';
+import { isSolved } from '#content/standing/family-marks.ts';
 import { awaitsWriter } from '#content/standing/standing.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';

@@ -3,7 +3,7 @@ import { ofKata } from '#content/find-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { isFluent } from '#content/standing/fluent.ts';
-import type { Earner } from '#content/standing/marks.ts';
+import type { Earner } from '#content/standing/awards.ts';
 import { isAskedFor, stepForKata } from '#content/standing/next-best-step.ts';
 import { dueRepeat, nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';

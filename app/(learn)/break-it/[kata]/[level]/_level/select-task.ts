@@ -1,4 +1,4 @@
-import { isSolved } from '#content/standing/family-steps.ts';
+import { isSolved } from '#content/standing/family-marks.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { readOwnWork } from '#domain/work/standing/learner-work.ts';
 import { asViewer } from '#server/readers.ts';

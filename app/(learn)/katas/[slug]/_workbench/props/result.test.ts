@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
-import { stepsReachedBy } from '#content/standing/family-steps.ts';
+import { marksReachedBy } from '#content/standing/family-marks.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import { argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
@@ -68,7 +68,7 @@ test('a given-up attempt claims no pass, but practice that was merely ended keep
 test('a pass names the steps that it reached, and a requirement that it met', () => {
   const said = (kata: string, mode: 'timed' | 'practice') => {
     const pass = submission(attempt(kata, mode));
-    const steps = stepsReachedBy(pass.attempt.id, [pass], findKata(kata)!, catalogue);
+    const steps = marksReachedBy(pass.attempt.id, [pass], findKata(kata)!, catalogue);
     return reachedSentence(steps, requirementsOf([pass]), pass.attempt.id);
   };
   expect(said('raft-election', 'timed')).toBe(

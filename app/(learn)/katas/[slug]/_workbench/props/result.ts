@@ -1,6 +1,6 @@
 /** Sentences that sum up an attempt. Pure. */
 import { isGivenUp } from '#content/standing/evidence.ts';
-import { stepNames, type FamilyStep } from '#content/standing/family-steps.ts';
+import { familyMarkNames, type FamilyMark } from '#content/standing/family-marks.ts';
 import type { RequirementStanding, WhyNot } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
@@ -52,14 +52,14 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
   return sentences.join(' ');
 }
 
-/** "You solved it in time. The standard’s second requirement is met." Null if the attempt adds neither. */
+/** "You solved it in time. The completion standard’s second requirement is met." Null if the attempt adds neither. */
 export function reachedSentence(
-  steps: readonly FamilyStep['id'][],
+  marks: readonly FamilyMark['id'][],
   requirements: readonly RequirementStanding[],
   attempt: string,
 ): string | null {
-  const ways = steps.filter((id) => id !== 'solved').map((id) => stepNames[id].toLowerCase());
-  const sentences = steps.length === 0 ? [] : [`${`You solved it ${withAnd(ways)}`.trim()}.`];
+  const ways = marks.filter((id) => id !== 'solved').map((id) => familyMarkNames[id].toLowerCase());
+  const sentences = marks.length === 0 ? [] : [`${`You solved it ${withAnd(ways)}`.trim()}.`];
   const served = requirements.find(({ evidence }) =>
     evidence.some((one) => one.kind === 'attempt' && one.attempt.id === attempt && one.counting.kind === 'counts'),
   );

@@ -1,6 +1,6 @@
 /** Where the workbench leads after a pass, or once an attempt has ended. Server only. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { stepsReachedBy } from '#content/standing/family-steps.ts';
+import { marksReachedBy } from '#content/standing/family-marks.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { listHidings } from '#domain/work/access/read-hidings.ts';
@@ -14,7 +14,7 @@ import { selectProgress } from '#server/work/standing/progress.ts';
 import { argumentSentence, reachedSentence } from './result.ts';
 
 export interface Onward {
-  /** The steps and the requirement that the newest attempt has reached; null if there are none. */
+  /** The marks and the requirement that the newest attempt has reached; null if there are none. */
   achieved: string | null;
   /** How many mistakes the learner beat on the way to its pass. Zero once it has ended, because only its note says so. */
   beaten: number;
@@ -38,7 +38,7 @@ export async function selectOnward(actor: Actor, kata: Kata, newest: AttemptRow 
   const access = accessToSolutions(newest.kata, read, places, hidings);
   const solutions = access.kind === 'shown' && access.pass !== null;
   const step = nextStepOf(progress, solutions ? newest.kata : undefined);
-  const reached = stepsReachedBy(newest.id, read.work, kata, katas);
+  const reached = marksReachedBy(newest.id, read.work, kata, katas);
   return {
     achieved: reachedSentence(reached, standing.requirements, newest.id),
     beaten: newest.state.kind === 'open' ? (await listMistakes(asViewer(actor), newest.id, read.work)).length : 0,

@@ -4,7 +4,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { sequelsOf } from '#content/kata-definition/numbering.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { levelCounts } from '#content/levels/counts.ts';
-import { isSolved } from '#content/standing/family-steps.ts';
+import { isSolved } from '#content/standing/family-marks.ts';
 import { stepForKata } from '#content/standing/next-best-step.ts';
 import { canWait } from '#content/standing/next-step.ts';
 import { commandLine } from '#contract/command/command-line.ts';

@@ -1,18 +1,18 @@
-/** The pass in two lines, with its points and the steps that its family has reached. */
+/** The pass in two lines, with its points and the marks that its family has reached. */
 import { CircleCheck } from 'lucide-react';
 import { Grades } from '#app/(learn)/_course/grades.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/material.ts';
-import { familySteps, stepsReachedBy } from '#content/standing/family-steps.ts';
+import { familyMarks, marksReachedBy } from '#content/standing/family-marks.ts';
 import { isFluent } from '#content/standing/fluent.ts';
-import { marksOf } from '#content/standing/marks.ts';
+import { listAwards } from '#content/standing/awards.ts';
 import { awaitsWriter } from '#content/standing/standing.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { readVerdictMaterial } from '#server/work/submission/rule-titles.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
-import { Steps } from '#ui/standing/steps.tsx';
+import { FamilyMarks } from '#ui/standing/family-marks.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { argumentSentence, passedSentence, reachedSentence } from '../../_workbench/props/result.ts';
 import type { Passed, Unpassed } from './load-passed.ts';
@@ -24,8 +24,8 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   // An exam's pass earns its points without an argument.
   const shortfall = row?.examKind ? null : argumentSentence(standing.requirements, pass.attempt.id);
   const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
-  const fresh = stepsReachedBy(pass.attempt.id, read.work, kata, katas);
-  const marks = marksOf({ work: read.work, scores, isFluent: isFluent(read.work, katas) }, kata, katas);
+  const fresh = marksReachedBy(pass.attempt.id, read.work, kata, katas);
+  const awards = listAwards({ work: read.work, scores, isFluent: isFluent(read.work, katas) }, kata, katas);
   const isWhole = typeof compared !== 'string' && !compared.unpassed;
   const grades = progress.course.grades[kata.slug]?.filter(isWorthShowing) ?? [];
   return (
@@ -64,7 +64,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
         </p>
         <Grades grades={grades} afterPass />
       </div>
-      <Steps steps={familySteps(read.work, kata, katas)} marks={marks} fresh={fresh} />
+      <FamilyMarks marks={familyMarks(read.work, kata, katas)} awards={awards} fresh={fresh} />
       {shortfall && <p className="note note-ochre w-full">{shortfall}</p>}
     </header>
   );

@@ -1,19 +1,19 @@
-/** The steps that a learner climbs in a kata's family. They show progress, and decide nothing. Pure. */
+/** The marks that a learner reaches in a kata's family. They show progress, and decide nothing. Pure. */
 import type { Kata } from '../kata-definition/kata.ts';
 import { kataFamily } from '../kata-definition/variants.ts';
 import { attemptsOf, isGivenUp } from './evidence.ts';
 import { hasAnotherWay, offersAnotherWay, timesInTime } from './fluent.ts';
 import type { WorkItem } from './work.ts';
 
-export const stepNames = {
+export const familyMarkNames = {
   solved: 'Solved',
   'in-time': 'In time',
   'from-memory': 'From memory',
   'another-way': 'Another way',
 } as const;
 
-export interface FamilyStep {
-  id: keyof typeof stepNames;
+export interface FamilyMark {
+  id: keyof typeof familyMarkNames;
   reached: boolean;
 }
 
@@ -32,30 +32,30 @@ export const isSuccess = (item: WorkItem): boolean =>
 const isRemembered = (work: readonly WorkItem[], kata: string): boolean =>
   attemptsOf(work, kata).some(({ attempt, counting }) => attempt.mode === 'from-memory' && counting.kind === 'counts');
 
-/** Takes any member of the family. Leaves out a step that nobody could reach on this site. */
-export function familySteps(work: readonly WorkItem[], member: Kata, katas: readonly Kata[]): FamilyStep[] {
+/** Takes any member of the family. Leaves out a mark that nobody could reach on this site. */
+export function familyMarks(work: readonly WorkItem[], member: Kata, katas: readonly Kata[]): FamilyMark[] {
   const family = kataFamily(member, katas);
   const kata = family[0]!;
-  const steps: FamilyStep[] = [
+  const marks: FamilyMark[] = [
     { id: 'solved', reached: family.some(({ slug }) => isSolved(work, slug)) },
     { id: 'in-time', reached: family.some((one) => timesInTime(work, one) > 0) },
   ];
   if (kata.languages.length > 0)
-    steps.push({ id: 'from-memory', reached: family.some(({ slug }) => isRemembered(work, slug)) });
-  if (offersAnotherWay(kata, katas)) steps.push({ id: 'another-way', reached: hasAnotherWay(work, kata, katas) });
-  return steps;
+    marks.push({ id: 'from-memory', reached: family.some(({ slug }) => isRemembered(work, slug)) });
+  if (offersAnotherWay(kata, katas)) marks.push({ id: 'another-way', reached: hasAnotherWay(work, kata, katas) });
+  return marks;
 }
 
-/** The steps that the family would lack without the attempt with this id. */
-export function stepsReachedBy(
+/** The marks that the family would lack without the attempt with this id. */
+export function marksReachedBy(
   attempt: string,
   work: readonly WorkItem[],
   member: Kata,
   katas: readonly Kata[],
-): FamilyStep['id'][] {
+): FamilyMark['id'][] {
   const others = work.filter((item) => item.attempt?.id !== attempt);
-  const without = familySteps(others, member, katas);
-  return familySteps(work, member, katas)
+  const without = familyMarks(others, member, katas);
+  return familyMarks(work, member, katas)
     .filter(({ reached }, index) => reached && !without[index]!.reached)
     .map(({ id }) => id);
 }

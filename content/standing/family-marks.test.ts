@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { catalogue, findKata } from '../catalogue.ts';
 import { accepted, analysis, attempt, into, submission } from '../testing/work-items.ts';
-import { familySteps, stepsReachedBy } from './family-steps.ts';
+import { familyMarks, marksReachedBy } from './family-marks.ts';
 import type { WorkItem } from './work.ts';
 
 const raft = findKata('raft-election')!;
@@ -33,21 +33,21 @@ test.each<[string, string[], WorkItem[]]>([
   ],
   ['one incident twice', ['solved', 'in-time'], [analysed('a'), analysed('a')]],
   ['a second incident', ['solved', 'in-time', 'another-way'], [analysed('a'), analysed('b')]],
-])('%s reaches the steps %j', (_, expected, work) => {
-  const steps = familySteps(work, findKata(work.at(-1)!.kata)!, catalogue);
-  expect(steps.filter(({ reached }) => reached).map(({ id }) => id)).toEqual(expected);
+])('%s reaches the marks %j', (_, expected, work) => {
+  const marks = familyMarks(work, findKata(work.at(-1)!.kata)!, catalogue);
+  expect(marks.filter(({ reached }) => reached).map(({ id }) => id)).toEqual(expected);
 });
 
-test('a family has only the steps that a learner can reach', () => {
+test('a family has only the marks that a learner can reach', () => {
   const inOneLanguage = { ...raft, languages: ['typescript', 'javascript'] as const };
-  expect(familySteps([], inOneLanguage, [inOneLanguage]).map(({ id }) => id)).toEqual([
+  expect(familyMarks([], inOneLanguage, [inOneLanguage]).map(({ id }) => id)).toEqual([
     'solved',
     'in-time',
     'from-memory',
   ]);
-  expect(familySteps([], findKata('outage-postmortem')!, catalogue).map(({ id }) => id)).not.toContain('from-memory');
+  expect(familyMarks([], findKata('outage-postmortem')!, catalogue).map(({ id }) => id)).not.toContain('from-memory');
 });
 
-test('an attempt gets credit only for the steps that it added', () => {
-  expect(stepsReachedBy(timed.id, [practised, submission(timed)], raft, catalogue)).toEqual(['in-time']);
+test('an attempt gets credit only for the marks that it added', () => {
+  expect(marksReachedBy(timed.id, [practised, submission(timed)], raft, catalogue)).toEqual(['in-time']);
 });

@@ -7,16 +7,16 @@ import type { Kata } from '../kata-definition/kata.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
 import { accepted, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { isFluent, missingForFluent } from './fluent.ts';
-import { marksOf } from './marks.ts';
+import { listAwards } from './awards.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
 
-const marks = (slug: string, work: WorkItem[], katas: readonly Kata[] = catalogue): string[] =>
-  marksOf(
+const awards = (slug: string, work: WorkItem[], katas: readonly Kata[] = catalogue): string[] =>
+  listAwards(
     { work, scores: [], isFluent: isFluent(work, katas) },
     katas.find((kata) => kata.slug === slug)!,
     katas,
   ).map(({ title }) => title);
-const fluent = (...work: WorkItem[]) => (marks('logical-clocks', work).includes('Fluent') ? 'earned' : 'open');
+const fluent = (...work: WorkItem[]) => (awards('logical-clocks', work).includes('Fluent') ? 'earned' : 'open');
 const pass = (kata: string, more: Parameters<typeof submission>[1] = {}) => submission(attempt(kata, 'timed'), more);
 const analysed = (incident: string) =>
   analysis(attempt('outage-postmortem', 'timed', { incident }), { review: accepted });
@@ -36,7 +36,7 @@ describe('Fluent', () => {
   it('Fluent is earned once every coding kata is also passed in Python', () => {
     expect(fluent(...everyKataTwice, ...inPython.slice(1))).toBe('open');
     expect(fluent(...everyKataTwice, ...inPython)).toBe('earned');
-    expect(marks('raft-log', [...everyKataTwice, ...inPython])).toEqual([]);
+    expect(awards('raft-log', [...everyKataTwice, ...inPython])).toEqual([]);
   });
   it('Fluent counts Go as a language of its own, beside TypeScript or Python', () => {
     const inGo = inPython.map(({ kata }) => pass(kata, { language: 'go' }));
@@ -103,23 +103,25 @@ describe('a bonus', () => {
   const partition = ['Bonus: Raft’s 2–3 partition'];
   it('any whole pass that keeps its rule earns a bonus, even in practice', () => {
     const started = attempt(raft, 'timed');
-    expect(marks(raft, [submission(started)])).toEqual([]);
-    expect(marks(raft, [submission(started), submission(started, { at: into(started, 30), bonus })])).toEqual(
+    expect(awards(raft, [submission(started)])).toEqual([]);
+    expect(awards(raft, [submission(started), submission(started, { at: into(started, 30), bonus })])).toEqual(
       partition,
     );
-    expect(marks(raft, [submission(attempt(raft, 'practice'), { bonus })])).toEqual(partition);
+    expect(awards(raft, [submission(attempt(raft, 'practice'), { bonus })])).toEqual(partition);
   });
   it('a part, a given-up attempt and another kata earn no bonus', () => {
     const givenUp = submission(attempt(raft, 'timed', { end: 'abandoned' }), { bonus });
-    expect(marks(raft, [pass(raft, { bonus, part: 'votes' }), givenUp, pass('logical-clocks', { bonus })])).toEqual([]);
+    expect(awards(raft, [pass(raft, { bonus, part: 'votes' }), givenUp, pass('logical-clocks', { bonus })])).toEqual(
+      [],
+    );
   });
   it('a variant that shares its rule earns the family’s bonus', () => {
     const onRedis = pass('payments-on-redis', { bonus: [staleClaimRecovered.id] });
-    expect(marks('idempotent-payments', [onRedis])).toEqual(['Bonus: Claim recovery after a crash']);
+    expect(awards('idempotent-payments', [onRedis])).toEqual(['Bonus: Claim recovery after a crash']);
   });
   it('an optional kata can declare a bonus too', () => {
     const distinctions = [{ rule: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
     const kata = { ...catalogue[0]!, required: false, distinctions };
-    expect(marks(kata.slug, [pass(kata.slug, { bonus: ['no-waste'] })], [kata])).toEqual(['Bonus: Tidy']);
+    expect(awards(kata.slug, [pass(kata.slug, { bonus: ['no-waste'] })], [kata])).toEqual(['Bonus: Tidy']);
   });
 });
