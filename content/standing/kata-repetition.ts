@@ -11,20 +11,25 @@ import type { WorkItem } from './work.ts';
 
 type AttemptOrAnalysis = AttemptEvidence | AnalysisEvidence;
 
-/** Leads to the solved kata that is due first. Null if none of `katas` is solved and due by `untilMs`. */
-export function repetitionStep(
-  work: readonly WorkItem[],
-  katas: readonly Kata[],
-  now: Date,
-  untilMs = Infinity,
-): NextBestStep | null {
-  const scheduled = katas
+export interface Repeat<K extends Kata = Kata> {
+  kata: K;
+  /** ms since 1970. */
+  dueAt: number;
+}
+
+/** The solved ones among `katas`, in the order in which they are due. */
+export const listRepeats = <K extends Kata>(work: readonly WorkItem[], katas: readonly K[], now: Date): Repeat<K>[] =>
+  katas
     .filter(({ slug }) => isSolved(work, slug))
     .flatMap((kata) => {
       const again = repetitionOf(work, kata, now);
-      return again.kind === 'scheduled' && again.dueAt <= untilMs ? { kata, dueAt: again.dueAt } : [];
-    });
-  const [first] = scheduled.toSorted((a, b) => a.dueAt - b.dueAt);
+      return again.kind === 'scheduled' ? { kata, dueAt: again.dueAt } : [];
+    })
+    .toSorted((one, other) => one.dueAt - other.dueAt);
+
+/** Leads to the solved kata that is due first. Null if none of `katas` is solved. */
+export function repetitionStep(work: readonly WorkItem[], katas: readonly Kata[], now: Date): NextBestStep | null {
+  const [first] = listRepeats(work, katas, now);
   if (!first) return null;
   const { kata, dueAt } = first;
   const text = `To make it stick, repeat it ${dueWords(dueAt, now.getTime())}.`;

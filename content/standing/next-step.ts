@@ -4,10 +4,10 @@ import type { Kata } from '../kata-definition/kata.ts';
 import { kataFamily } from '../kata-definition/variants.ts';
 import { isSolved, isSuccess } from './family-marks.ts';
 import { missingForFluent } from './fluent.ts';
-import { repetitionStep } from './kata-repetition.ts';
+import { listRepeats, repetitionStep } from './kata-repetition.ts';
 import type { KataScores } from './level-scores.ts';
 import { isOpen, stepInTrack, stepIntoNew, stepOnMap, type Done } from './new-kata.ts';
-import { isAskedFor, neededSteps, nextBestStep, stepForKata, type RequirementStep } from './next-best-step.ts';
+import { isAskedFor, neededSteps, nextBestStep, stepForKata, wayInto, type RequirementStep } from './next-best-step.ts';
 import type { NextBestStep, PlannedKata, RequirementStanding } from './standing.ts';
 
 interface Learner {
@@ -119,13 +119,18 @@ function nextLevel({ read: { work, attempts }, scores, studyPlan }: Learner): Ne
   return null;
 }
 
-/**
- * The solved kata that has been due the longest, apart from the one with the slug `besides`. If the standard still needs
- * a pass of it, the link selects that mode, so that one attempt serves both.
- */
-export function dueRepeat({ read, studyPlan, at }: Learner, besides: string | null): NextBestStep | null {
-  const others = studyPlan.katas.filter((kata) => isOpen(kata) && kata.slug !== besides);
-  const step = repetitionStep(read.work, others, at, at.getTime());
-  const needed = step && stepForKata(studyPlan.requirements, studyPlan.katas, step.kata!)?.step;
-  return step && needed?.kind === 'begin' ? { ...step, act: needed.act, href: needed.href } : step;
+export type RepeatLink = Pick<NextBestStep, 'title' | 'act' | 'href'>;
+
+/** If the standard still needs a pass of the kata, the link selects that mode, so that one attempt serves both. */
+export function repeatLink({ studyPlan }: Learner, kata: Kata): RepeatLink {
+  const needed = stepForKata(studyPlan.requirements, studyPlan.katas, kata.slug)?.step;
+  const { act, href } = needed?.kind === 'begin' ? needed : wayInto(kata, 'from-memory');
+  return { title: kata.title, act, href };
+}
+
+/** The solved kata that has been due the longest, apart from the one with the slug `besides`. */
+export function dueRepeat(learner: Learner, besides: string | null): RepeatLink | null {
+  const others = learner.studyPlan.katas.filter((kata) => isOpen(kata) && kata.slug !== besides);
+  const [first] = listRepeats(learner.read.work, others, learner.at);
+  return first && first.dueAt <= learner.at.getTime() ? repeatLink(learner, first.kata) : null;
 }

@@ -127,13 +127,21 @@ it('Progress lists the solved katas by when they are due, and folds all but five
   expect((await read()).each('summary')).toContain('1 more');
 });
 
+it('Progress leads to a repeat in the mode that the standard needs, as home does', async () => {
+  const learner = await someActor();
+  await judged(await pastAttempt(learner, untimed), 5, pass);
+  const { targets } = await readPage(StandingPage, learner);
+  expect(targets).not.toContain('/katas/logical-clocks?start=from-memory');
+  expect(targets).toContain('/katas/logical-clocks?start=timed');
+});
+
 it('Progress does not link to a kata that a due exam closes', async () => {
   const cohort = await cohortOf(await someActor());
   const learner = await learnerIn(cohort);
   await judged(await pastAttempt(learner, { kata: 'paxos', ...untimed }), 5, pass);
   await storeExam(cohort, { title: 'Midterm' });
   const { text, targets } = await withClock(examMinute(5), () => readPage(StandingPage, learner));
-  expect(text).toContain('Paxos Due now Closed for now');
+  expect(text).toContain('Paxos Due now Closed by your course');
   expect(targets.filter((target) => target.includes('?start='))).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 /** The next step, with the page's only filled button. */
 import { inCohort, lateRule, pointsWords } from '#app/(learn)/_course/grade-words.ts';
-import type { NextBestStep } from '#content/standing/standing.ts';
+import type { RepeatLink } from '#content/standing/next-step.ts';
 import type { CalendarEntry } from '#server/cohorts/assignment/calendar.ts';
 import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -64,7 +64,7 @@ export function NextPanel({ home }: { home: Home }) {
           )}
         </p>
       </div>
-      {repeat && <Repeat step={repeat} />}
+      {repeat && <Repeat {...repeat} />}
     </section>
   );
 }
@@ -76,7 +76,7 @@ const datedWork = ({ course }: Home, kata: string | null): CalendarEntry | undef
     .filter(({ grade, date }) => kata !== null && grade.kata === kata && grade.owed && grade.followsWork && date)
     .toSorted((one, other) => one.date!.atMs - other.date!.atMs)[0];
 
-const Repeat = ({ step: { title, act, href } }: { step: NextBestStep }) => (
+const Repeat = ({ title, act, href }: RepeatLink) => (
   <div className="flex-none border-line text-13 max-wide:order-3 max-wide:border-t max-wide:pt-3 wide:w-60 wide:border-l wide:py-1 wide:pl-6">
     <h3>Due for a repeat</h3>
     <p className="mt-0.5 text-ink-2">Solve “{title}” again, so that it sticks.</p>

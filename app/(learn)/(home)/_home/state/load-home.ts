@@ -5,7 +5,7 @@ import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { isFluent } from '#content/standing/fluent.ts';
 import type { Earner } from '#content/standing/awards.ts';
 import { isAskedFor, stepForKata } from '#content/standing/next-best-step.ts';
-import { dueRepeat, nextStepOf } from '#content/standing/next-step.ts';
+import { dueRepeat, nextStepOf, type RepeatLink } from '#content/standing/next-step.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -32,7 +32,7 @@ export interface Home extends Earner {
   standing: Standing;
   next: NextStep;
   /** A solved kata that is due to be repeated. */
-  repeat: NextBestStep | null;
+  repeat: RepeatLink | null;
   /** Null until the standard is met. `record` is the token of the learner's record of completion. */
   complete: { record: string | null } | null;
   /** The violation that opens the submission that needs fixing, if it broke a rule in a step that was tried. */
