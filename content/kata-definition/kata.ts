@@ -36,8 +36,6 @@ export interface Kata {
   shortTitle: string;
   /** One sentence, at most 80 characters. */
   summary: string;
-  /** The heading that greets a new learner if this kata comes first. Defaults to “Start with” and the title. */
-  invitation?: string;
   /** The time limit of a timed attempt. */
   limitMinutes: number;
   /** The ids of its suite's stages, in order. Partial credit rests on them, so a change here changes grades. */

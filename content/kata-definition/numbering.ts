@@ -16,6 +16,3 @@ export function numberOf(kata: Kata, katas: readonly Kata[]): number {
   if (parent) return numberOf(parent, katas);
   return katas.filter((one) => parentOf(one) === undefined).findIndex(({ slug }) => slug === kata.slug) + 1;
 }
-
-export const sequelsOf = ({ slug }: Kata, katas: readonly Kata[]): Kata[] =>
-  katas.filter(({ sequelOf }) => sequelOf === slug);

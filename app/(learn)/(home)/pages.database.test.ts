@@ -29,7 +29,7 @@ async function readHome(reader: Actor) {
 
 it('the home page invites a new learner to practise the first kata', async () => {
   const home = await readHome(await someActor());
-  expect(home.each('h2')).toContain('Start with logical clocks');
+  expect(home.each('h2')).toContain(`Start with ${clocks}`);
   expect(home.targetsOf('Open kata')).toEqual(['/katas/logical-clocks?start=practice']);
   expect(home.text).toContain('It is the first in the track “Time and order”.');
   expect(home.text).not.toMatch(/Solved|In time|cohort|review|requirement|Set up this installation/);
@@ -216,6 +216,6 @@ it('an instructor lands on their cohort, unless they still have the installation
   await expect(readHome(instructor)).rejects.toHaveProperty('digest', expect.stringContaining(`;/cohorts/${cohort};`));
   const home = await readHome(operator);
   expect(home.targetsOf('Set up this installation')).toEqual(['/installation']);
-  expect(home.text).toContain('Start with logical clocks');
+  expect(home.text).toContain(`Start with ${clocks}`);
   expect(home.text).not.toContain('Appoint instructors');
 });

@@ -6,7 +6,6 @@ export const kata: Kata = {
   title: 'Lamport and vector clocks',
   shortTitle: 'Clocks',
   summary: 'Work out what caused what, on computers whose clocks disagree.',
-  invitation: 'Start with logical clocks',
   limitMinutes: 20,
   stages: ['process', 'simulate', 'concurrent-pairs', 'verify'],
   languages: ['typescript', 'javascript', 'python', 'go'],

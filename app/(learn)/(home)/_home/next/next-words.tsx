@@ -78,7 +78,7 @@ export function nextWords(facts: NextFacts): NextWords {
 const firstKata = publicKatas.all[0]!;
 
 function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 'first'>): string {
-  if (first && step.kata === firstKata.slug) return firstKata.invitation ?? `Start with ${firstKata.title}`;
+  if (first && step.kata === firstKata.slug) return `Start with ${firstKata.title}`;
   return step.kata === null ? step.title : `Next: ${step.title}`;
 }
 

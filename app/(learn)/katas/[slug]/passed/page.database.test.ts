@@ -180,7 +180,7 @@ it('a pass mentions live, and says if it cannot run the learner’s language', a
 it('the election leads to its sequel, whose pass asks for no sentence and links to the same bug in real systems', async () => {
   const learner = await someActor();
   await judged(await pastAttempt(learner, { kata: raft }), 5, pass);
-  expect((await readPassed(learner, raft)).targetsOf('Raft log replication')).toEqual(['/katas/raft-log']);
+  expect((await readPassed(learner, raft)).targetsOf('Open kata')).toEqual(['/katas/raft-log?start=practice']);
 
   const attempt = await pastAttempt(learner, { kata: 'raft-log' });
   await judged(attempt, 5, failedWith([ruleThat('broken', 'commit-own-term')], ['commit-own-term']));
@@ -189,5 +189,5 @@ it('the election leads to its sequel, whose pass asks for no sentence and links 
   expect(page.targets).toContain('https://github.com/logcabin/logcabin/issues/44');
   expect(page.targets).not.toContain('https://github.com/hashicorp/raft/pull/113');
   expect(page.each('textarea')).toEqual([]);
-  expect((await readPassed(learner, raft)).targetsOf('Raft log replication')).toEqual([]);
+  expect((await readPassed(learner, raft)).targetsOf('Open kata')).toEqual(['/katas/paxos?start=practice']);
 });

@@ -1,7 +1,6 @@
 /** Optional ways to go on with a kata after a pass. */
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { sequelsOf } from '#content/kata-definition/numbering.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { levelCounts } from '#content/levels/counts.ts';
 import { isSolved } from '#content/standing/family-marks.ts';
@@ -17,13 +16,12 @@ export function GoFurther({ kata, passed: { pass, progress } }: { kata: Kata; pa
   const server = liveServers.get(kata.slug);
   const levels = levelCounts[kata.slug];
   const isLeft = ({ slug }: Kata): boolean => !isSolved(progress.read.work, slug);
-  const sequels = sequelsOf(kata, progress.katas).filter(isLeft);
   const variants = kataFamily(kata, progress.katas).filter(
     (one) => isVariant(one) && isLeft(one) && !progress.course.set.includes(one.slug),
   );
   const needed = stepForKata(progress.studyPlan.requirements, progress.studyPlan.katas, kata.slug);
   const repeat = needed && canWait(progress, needed) ? needed.step : null;
-  if (!repeat && !server && !levels && sequels.length === 0 && variants.length === 0) return null;
+  if (!repeat && !server && !levels && variants.length === 0) return null;
   return (
     <section aria-labelledby="further" className="mt-8">
       <h2 id="further" className="side-head">
@@ -34,11 +32,6 @@ export function GoFurther({ kata, passed: { pass, progress } }: { kata: Kata; pa
           {repeat.text} Sleep on it first, and you’ll see what has stuck. <Link href={repeat.href}>{repeat.act}</Link>
         </Way>
       )}
-      {sequels.map(({ slug, title, summary }) => (
-        <Way key={slug} title="The sequel">
-          {summary} <Link href={`/katas/${slug}`}>{title}</Link>
-        </Way>
-      ))}
       {server && (
         <Way title={`Run it against a real ${server}`}>
           <Live pass={pass} />
