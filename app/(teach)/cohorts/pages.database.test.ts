@@ -7,7 +7,9 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { etcd, explain, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import type { PageText } from '#server/testing/page-text.ts';
+import { readPage } from '#server/testing/read-page.tsx';
 import { keepWin } from '#server/work/level/wins.ts';
+import { cohortOf, learnerIn } from '#server/work/review/testing/classroom.ts';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '../testing/work.ts';
 import WinsPage from './[id]/break-it/page.tsx';
 import CoursePage from './[id]/course/page.tsx';
@@ -69,6 +71,16 @@ it('an instructor sees each learner’s progress, lateness and points', () => {
   expect(board.text).toContain('met in review partly met not met5* adjusted points');
   expect(board.targetsOf('Results')).toEqual([raft, etcd].map((id) => `${home}/assignments/${id}`));
   expect(board.each('h2')).not.toContain('Before the first day');
+});
+
+it('the first day’s checklist gives way to the board once a due date has passed', async () => {
+  const instructor = await someActor();
+  const id = await cohortOf(instructor);
+  await learnerIn(id);
+  const headings = async () => (await readPage(CohortPage, instructor, { params: { id } })).each('h2');
+  expect(await headings()).toContain('Before the first day');
+  await database().assignment.create({ data: { cohortId: id, kata: raft, due: '2020-01-01T09:00' } });
+  expect(await headings()).not.toContain('Before the first day');
 });
 
 it('a filtered board passes its filter on to a learner’s page', async () => {

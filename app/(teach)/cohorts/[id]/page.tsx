@@ -48,7 +48,8 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const nowMs = now().getTime();
   const works = board !== null && !cohort.archived && board.rows.length > 0;
   const hasWork = board?.hasSubmissions || board?.rows.some(({ work }) => work === null || work.points > 0);
-  const steps = cohort.archived || hasWork ? null : await selectFirstSteps(id);
+  const isUnderWay = works && board.columns.some(({ due }) => due !== null && due.atMs < nowMs);
+  const steps = cohort.archived || hasWork || isUnderWay ? null : await selectFirstSteps(id);
   const final = cohort.archived ? await selectGradebookByDate(actor, id) : null;
   return (
     <Page actor={actor}>
