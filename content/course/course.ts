@@ -75,15 +75,16 @@ export function rowsOf({ assignments, ownKatas }: Pick<StoredCourse, 'assignment
     .toSorted((one, other) => one.number - other.number);
 }
 
-const rankOf = ({ kata }: Assignment): number =>
-  isOwnKata(kata) ? catalogue.length : catalogue.findIndex(({ slug }) => slug === kata);
+/** A kata's place in the catalogue. Own katas follow ours, and so does a secret one, which is null. */
+export const kataRank = (kata: string | null): number =>
+  kata === null || isOwnKata(kata) ? catalogue.length : catalogue.findIndex(({ slug }) => slug === kata);
 
 /**
  * Settles ties in a list that learners see. In a course's own order, homework that stands late would show that a secret
  * exam is its kata's first assignment.
  */
 export const byKata = (one: Assignment, other: Assignment): number =>
-  rankOf(one) - rankOf(other) || one.definition.title.localeCompare(other.definition.title, 'en');
+  kataRank(one.kata) - kataRank(other.kata) || one.definition.title.localeCompare(other.definition.title, 'en');
 
 /** The kata of one of `rowsOf`. */
 export const definitionOf = ({ kata }: StoredAssignment, { ownKatas }: Pick<StoredCourse, 'ownKatas'>): Kata =>

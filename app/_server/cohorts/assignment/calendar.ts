@@ -1,6 +1,6 @@
 /** Arranges a learner's assignments in one cohort by date. Pure. */
+import { kataRank } from '#content/course/course.ts';
 import { byDate } from '#content/course/date-order.ts';
-import { publicKatas } from '#domain/kata/known-katas.ts';
 import type { DateAt } from '#domain/work/access/own-courses.ts';
 import { pickNextDate, type NextDate } from './next-date.ts';
 import type { OwnGrade } from './own-grade.ts';
@@ -43,13 +43,9 @@ const placeMs = ({ exam, due }: OwnGrade): number => (exam?.opens ?? due)?.atMs 
 
 /** In the course's own order, homework that stands late would show that a secret exam is its kata's first assignment. */
 const inCalendarOrder = (one: OwnGrade, other: OwnGrade): number =>
-  byDate(timesOf(one), timesOf(other)) || rankOf(one) - rankOf(other) || one.title.localeCompare(other.title, 'en');
-
-/** Own and secret katas follow ours. */
-function rankOf({ kata }: OwnGrade): number {
-  const index = publicKatas.all.findIndex(({ slug }) => slug === kata);
-  return index < 0 ? publicKatas.all.length : index;
-}
+  byDate(timesOf(one), timesOf(other)) ||
+  kataRank(one.kata) - kataRank(other.kata) ||
+  one.title.localeCompare(other.title, 'en');
 
 const timesOf = ({ title, exam, listedOpens, due, closes }: OwnGrade) => ({
   title,
