@@ -95,7 +95,7 @@ test('an instructor sets an exam, runs the room and exports the points that each
     for (const open of [page, spare.page])
       await open.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
     await expect(spare.page.getByRole('button', { name: 'Start the exam' })).toBeVisible();
-    await expect(page.getByRole('main')).toContainText('Closed for your exam');
+    await expect(page.locator(`[data-assigned=${kata}]`)).toContainText('Closed for your exam');
     await expect(page.locator('[data-kata], [data-assigned]:has(h4 a)').filter({ hasText: 'Midterm' })).toHaveCount(0);
     await page.getByRole('link', { name: 'Go to the exam', exact: true }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Exam: Midterm');

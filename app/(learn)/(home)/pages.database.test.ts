@@ -3,6 +3,8 @@ import { findKata, folderKatas } from '#content/catalogue.ts';
 import { readShippedMaterial } from '#content/kata-files/material.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { failedAtStep } from '#contract/testing/verdicts.ts';
+import { withClock } from '#domain/clock.ts';
+import { examMinute, storeExam } from '#server/testing/exam.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -148,13 +150,23 @@ it('the home page lists a course by date above the map, with its points', async 
   expect(home.rowOf('Raft')).toMatch(/Still missing: the one-sentence explanation.*0 of 25 points/);
   expect(home.rowOf('Leader election on etcd')).toContain('3 of 3 points');
   expect(home.rowOf('Idempotent payments API')).toMatch(/Locked until.*5 points/);
-  expect(home.text).not.toMatch(/Share your work/);
+  expect(home.text).not.toMatch(/Share your work|Required/);
 });
 
 it('a default cohort’s home lists its four katas without dates or headings', async () => {
   const home = await readHome(await learnerIn(await cohortOf()));
   expect(home.text).toContain(`Your course: Autumn 0 of 4 points ${clocks} 1 point Raft`);
   expect(home.text).not.toMatch(/Due next|Later|Past|Still missing/);
+  expect(home.text).toContain('The four Required katas');
+});
+
+it('an open exam says so in its own row, and not in that of homework on its kata', async () => {
+  const cohortId = await cohortOf();
+  const learner = await learnerIn(cohortId);
+  await storeExam(cohortId, { title: 'Midterm', kata: 'raft-election', number: 2, examNamed: true });
+  const home = await withClock(examMinute(5), () => readHome(learner));
+  expect(home.rowOf('Midterm')).toContain('Exam open');
+  expect(home.rowOf('Raft leader election')).not.toContain('Exam open');
 });
 
 it('the home page gives the reasons for adjustments, except during an attempt from memory', async () => {

@@ -43,7 +43,7 @@ export async function Home() {
         </div>
         {home.work.length === 0 && (
           <p className="mt-1 text-ink-2">
-            A kata is a short exercise: you write the code, and a judge tries to break it.
+            A kata is a short exercise: you write the code, and a judge tries to break it. Take them in any order.
           </p>
         )}
         <DiskNotice disk={disk} />
@@ -60,8 +60,7 @@ export async function Home() {
         <section aria-labelledby="map" className="mt-8">
           <div className="side-head flex-wrap gap-x-6 gap-y-1">
             <h2 id="map">All katas, by track</h2>
-            {/* A course without clocks speaks of points and dates. Its learners find the standard under Progress. */}
-            {!course.untimed && <StandardLine home={home} />}
+            {home.showsStandard && <StandardLine home={home} />}
           </div>
           <OwnMap home={home} />
         </section>

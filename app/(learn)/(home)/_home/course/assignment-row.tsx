@@ -17,7 +17,7 @@ import type { CalendarEntry } from '#server/cohorts/assignment/calendar.ts';
 import { isWorthShowing, type OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Held } from '#ui/signs/status.tsx';
-import { KataState } from '../kata/kata-state.tsx';
+import { hasOpenExam, KataState } from '../kata/kata-state.tsx';
 import type { Home } from '../state/load-home.ts';
 import { AssignmentDate } from './assignment-date.tsx';
 
@@ -45,7 +45,9 @@ export function AssignmentRow({ home, date, isNext, ...entry }: CalendarEntry & 
         {outlook && <p className="text-ink-2">{outlook}</p>}
         {(exemption || adjustedPoints || adjustedDue || movedMinutes > 0) && <GradeChanges grade={grade} />}
         <RegradeNote grade={grade} />
-        {kata && <KataState home={home} kata={kata} named={false} />}
+        {kata && (exam?.state === 'due' || !hasOpenExam(home, kata)) && (
+          <KataState home={home} kata={kata} named={false} />
+        )}
       </div>
       {!exam && !exemption && isWorthShowing(grade) && (
         <p data-points={grade.points}>

@@ -30,10 +30,13 @@ export function KataState({ home, kata, named }: KataStateProps) {
 
 export const hasState = (home: Home, kata: Kata): boolean => Boolean(wordsOf(home, kata));
 
+export const hasOpenExam = ({ course }: Home, { slug }: Kata): boolean =>
+  course.grades[slug]!.some(({ exam }) => exam?.state === 'due' && !exam.isCalledOff);
+
 /** While the learner can start an `exam` that names a kata, other katas are `closed`. */
-function accessTo({ course }: Home, { slug }: Kata): 'usual' | 'exam' | 'closed' {
-  if (course.grades[slug]!.some(({ exam }) => exam?.state === 'due' && !exam.isCalledOff)) return 'exam';
-  return course.closed.includes(slug) ? 'closed' : 'usual';
+function accessTo(home: Home, kata: Kata): 'usual' | 'exam' | 'closed' {
+  if (hasOpenExam(home, kata)) return 'exam';
+  return home.course.closed.includes(kata.slug) ? 'closed' : 'usual';
 }
 
 /** Null if the filled button offers the same step, or if the kata is unsolved, because its title then leads in. */

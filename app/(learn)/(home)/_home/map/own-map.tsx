@@ -14,7 +14,7 @@ import { hasState, KataState } from '../kata/kata-state.tsx';
 import type { Home } from '../state/load-home.ts';
 
 export function OwnMap({ home }: { home: Home }) {
-  const { work, katas, summaries, next, course } = home;
+  const { work, katas, summaries, next, showsStandard } = home;
   const tracks = trackProgress(work, katas);
   const left = tracks.flatMap((track) => track.left);
   const solved = katas.filter((kata) => !kata.own && summaries[kata.slug]!.solved && !left.includes(kata));
@@ -25,7 +25,7 @@ export function OwnMap({ home }: { home: Home }) {
     <PlainLinks>
       <KataMap
         facts={mapFacts(publicKatas.all)}
-        withStandard={!course.untimed}
+        withStandard={showsStandard}
         next={next.kind === 'advance' ? next.step.kata : null}
         solved={solved.map(({ slug }) => slug)}
         progress={Object.fromEntries(tracks.map((track) => [track.id, progressIn(track)]))}

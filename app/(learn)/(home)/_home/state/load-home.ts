@@ -6,6 +6,7 @@ import { isFluent } from '#content/standing/fluent.ts';
 import type { Earner } from '#content/standing/awards.ts';
 import { isAskedFor, stepForKata } from '#content/standing/next-best-step.ts';
 import { dueRepeat, nextStepOf, type RepeatLink } from '#content/standing/next-step.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
@@ -30,6 +31,8 @@ export interface Home extends Earner {
   /** By slug: the step that the course or the standard still needs for each kata, if any. */
   needed: Readonly<Record<string, NextBestStep | null>>;
   standing: Standing;
+  /** In a course without clocks, or without all its katas, "Required" would read as the course's demand. */
+  showsStandard: boolean;
   next: NextStep;
   /** A solved kata that is due to be repeated. */
   repeat: RepeatLink | null;
@@ -60,6 +63,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
     katas,
     summaries,
     standing,
+    showsStandard: !course.untimed && (!studyPlan.inCourse || requiredKatas.every((slug) => course.set.includes(slug))),
     next,
     complete: isComplete ? { record: (await selectOwnRecord(actor))?.token ?? null } : null,
     course,
