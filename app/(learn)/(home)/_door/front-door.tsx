@@ -73,7 +73,7 @@ function Katas() {
     <section aria-labelledby="katas" className="mt-8">
       <div className="side-head flex-wrap gap-x-6">
         <h2 id="katas">The katas, by track</h2>
-        <span className="text-13 text-ink-2">Solve each at your own pace, or against the clock.</span>
+        <span className="text-13 text-ink-2">The required ones lead to a record of completion.</span>
       </div>
       <KataMap facts={mapFacts(publicKatas.all)} />
     </section>
