@@ -96,8 +96,8 @@ export const readOurFiles = oncePerKata(async (slug): Promise<OurFiles> => {
   const files = await readMarkdown(slug);
   const steps = files.get('steps.md')!;
   const family = settingsIn(steps).get('family');
-  const familyMarks = family ? await readFile(join(folderOf(slug), '../../families', family, 'steps.md'), 'utf8') : '';
-  return { prompt: files.get('prompt.md')!, hints: files.get('hints.md')!, steps, familyMarks };
+  const familySteps = family ? await readFile(join(folderOf(slug), '../../families', family, 'steps.md'), 'utf8') : '';
+  return { prompt: files.get('prompt.md')!, hints: files.get('hints.md')!, steps, familySteps };
 });
 
 export const readHints = oncePerKata(async (slug): Promise<Section[]> => {

@@ -23,11 +23,11 @@ export interface OurFiles {
   prompt: string;
   hints: string;
   steps: string;
-  familyMarks: string;
+  familySteps: string;
 }
 
-export const ourSteps = ({ steps, familyMarks }: OurFiles, vocabulary: Vocabulary = {}): LessonStep[] =>
-  lessonSteps(writtenSteps(parseIn(steps, vocabulary)), writtenSteps(parseIn(familyMarks, vocabulary)));
+export const ourSteps = ({ steps, familySteps }: OurFiles, vocabulary: Vocabulary = {}): LessonStep[] =>
+  lessonSteps(writtenSteps(parseIn(steps, vocabulary)), writtenSteps(parseIn(familySteps, vocabulary)));
 
 const parseIn = (markdown: string, vocabulary: Vocabulary): KataText => parseOurText(translate(markdown, vocabulary));
 

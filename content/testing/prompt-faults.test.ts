@@ -35,7 +35,7 @@ One and one make two.
 - Shapiro, 2011.
 `;
 const worded = (prompt: string, hints = '## Start\n\n<!-- rules: adds merges -->\n\nThink.') =>
-  wordOurTexts({ prompt, hints, steps: '', familyMarks: '' }, {});
+  wordOurTexts({ prompt, hints, steps: '', familySteps: '' }, {});
 const rules = ['adds', 'merges'];
 
 test('a prompt in the right form has no faults', () => {
