@@ -4,14 +4,13 @@
  */
 import { globSync, readFileSync, writeFileSync, copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join, basename, dirname } from 'node:path';
-import { spawnSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 import { formatWidth } from '#content/source/format-source.ts';
 import { runCommand } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
 import { root } from '../build/root.ts';
 import { writeFolderCode } from './folder-code.ts';
+import { listTypeProblems } from './pyright.ts';
 import { loadRuff } from './ruff.ts';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
@@ -47,13 +46,7 @@ function writeStubs(): void {
     copyFileSync(join(root, contract), join(stubs, `${pythonModuleOf(basename(dirname(contract)))}.pyi`));
 }
 
-/** Runs basedpyright, as pyrightconfig.json says. Warnings count too. */
 function typeProblems(): string[] {
   writeStubs();
-  const checker = fileURLToPath(import.meta.resolve('basedpyright/index.js'));
-  // With an empty PATH it finds no Python, so the machine's packages cannot change the result.
-  const options = { cwd: root, env: { ...process.env, PATH: '' }, encoding: 'utf8' } as const;
-  const args = [...process.execArgv, checker, '--project', root, '--warnings'];
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
-  return status === 0 ? [] : [`${stdout}${stderr}`.replaceAll(`${root}/`, '').trim()];
+  return listTypeProblems(root);
 }
