@@ -42,7 +42,8 @@ export const kataArchiveLimit = { kind: 'file', bytes: 20 * mebibyte } as const 
 export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/auth/[...nextauth]': usualLimit,
   'POST /api/lti/login': usualLimit,
-  'POST /api/lti/launch': usualLimit,
+  // Canvas's token may list 1,000 earlier courses.
+  'POST /api/lti/launch': { ...usualLimit, bytes: 96 * kibibyte },
   'POST /api/lti/frames/[code]': usualLimit,
   'PUT /api/drafts/[attempt]': draftLimit,
   'PUT /api/drafts/[attempt]/run': sourceLimit,

@@ -124,6 +124,7 @@ export const serverActions = {
   'roster/inviteRoster': doneBy(managers),
   'roster/correctInvitationByForm': formOf(managers),
   'roster/matchLearnerByForm': formOf(managers),
+  'roster/matchAllByForm': formOf(managers),
   'roster/replaceLinkByForm': formOf(managers),
   'roster/removeInvitationByForm': formOf(managers),
   'roster/mailInvitationsByForm': formOf(managers),
@@ -145,7 +146,13 @@ export const serverActions = {
   'kata/withdrawKataByForm': formOf(leaders),
   'kata/deleteKataByForm': formOf(leaders),
   'sent-grades/resendGradesByForm': formOf(leaders),
+  'sent-grades/sendZerosByForm': formOf(leaders),
+  'sent-grades/withdrawZerosByForm': formOf(leaders),
   'sent-grades/unlinkCourseByForm': formOf(leaders),
+  'linked/closeWaysInByForm': formOf(leaders),
+  'linked/answerStaffByForm': formOf(leaders),
+  'linked/admitLearnerByForm': formOf(managers),
+  'linked/markOffPlatformByForm': formOf(managers),
 
   // Learners' time and grades: mayManageCohort (cohort/policy.ts).
   'extra-time/loadExtraTime': doneBy(managers),

@@ -43,9 +43,12 @@ export function compareRoster(rows: readonly RosterRow[], people: readonly Perso
 
   const known = rows.map((row, index) => addressed[index] ?? matches.get(row) ?? null);
   const found = new Set(known);
-  const missing = people.filter((person) => person.invitation !== null && person.listed && !found.has(person));
+  const missing = people.filter((person) => person.invitation !== null && isOnFile(person) && !found.has(person));
   return { known, missing };
 }
+
+/** A file cannot drop somebody whom a platform lists. */
+const isOnFile = ({ listed, onPlatform }: Person): boolean => listed && !onPlatform;
 
 /** Finds a person by the email on the previous roster, or else by their account's if that is confirmed. */
 export function byAddress(people: readonly Person[]): (row: Pick<RosterRow, 'email'>) => Person | null {
@@ -61,11 +64,12 @@ export function byAddress(people: readonly Person[]): (row: Pick<RosterRow, 'ema
 
 /** Whether a list that calls this person dropped changes anything. `known` holds those whom another row keeps. */
 export const mayDrop = (person: Person | null, known: ReadonlySet<Person | null>): person is Person =>
-  person !== null && person.listed && person.place !== 'instructor' && !known.has(person);
+  person !== null && isOnFile(person) && person.place !== 'instructor' && !known.has(person);
 
-/** Someone who joined with the roster's exact email cannot have had it mistyped. */
-const mayHaveMoved = ({ place, invitation, email, account, listed }: Person): boolean =>
-  listed && (place === 'invited' || (place === 'learner' && invitation !== null && account?.email !== email));
+/** Someone who joined with the roster's exact email cannot have had it mistyped, but a platform's may not be the registrar's. */
+const mayHaveMoved = ({ place, invitation, email, account, listed, followsPlatform }: Person): boolean =>
+  listed &&
+  (followsPlatform || place === 'invited' || (place === 'learner' && invitation !== null && account?.email !== email));
 
 /** Reduces a name to letters and digits, for comparison. */
 export const plainName = (name: string): string =>

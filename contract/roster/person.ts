@@ -22,16 +22,24 @@ export interface Person {
   sinceMs: number;
   /** Null if their link has not been emailed. Absent unless the site could email it. */
   mail?: Delivery | null;
+  /** Whether a platform's class list has named them, and whether their section still follows it. */
+  onPlatform?: boolean;
+  followsPlatform?: boolean;
+  /** Only for a member of a linked cohort. `email` is what the platform gave when they linked their account. */
+  link?: { kind: 'linked'; email: string | null } | { kind: 'unlinked'; isResolved: boolean };
 }
 
 /**
  * Whether this person should be sent their link now. Someone dropped from the list keeps their link, but is not sent it
  * again.
  */
-export const awaited = ({ place, listed }: Person): boolean => place === 'invited' && listed;
+export const awaited = ({ code, listed }: Person): boolean => code !== null && listed;
 
 /** Whether they joined by the join code, and no row of the roster is known to be theirs. They may have left. */
 export const isUnmatched = ({ place, invitation }: Person): boolean => place !== 'instructor' && invitation === null;
+
+/** Whether their account is not linked to the cohort's platform, and staff have neither matched nor dismissed it. */
+export const isUnresolved = ({ link }: Person): boolean => link?.kind === 'unlinked' && !link.isResolved;
 
 /** Whether the site could email their link, and it has neither reached their address nor is on its way. */
 export const isUnmailed = ({ listed, email, mail }: Person): boolean =>

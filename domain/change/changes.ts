@@ -81,7 +81,15 @@ export const changeDetails = {
   'course-unlinked': z.object({ title: z.string() }),
   'grades-resumed': z.object({ title: z.string() }),
   'grades-resent': z.object({ title: z.string() }),
+  'zeros-sent': z.object({ title: z.string() }),
+  'zeros-withdrawn': z.object({ title: z.string() }),
+  'ways-in-closed': nothing,
+  /** Only earlier versions logged it. */
   'assistant-arrived': nothing,
+  'staff-asked': nothing,
+  'staff-declined': nothing,
+  'learner-admitted': nothing,
+  'learner-off-platform': nothing,
 
   // What instructors tell a whole cohort.
   'notice-posted': z.object({ text: z.string() }),

@@ -23,6 +23,13 @@ const personalWindows = Prisma.sql`
     select distinct on ("cohortId", "accountId", kata) "cohortId", "accountId", kata, null, due, null, 1, null, ${extensions}, 1
     from "Adjustment" where due is not null order by "cohortId", "accountId", kata, "createdAt" desc, id desc)`;
 
+/** The windows of the sections that `cell` lists, for `entries` with that column, `cohortId` and `accountId`. */
+export const sectionsWindows = (entries: Prisma.Sql): Prisma.Sql => Prisma.sql`
+  select "cohortId", entry."accountId", kata as assignment, opens, due, closes, sitting, "otherKata", ${extensions},
+    case when cell = section then 2 else 3 end as rank
+  from "ExamWindow" join (${entries}) as entry using ("cohortId")
+  where section is not null and ${listsSectionSql(Prisma.sql`cell`, Prisma.sql`section`)}`;
+
 /**
  * A table with a row per window and learner. If an account has used two invitations, its section is the one that
  * app/_server/cohorts/roster/sections.ts reads.
@@ -30,14 +37,10 @@ const personalWindows = Prisma.sql`
 export const learnersWindows = Prisma.sql`(
   ${personalWindows}
   union all
-  select "cohortId", entry."accountId", kata, opens, due, closes, sitting, "otherKata", ${extensions},
-    case when cell = section then 2 else 3 end
-  from "ExamWindow" join (
+  ${sectionsWindows(Prisma.sql`
     select distinct on ("cohortId", "accountId") "cohortId", "accountId", section as cell from "Invitation"
     where "accountId" is not null
-    order by "cohortId", "accountId", "unlistedAt" desc nulls first, "invitedAt" desc, id desc
-  ) as entry using ("cohortId")
-  where section is not null and ${listsSectionSql(Prisma.sql`cell`, Prisma.sql`section`)}
+    order by "cohortId", "accountId", "unlistedAt" desc nulls first, "invitedAt" desc, id desc`)}
 ) as windows`;
 
 /**

@@ -1,6 +1,6 @@
 /** Finds the addresses under which a person appears in rows that do not point at their account. */
 import { Prisma } from '#prisma/generated/client.ts';
-import { issuerOf } from '../platform/identity.ts';
+import { courseIssuer, issuerOf } from '../platform/identity.ts';
 
 export interface Person {
   id: string;
@@ -11,6 +11,12 @@ export interface Person {
   /** Their roster entries: accepted, unused or already removed. */
   invitations: string[];
 }
+
+/** Their places on class lists, also in courses where they have never clicked. */
+export const listedAs = (id: string): Prisma.Sql => Prisma.sql`
+  select learner.id from "Identity" identity join "PlatformCourse" course on identity.issuer = ${courseIssuer}
+  join "PlatformLearner" learner on learner."courseId" = course.id and learner.subject = identity.subject
+  where identity."accountId" = ${id}::uuid`;
 
 const inUse = Prisma.sql`select email from "Account" union all select email from "Invitation"`;
 
@@ -42,6 +48,9 @@ export async function selectPerson(reading: Prisma.TransactionClient, id: string
     : Prisma.sql`email = any(${addresses}::text[])`;
   const invitations = await reading.$queryRaw<{ id: string }[]>`
     select id::text from "Invitation" where "accountId" = ${id}::uuid or ("accountId" is null and (${isMeant}))
+    union
+    select id::text from "Invitation" where "accountId" is null
+      and id in (select "invitationId" from "PlatformLearner" where id in (${listedAs(id)}))
     union
     select detail->>'id' from "Change" where kind = 'invitation-removed' and detail->>'id' is not null
       and ("aboutId" = ${id}::uuid or detail->>'email' = any(${addresses}::text[]))`;

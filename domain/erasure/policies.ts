@@ -5,9 +5,10 @@
 import { hash } from 'node:crypto';
 import { Prisma } from '#prisma/generated/client.ts';
 import { isJobAbout, jobData } from '#prisma/queue/writes.ts';
+import { passOver } from '../platform/pass-over.ts';
 import { erasedName } from './erased-name.ts';
 import { namesReviewer, unnameReviewer } from './evidence.ts';
-import type { Person } from './person.ts';
+import { listedAs, type Person } from './person.ts';
 
 const { sql, raw } = Prisma;
 
@@ -44,6 +45,9 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
   const isTheirCounter = sql`exists (select from unnest(${counterKeys}::text[]) as part where strpos(key, part) > 0)`;
   const toThem = sql`email = any(${addresses}::text[])`;
   const isTheirInvitation = sql`"accountId" = ${they} or ("accountId" is null and id = any(${invitations}::uuid[]))`;
+  // Their account may hold the row of a classmate who is linked to another.
+  const isTheirListing = sql`"accountId" = ${they} or id in (${listedAs(id)})
+    or ("accountId" is null and "invitationId" in (select id from "Invitation" where ${isTheirInvitation}))`;
   const isTheirLaunch = sql`"accountId" = ${they} or message#>>'{person,email}' = any(${addresses}::text[])`;
 
   const deleted = (column: Column, where: Prisma.Sql, label?: string): Policy => ({
@@ -126,8 +130,15 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
 
     // Their places, their ways in, and working state.
     own('Membership', 'Places in cohorts, with their grades'),
+    {
+      column: 'PlatformLearner.accountId',
+      label: 'Places on platforms’ class lists (a platform keeps the grades that it has)',
+      treatment: 'rewritten',
+      where: isTheirListing,
+      rewrite: (transaction) => unlist(transaction, isTheirListing),
+    },
     deleted('Invitation.accountId', isTheirInvitation, 'Roster entries'),
-    own('PlatformLearner', 'Places in platforms’ courses (a platform keeps the grades that it has)'),
+    own('StaffRequest'),
     deleted('Launch.accountId', isTheirLaunch),
     own('Identity', 'Links to single sign-on or a platform'),
     own('PersonalToken', 'API tokens'),
@@ -153,4 +164,11 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
 
     under('Account.id', they),
   ];
+}
+
+async function unlist(transaction: Prisma.TransactionClient, where: Prisma.Sql): Promise<void> {
+  const gone = await transaction.$queryRaw<{ id: string; platformId: string; subject: string }[]>`
+    with gone as (delete from "PlatformLearner" where ${where} returning "courseId", subject)
+    select course.id, "platformId", subject from gone join "PlatformCourse" course on course.id = "courseId"`;
+  for (const { subject, ...course } of gone) await passOver(transaction, course, subject);
 }

@@ -6,6 +6,7 @@ import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
+import { onlyWayIn } from '../platform/ways-in.ts';
 
 type Transaction = Pick<Prisma.TransactionClient, '$executeRaw'>;
 
@@ -63,8 +64,8 @@ export const queueInvitations = (
     Prisma.sql`
       insert into "Mail" as mail (kind, email, "invitationId", "createdAt", "dueAt")
       select 'invitation', email, invitation.id, ${now()}, ${now()}
-      from "Invitation" invitation join "Cohort" cohort on cohort.id = "cohortId"
-      where cohort.id = ${cohortId}::uuid and not cohort.demo and "closedAt" is null
+      from "Invitation" invitation join "Cohort" c on c.id = "cohortId"
+      where c.id = ${cohortId}::uuid and not c.demo and "closedAt" is null and ${onlyWayIn} is null
         and email = any(${emails}::text[]) and "accountId" is null and "unlistedAt" is null
       order by invitation.id
       -- With a new id, the outcome of a try that is under way cannot be taken for this mail's.

@@ -47,8 +47,10 @@ export async function askPlatform(
 function causeOf(status: number, text: string): string {
   if (text.includes('fix_jwks_alg'))
     return 'Moodle can’t fetch this site’s keys. By default it blocks private addresses and unusual ports: see its HTTP security settings.';
+  // Canvas wraps its sentence in JSON.
+  const sentence = /^\{"errors":[^]{0,100}"message":"([^"]+)"/.exec(text)?.[1] ?? text;
   // An error may quote the request, so anything as long as a token stays out.
-  const said = text.replaceAll(/[\w.-]{32,}/g, '...').replaceAll(/\s+/g, ' ');
+  const said = sentence.replaceAll(/[\w.-]{32,}/g, '...').replaceAll(/\s+/g, ' ');
   const isTelling = !said.startsWith('<') && /\w/.test(said);
   return `The platform answered HTTP ${status}${isTelling ? `: ${printable(said, 200)}` : '.'}`;
 }

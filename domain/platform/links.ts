@@ -12,6 +12,8 @@ export interface AssignmentLink {
   title: string;
   /** The column's maximum. Above 100, Moodle silently makes a column that shows no scores. */
   points: number;
+  /** Whether some learners may not know its kata until it opens, or they start it. */
+  isHidden: boolean;
 }
 
 /** By date, because the course's own order follows its katas. Titles need the other windows that have `openings`. */
@@ -23,10 +25,11 @@ export function linksOf(course: Course, cohort: Cohort, openings: OtherWindow[] 
     const lasting = definition.own ? `own ${definition.own.name} ${id.slice(kata.length)}` : id;
     // Today's date does not count, because next term's copy of the link has the same title.
     const opens = assignment.opensMs !== null || openings.some((one) => one.assignment === id);
-    const isHidden = supervised ? !assignment.examNamed : definition.own && opens;
+    const isHidden = supervised ? !assignment.examNamed : Boolean(definition.own) && opens;
     const place = sorted.filter((one) => one.supervised === supervised).indexOf(assignment) + 1;
     return {
       assignment,
+      isHidden,
       points: Math.min(assignment.points, 100),
       key: createHmac('sha256', cohort.linkSecret).update(lasting).digest('hex').slice(0, 24),
       title: isHidden && namesKata(title, definition) ? `${supervised ? 'Exam' : 'Homework'} ${place}` : title,

@@ -12,6 +12,13 @@ export const gradeScopes = ['lineitem.readonly', 'result.readonly', 'score']
   .map((scope) => `${spec}/lti-ags/scope/${scope}`)
   .join(' ');
 
+/** A platform refuses a whole request for a token if it has not granted one scope, so the class list has its own. */
+export const membersScope = `${spec}/lti-nrps/scope/contextmembership.readonly`;
+
+/** In Blackboard, other institutions can deploy our client ID. Elsewhere it is the registering institution's alone. */
+export const sharesClients = ({ issuer }: Pick<Platform, 'issuer'>): boolean =>
+  /^https:\/\/(developer\.)?blackboard\.com\/?$/.test(issuer);
+
 /** How far a platform's clock may be from ours. */
 export const clockToleranceSeconds = 60;
 

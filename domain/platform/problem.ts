@@ -8,6 +8,7 @@ export type ExchangeStep =
   | 'launch'
   | 'admission'
   | 'token'
+  | 'members'
   | 'columns'
   | 'score'
   | 'results';

@@ -70,4 +70,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20270108170000_assignment_regrades':
     'Lets instructors regrade an assignment, and keeps the results beside the verdicts.',
   '20270108200000_track_records': 'Lets learners create a record of each track that they finish.',
+  '20270109112601_class_lists': 'Adds platforms’ class lists, and the staff who wait for an instructor.',
 };

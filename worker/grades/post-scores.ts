@@ -1,9 +1,9 @@
 /** Posts a course's due scores. One stays due until the platform's answer is stored, so a lost answer only repeats it. */
-import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { asProblem } from '#domain/platform/problem.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { readResults, type Results } from './columns.ts';
+import { backOffMs, scoreRefusal } from './refusals.ts';
 import type { Round } from './round.ts';
 import { askService, below } from './services.ts';
 import { tokenFor } from './token.ts';
@@ -12,18 +12,6 @@ type Due = Prisma.ScoreGetPayload<{ include: { column: true; learner: true } }>;
 
 /** A due time changes a whole class's scores at once, and a platform may take half a second for each. */
 const atOnce = 4;
-const firstRetryMs = 10_000;
-const lastRetryMs = 10 * minuteMs;
-
-/** The statuses that concern one score, with what they mean. Any other failure concerns the whole course. */
-const refusals = new Map([
-  [400, 'They may no longer be a student there.'],
-  [403, 'The course may have ended.'],
-  [404, 'The column or the student may be gone.'],
-  [409, 'Its clock may be ahead of this site’s.'],
-  [422, 'The assignment may be unpublished, or the course may have ended.'],
-  [500, 'The grade may be locked there.'],
-]);
 
 export async function postScores(round: Round): Promise<void> {
   const { database, course } = round;
@@ -58,24 +46,33 @@ async function post({ database, course }: Round, score: Due, isHeld: (score: Due
   // The learner may have been erased meanwhile.
   if ((await keep({ tries: tries + 1 })).count === 0) return;
   await database.platformColumn.updateMany({ where: { id: columnId }, data: { comparedAt: null } });
-  if (await isHeld(score)) return void (await keep({ state: 'overridden' }));
+  const send = (isFirst: boolean) =>
+    askService(course.platform, token, 'score', below(column.url, 'scores'), messageOf(score, isFirst));
+  const isWork = points !== null && (points > 0 || score.workedAt !== null);
   try {
+    if (await isHeld(score)) return void (await keep({ state: 'overridden' }));
     await keep({ posted: true });
-    await askService(course.platform, token, 'score', below(column.url, 'scores'), messageOf(score));
-    await keep({ state: 'sent', tries: 0, problem: null });
+    await send(isWork && !score.submitted).catch((error: unknown) => {
+      // Canvas has counted a submission whose answer was lost, and allows no second.
+      if (!/allowed attempts/.test(asProblem(error).message)) throw error;
+      return send(false);
+    });
+    await keep({ state: 'sent', tries: 0, problem: null, submitted: isWork || score.submitted });
   } catch (error) {
-    const { message, answer } = asProblem(error);
+    const problem = asProblem(error);
+    const { answer } = problem;
     if (answer && answer.status < 500) await keep({ posted: score.posted });
-    const meaning = answer && refusals.get(answer.status);
-    if (!meaning) throw error;
-    const dueAt = new Date(now().getTime() + Math.min(firstRetryMs * 2 ** tries, lastRetryMs));
+    const refusal = scoreRefusal(problem);
+    if (!refusal) throw error;
+    const dueAt = refusal.isFinal ? null : new Date(now().getTime() + backOffMs(tries));
     // Moodle answers 409 to a repeat within a second, which a later try mends.
-    const state = answer.status === 409 && tries < 3 ? 'waiting' : 'refused';
-    await keep({ state, dueAt, problem: `${message} ${meaning}` });
+    const state = answer!.status === 409 && tries < 3 ? 'waiting' : 'refused';
+    await keep({ state, dueAt, problem: refusal.words });
   }
 }
 
-const messageOf = ({ points, outOf, learner }: Due): object => ({
+/** Canvas's modules wait for a submission, but each one uses up an attempt. So only the first post of any work is one. */
+const messageOf = ({ points, outOf, workedAt, learner }: Due, isFirst: boolean): object => ({
   userId: learner.subject,
   // Moodle compares this with the time of its own last write, so a repeat needs a new one.
   timestamp: now().toISOString(),
@@ -83,6 +80,8 @@ const messageOf = ({ points, outOf, learner }: Due): object => ({
   ...(points === null
     ? { activityProgress: 'Initialized', gradingProgress: 'NotReady' }
     : { activityProgress: 'Completed', gradingProgress: 'FullyGraded', scoreGiven: points, scoreMaximum: outOf }),
-  // Otherwise each post uses up one of the learner's attempts in Canvas.
-  'https://canvas.instructure.com/lti/submission': { new_submission: false },
+  'https://canvas.instructure.com/lti/submission': {
+    new_submission: isFirst,
+    ...(isFirst && workedAt && { submitted_at: workedAt.toISOString() }),
+  },
 });

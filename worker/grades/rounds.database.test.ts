@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
-import { firstClick, withLaunches } from '#server/entrances/lti/testing/journey.ts';
+import { click, withLaunches } from '#server/entrances/lti/testing/journey.ts';
 import { listPlatforms } from '#server/people/platform/platforms.ts';
 import { asViewer } from '#server/readers.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
@@ -44,15 +44,16 @@ test('a 0 waits for the end of the due minute, and an extension takes it back', 
   expect(await shownAfter()).toBeNull();
 });
 
-test('undated work gets its 0 at archiving, even after a long outage, and the course then rests', async () => {
+test('undated work gets its 0 at archiving, even after an outage, and the course rests after 30 days', async () => {
   const { cohort, instructor, platform, at, shownAfter, round } = await someClass();
   expect(await shownAfter(90 * dayMs)).toBeNull();
   await at(() => archiveCohort(instructor, cohort, true));
   const { meddle } = platform;
   platform.meddle = async () => null;
-  await round(40 * dayMs);
+  await round(29 * dayMs);
   platform.meddle = meddle;
   expect(await shownAfter(minuteMs)).toBe(0);
+  await round(2 * dayMs);
   platform.asked.length = 0;
   await round(10 * minuteMs);
   expect(platform.asked).toEqual([]);
@@ -75,20 +76,10 @@ test('an exam’s 0 waits for the close, and a resit replaces a failure', async 
   expect(await shownAfter()).toBe(20);
 });
 
-test('somebody off the roster gets their points, but no 0 for missing work', async () => {
-  const { cohort, learner, shownAfter, adjust, undo, page } = await someClass(overdue);
+test('somebody whom the roster lacks gets their 0', async () => {
+  const { cohort, learner, shownAfter } = await someClass(overdue);
   const row = { cohortId: cohort, email: learner.email, name: 'Listed', code: cohort, invitedAt: examMinute(0) };
-  const { id } = await database().invitation.create({ data: row });
-  expect(await shownAfter()).toBeNull();
-  expect(await page()).toMatch(/match them to the roster.*Somebody/);
-  expect(await checkGradebook({ cohort })).toMatchObject({ caveats: { offRoster: [{ name: 'Somebody' }] } });
-  await adjust(5);
-  expect(await shownAfter()).toBe(5);
-  await adjust(0);
-  expect(await shownAfter()).toBe(0);
-  await undo();
-  expect(await shownAfter()).toBeNull();
-  await database().invitation.update({ where: { id }, data: { accountId: learner.id } });
+  await database().invitation.create({ data: row });
   expect(await shownAfter()).toBe(0);
 });
 
@@ -148,13 +139,12 @@ test.each(dialects)('the instructor sees an override in %s, and no round fights 
 });
 
 test('the instructor sees each refusal, and the score goes out once its cause is gone', async () => {
-  const { cell, column, clicked, shownAfter, adjust, page, round } = await someClass();
+  const { cell, column, shownAfter, adjust, page, round } = await someClass();
   await adjust(1);
   await round();
   const causes = [
     [cell(), 'locked', true, 'locked'],
     [column, 'closed', 'unpublished', 'unpublished'],
-    [clicked.user, 'role', 'Instructor', 'no longer be a student'],
   ] as const;
   for (const [index, [owner, field, value, words]] of causes.entries()) {
     const usual = Reflect.get(owner, field);
@@ -243,11 +233,11 @@ test('a paused course sends nothing until its instructor says so', async () => {
 });
 
 test('a click corrects the assignment of a column whose link was chosen again', async () => {
-  const { platform, clicked, learner, at, adjust, round, shownAfter } = await someClass();
+  const { platform, clicked, at, adjust, round, shownAfter } = await someClass();
   await round();
   await database().platformColumn.updateMany({ data: { assignment: 'logical-clocks' } });
   await adjust(3);
-  await at(() => firstClick(platform, clicked, learner));
+  await at(() => click(platform, clicked));
   expect(await shownAfter()).toBe(3);
 });
 

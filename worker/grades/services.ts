@@ -1,12 +1,14 @@
-/** Calls a platform's Assignment and Grade Services. */
+/** Calls a platform's services: Assignment and Grade, and Names and Roles. */
 import { z } from 'zod';
 import { type PlatformAnswer, askPlatform } from '#domain/platform/ask-platform.ts';
+import { membersScope } from '#domain/platform/lti.ts';
 import { asProblem, parseAt, PlatformProblem } from '#domain/platform/problem.ts';
 import type { Platform } from '#prisma/generated/client.ts';
 import type { Round } from './round.ts';
-import { forgetToken, tokenFor } from './token.ts';
+import { forgetTokens, tokenFor } from './token.ts';
 
 const headersOf = {
+  members: { accept: 'application/vnd.ims.lti-nrps.v2.membershipcontainer+json' },
   columns: { accept: 'application/vnd.ims.lis.v2.lineitemcontainer+json' },
   results: { accept: 'application/vnd.ims.lis.v2.resultcontainer+json' },
   score: { 'content-type': 'application/vnd.ims.lis.v1.score+json' },
@@ -30,7 +32,7 @@ export async function askService(
   const headers = { ...headersOf[service], authorization: `Bearer ${token}` };
   const sending = message && { method: 'POST', body: JSON.stringify(message) };
   return askPlatform(platform, service, url, { headers, ...sending }).catch((error: unknown) => {
-    if (asProblem(error).answer?.status === 401) forgetToken(platform);
+    if (asProblem(error).answer?.status === 401) forgetTokens(platform);
     throw error;
   });
 }
@@ -38,14 +40,15 @@ export async function askService(
 /** Reads all pages of a list, or throws. */
 export async function readList<Item>(round: Round, service: Service, first: string, schema: z.ZodType<Item>) {
   const { platform } = round.course;
-  const token = await tokenFor(round.database, platform);
+  const token = await tokenFor(round.database, platform, service === 'members' ? membersScope : undefined);
   const items: Item[] = [];
   const deadline = AbortSignal.timeout(listTimeoutMs);
   // Canvas's pages are tiny by default. The standard's `limit` would break Moodle's answer.
   let url = /\/api\/lti\/courses\/[^?]+$/.test(first) ? `${first}?per_page=100` : first;
   for (let page = 0; page < pagesMax && items.length < itemsMax && !deadline.aborted; page++) {
     const { json, headers } = await askService(platform, token, service, url);
-    items.push(...parseAt(service, z.array(z.unknown()).max(itemsMax).pipe(z.array(schema)), json));
+    const list = service === 'members' ? (json as { members?: unknown } | null)?.members : json;
+    items.push(...parseAt(service, z.array(z.unknown()).max(itemsMax).pipe(z.array(schema)), list));
     const next = /<([^<>]+)>[^<]*\brel="?next\b/i.exec(headers.get('link') ?? '')?.[1];
     if (next === undefined) return items;
     url = parseAt(service, z.string(), URL.parse(next, url)?.href);

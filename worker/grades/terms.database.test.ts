@@ -7,15 +7,28 @@ import Papa from 'papaparse';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { gradesOf } from '#content/course/grade.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { dayMs } from '#contract/time-units.ts';
+import { dayMs, hourMs } from '#contract/time-units.ts';
+import { issuerOf } from '#domain/platform/identity.ts';
 import { shownIn } from '#domain/platform/testing/gradebook.ts';
+import type { User } from '#domain/platform/testing/launch-claims.ts';
+import { readGrades } from '#domain/work/standing/grades.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { database } from '#server/database.ts';
-import { firstClick, linkedCourse, registeredPlatform, withLaunches } from '#server/entrances/lti/testing/journey.ts';
+import {
+  addLinks,
+  firstClick,
+  linkedCourse,
+  registeredPlatform,
+  withLaunches,
+} from '#server/entrances/lti/testing/journey.ts';
+import { asCohort } from '#server/readers.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { selectGradebookFile } from '#server/summaries/gradebook/files.ts';
 import { openTerm, takeTurn, termDay } from '#server/summaries/gradebook/testing/random-term.ts';
+import { sendZerosByForm } from '#server/summaries/sent-grades/actions.ts';
 import { examMinute } from '#server/testing/exam.ts';
+import { listedClass } from './testing/listed-class.ts';
 import { dialects, kata, overdue, postsTo, someClass, timeFor } from './testing/some-class.ts';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -30,8 +43,12 @@ test('with 600 learners and no change, a round posts no score and computes no gr
   const accounts = await database().account.createManyAndReturn({
     data: users.map(({ sub, email }) => ({ name: sub, email })),
   });
+  const linked = { issuer: issuerOf(platform.id), linkedAt: examMinute(0), signedOnAt: examMinute(0) };
   await database().membership.createMany({
     data: accounts.map((one) => ({ cohortId, accountId: one.id, role: 'learner', sharesSince: examMinute(0) })),
+  });
+  await database().identity.createMany({
+    data: accounts.map(({ id: accountId, name: subject }) => ({ ...linked, subject, accountId })),
   });
   await database().platformLearner.createMany({
     data: accounts.map((one) => ({ courseId: id, accountId: one.id, subject: one.name })),
@@ -55,9 +72,12 @@ test.each(terms)(
   '%s ends a term of lost answers with the grades of our file (seed %i) @slow',
   async (dialect, seed) => {
     const platform = await registeredPlatform(dialect);
+    // As in a cohort that an earlier version linked, learners rejoin by its code, and no class list comes.
+    platform.grantsClassList = false;
     const { at, round } = timeFor(platform, new Date(`${termDay}T10:00Z`));
     const { learners, cohorts } = await at(() => openTerm(kata, true));
     const cohort = cohorts[(seed + 1) % 2]!;
+    await database().cohort.update({ where: { id: cohort.id }, data: { keepsWaysIn: true } });
     const { course, link } = await at(() =>
       linkedCourse(platform, { ...cohort, cohort: cohort.id }, [kata, `${kata}--2`]),
     );
@@ -83,6 +103,8 @@ test.each(terms)(
       await round(15_000);
       if (turn % 12 > 0) continue;
       platform.meddle = meddle;
+      // The term is too short to wait for a course that has backed off.
+      await database().platformCourse.updateMany({ data: { retryAt: null } });
       await round(30_000);
       for (const arrive of delayed.splice(0)) await arrive();
       const file = await at(() => selectGradebookFile(cohort.instructor, cohort.id, 'gradebook-moodle.csv'));
@@ -96,6 +118,71 @@ test.each(terms)(
     }
     expect(lost).toBeGreaterThan(0);
     expect(await database().score.count({ where: { state: { not: 'sent' } } })).toBe(0);
+  },
+);
+
+const listedTerms = Array.from({ length: byDepth(3, 12) }, (_, seed) => [dialects[seed % 3]!, seed] as const);
+
+test.each(listedTerms)(
+  '%s ends a term of joiners and leavers with our grades (seed %i) @slow',
+  async (dialect, seed) => {
+    const given = await listedClass({ due: '2026-03-03T10:00' }, dialect);
+    const { platform, course, teacher, cohort, instructor, at, round, enrolled } = given;
+    const undated = `${kata}--2`;
+    await database().assignment.create({ data: { cohortId: cohort, kata, number: 2, title: 'Undated', points: 10 } });
+    await at(() => addLinks(platform, teacher, course, [undated]));
+    await given.giveDates('Late', { due: '2026-03-06T10:00' });
+    const random = randomOf(seed);
+    const users: User[] = [];
+    const accounts = new Map<User, Actor>();
+    const join = () => users.push(enrolled(`Learner ${users.length}`, { sections: [random.pick(['Early', 'Late'])] }));
+    const present = () => users.filter((user) => course.members.has(user));
+    for (let count = 0; count < 6; count++) join();
+    // The first never clicks, and never leaves.
+    const somebody = () => random.pick(present().slice(1));
+    const acts = {
+      join,
+      leave: () => present().length > 4 && platform.unenrol(course, somebody()),
+      comeBack() {
+        const [user] = course.former;
+        if (user && course.former.delete(user)) course.members.add(user);
+      },
+      async earn() {
+        const user = somebody();
+        if (!accounts.has(user)) accounts.set(user, await given.arrive(user));
+        const typed = { assignment: random.pick([kata, undated]), points: random.pick(['0', '7.5', '10']) };
+        await at(() => adjustAs(instructor, cohort, [accounts.get(user)!], typed));
+      },
+      importFile: () => given.importFile(present().map((user) => ({ ...user, section: user.sections![0] }))),
+    };
+    const { meddle } = platform;
+    const weathers: (typeof meddle)[] = [
+      meddle,
+      meddle,
+      async (_path, answer) => answer().then((one) => (random.chance(0.2) ? null : one)),
+    ];
+    for (let turn = 0; turn < 40; turn++) {
+      platform.meddle = meddle;
+      await acts[random.pick(['join', 'leave', 'leave', 'comeBack', 'earn', 'earn', 'earn', 'importFile'] as const)]();
+      platform.meddle = random.pick(weathers);
+      await round(4 * hourMs);
+    }
+    platform.meddle = meddle;
+    acts.leave();
+    await given.send(sendZerosByForm);
+    await round(hourMs);
+
+    const { learners } = await at(() => readGrades(asCohort(cohort)));
+    const gradesFor = (user: User) => learners.get(accounts.get(user)?.id ?? '')?.grades ?? [];
+    const ours = (user: User) =>
+      [kata, undated].map((id) => gradesFor(user).find(({ assignment }) => assignment === id)?.points ?? 0);
+    const theirs = ({ sub }: User) => course.links.map(({ column }) => shownIn(column!, sub));
+    expect(present().map(theirs)).toEqual(present().map(ours));
+    const roster = (await given.people()).filter(({ invitation }) => invitation !== null);
+    const listed = roster.filter((person) => person.listed).map(({ email }) => email);
+    expect(new Set(listed)).toEqual(new Set(present().map(({ email }) => email)));
+    expect(roster.flatMap(({ account }) => account ?? [])).toHaveLength(accounts.size);
+    expect([users.length > 6, course.former.size > 0, accounts.size > 1]).toEqual([true, true, true]);
   },
 );
 

@@ -1,4 +1,4 @@
-/** Gets the token for a platform's grade services, and notes for the operator whether that works. */
+/** Gets the token for a platform's services, and notes for the operator whether grades can flow. */
 import * as oidc from 'openid-client';
 import { hourSeconds, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
@@ -13,23 +13,28 @@ const failureLastsMs = minuteMs / 2;
 
 const held = new Map<string, { token: Promise<string>; untilMs: number }>();
 
-const keyOf = ({ id, clientId, tokenUrl, audience }: Platform): string => [id, clientId, tokenUrl, audience].join(' ');
+export function forgetTokens({ id }: Platform): void {
+  for (const key of held.keys()) if (key.startsWith(id)) held.delete(key);
+}
 
-export const forgetToken = (platform: Platform): void => void held.delete(keyOf(platform));
-
-export function tokenFor(database: PrismaClient, platform: Platform): Promise<string> {
+export function tokenFor(database: PrismaClient, platform: Platform, scope = gradeScopes): Promise<string> {
   const nowMs = now().getTime();
-  const known = held.get(keyOf(platform));
+  const key = [platform.id, platform.clientId, platform.tokenUrl, platform.audience, scope].join(' ');
+  const known = held.get(key);
   if (known && nowMs < known.untilMs) return known.token;
-  const token = requestToken(database, platform).then(({ access_token, expires_in = hourSeconds }) => {
-    held.set(keyOf(platform), { token, untilMs: nowMs + (Math.min(expires_in, hourSeconds) * 1000) / 2 });
+  const token = requestToken(database, platform, scope).then(({ access_token, expires_in = hourSeconds }) => {
+    held.set(key, { token, untilMs: nowMs + (Math.min(expires_in, hourSeconds) * 1000) / 2 });
     return access_token;
   });
-  held.set(keyOf(platform), { token, untilMs: nowMs + failureLastsMs });
+  held.set(key, { token, untilMs: nowMs + failureLastsMs });
   return token;
 }
 
-async function requestToken(database: PrismaClient, platform: Platform): Promise<oidc.TokenEndpointResponse> {
+async function requestToken(
+  database: PrismaClient,
+  platform: Platform,
+  scope: string,
+): Promise<oidc.TokenEndpointResponse> {
   const assertion = oidc.PrivateKeyJwt(await readSiteKey(database), {
     [oidc.modifyAssertion](header, claims) {
       // Moodle refuses a token from its future.
@@ -41,13 +46,16 @@ async function requestToken(database: PrismaClient, platform: Platform): Promise
   const client = clientOf(platform, assertion);
   client[oidc.customFetch] = async (url, init) =>
     Response.json((await askPlatform(platform, 'token', url, init as RequestInit)).json ?? null);
-  const where = { id: platform.id };
-  const answer = await oidc.clientCredentialsGrant(client, { scope: gradeScopes }).catch(async ({ cause }: Error) => {
+  async function note(tokenProblem: string | null): Promise<void> {
+    if (scope === gradeScopes)
+      await database.platform.updateMany({ where: { id: platform.id }, data: { tokenProblem } });
+  }
+  const answer = await oidc.clientCredentialsGrant(client, { scope }).catch(async ({ cause }: Error) => {
     const problem =
       cause instanceof PlatformProblem ? cause : new PlatformProblem('token', 'The answer holds no token.');
-    await database.platform.updateMany({ where, data: { tokenProblem: problem.message } });
+    await note(problem.message);
     throw problem;
   });
-  await database.platform.updateMany({ where, data: { tokenProblem: null } });
+  await note(null);
   return answer;
 }

@@ -35,6 +35,13 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'course-unlinked': ({ title }) => `Unlinked the platform’s course “${title}”`,
   'grades-resumed': ({ title }) => `Resumed sending grades to “${title}”`,
   'grades-resent': ({ title }) => `Sent grades to “${title}” again`,
+  'zeros-sent': ({ title }) => `Sent the zeros to “${title}”`,
+  'zeros-withdrawn': ({ title }) => `Took the zeros back from “${title}”`,
+  'ways-in-closed': () => 'Closed the join code and the roster’s links',
+  'staff-asked': () => 'Came from the platform as staff, and asked to assist',
+  'staff-declined': () => 'Declined an assistant from the platform',
+  'learner-admitted': () => 'Admitted a learner to exams',
+  'learner-off-platform': () => 'Marked a learner as not on the platform',
   'assistant-arrived': () => 'Joined from the platform as an assistant',
   'cohort-made': ({ name, from }) =>
     `Created the cohort “${name}”${from === undefined ? '' : ` as a copy of “${from}”`}`,

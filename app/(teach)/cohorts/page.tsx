@@ -34,7 +34,7 @@ export default async function CohortsPage({ searchParams }: { searchParams: Prom
         <table className="ledger mt-5">
           <LedgerHead columns={['Cohort', ['Your role', 'max-wide:hidden'], 'Join code', ['Learners', 'num']]} />
           <tbody>
-            {cohorts.map(({ id, name, role, assistant, learners, archived, joinCode }) => (
+            {cohorts.map(({ id, name, role, assistant, learners, archived, joinCode, platform }) => (
               <tr key={id} className={archived ? 'text-ink-3' : undefined}>
                 <th scope="row" className="wrap-anywhere">
                   <Link href={`/cohorts/${id}`}>
@@ -45,13 +45,17 @@ export default async function CohortsPage({ searchParams }: { searchParams: Prom
                   {role !== 'instructor' ? 'Operator' : assistant ? 'Assistant' : 'Instructor'}
                 </td>
                 <td className="whitespace-nowrap">
-                  {archived
-                    ? 'Archived'
-                    : joinCode && (
-                        <span className="font-mono" translate="no">
-                          {showJoinCode(joinCode)}
-                        </span>
-                      )}
+                  {archived ? (
+                    'Archived'
+                  ) : platform?.isOnlyWayIn ? (
+                    <span className="whitespace-normal wrap-anywhere">From {platform.name}</span>
+                  ) : (
+                    joinCode && (
+                      <span className="font-mono" translate="no">
+                        {showJoinCode(joinCode)}
+                      </span>
+                    )
+                  )}
                 </td>
                 <td className="num">{learners.toLocaleString('en-GB')}</td>
               </tr>

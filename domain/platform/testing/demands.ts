@@ -20,7 +20,7 @@ export const registrationSchema = z
       domain: z.string(),
       target_link_uri: z.url(),
       claims: z.array(z.string()),
-      custom_parameters: z.object({ context_id_history: z.literal('$Context.id.history') }),
+      custom_parameters: z.object({ context_id_history: z.literal('$Context.id.history') }).catchall(z.string()),
       messages: z.tuple([z.object({ type: z.literal('LtiDeepLinkingRequest'), placements: z.array(z.string()) })]),
     }),
   })
@@ -98,6 +98,8 @@ export async function checkDeepLink(token: string, data: string, expected: Expec
   const claims = await readSigned(token, expected.issuer, expected);
   z.object({
     nonce: once(expected),
+    // Blackboard's documentation asks for it.
+    sub: z.string(),
     [`${ims}/lti/claim/version`]: z.literal('1.3.0'),
     [`${ims}/lti/claim/message_type`]: z.literal('LtiDeepLinkingResponse'),
     [`${ims}/lti/claim/deployment_id`]: z.literal('1'),

@@ -1,6 +1,6 @@
 /**
- * A stand-in's gradebook. Moodle's rules were observed on version 5.0, and Canvas's and Brightspace's come from their
- * documentation. It demands a well-formed score even where they do not.
+ * A stand-in's gradebook. Moodle's rules were observed on version 5.0. Canvas's come from its source, and Brightspace's
+ * from its documentation. It demands a well-formed score even where they do not.
  */
 import { z } from 'zod';
 
@@ -12,7 +12,9 @@ interface Cell {
   override?: number | null;
   locked?: boolean;
   writtenMs: number;
+  /** Canvas's modules count the assignment as submitted from the first on. */
   attempts: number;
+  submittedAt?: string;
 }
 
 export interface Column {
@@ -21,7 +23,7 @@ export interface Column {
   resourceId: string | null;
   scoreMaximum: number;
   /** Why it takes no scores. */
-  closed?: 'unpublished' | 'ended' | 'deleting' | 'deleted';
+  closed?: 'unpublished' | 'deleting' | 'deleted';
   cells: Map<string, Cell>;
 }
 
@@ -35,7 +37,7 @@ const scoreSchema = z
     gradingProgress: z.enum(['FullyGraded', 'Pending', 'PendingManual', 'Failed', 'NotReady']),
     scoreGiven: z.number().min(0).optional(),
     scoreMaximum: z.number().positive().optional(),
-    [canvas]: z.strictObject({ new_submission: z.boolean() }).optional(),
+    [canvas]: z.strictObject({ new_submission: z.boolean(), submitted_at: z.iso.datetime().optional() }).optional(),
   })
   .refine(({ scoreGiven, scoreMaximum = -1 }) => scoreGiven === undefined || scoreGiven <= scoreMaximum);
 
@@ -45,25 +47,39 @@ export interface Rules {
   isLearner(userId: string): boolean;
 }
 
-/** Returns the HTTP status. Canvas's assignments allow one attempt here. */
-export function takeScore(column: Column, message: unknown, { dialect, nowMs, isLearner }: Rules): number {
+const answer = (status: number): Response => new Response(null, { status });
+
+export const canvasError = (status: 400 | 422, message: string): Response =>
+  Response.json({ errors: { type: status === 400 ? 'bad_request' : 'unprocessable_entity', message } }, { status });
+
+/** Canvas's assignments allow one attempt here. */
+export function takeScore(column: Column, message: unknown, { dialect, nowMs, isLearner }: Rules): Response {
+  const refusal = (words: string): Response => (dialect === 'canvas' ? canvasError(422, words) : answer(422));
   const score = scoreSchema.safeParse(message).data;
-  if (score === undefined) return 400;
-  if (!isLearner(score.userId)) return dialect === 'moodle' ? 400 : 422;
+  if (score === undefined) return answer(400);
+  if (!isLearner(score.userId))
+    return dialect === 'moodle' ? answer(400) : refusal('User not found in course or is not a student');
   const cell = column.cells.get(score.userId) ?? { raw: null, writtenMs: 0, attempts: 0 };
-  if (cell.locked || column.closed === 'deleting') return 500;
-  if (column.closed) return 422;
+  if (cell.locked || column.closed === 'deleting') return answer(500);
+  if (column.closed) return refusal('This assignment is still unpublished');
   const sentMs = Date.parse(score.timestamp);
   if (dialect === 'canvas') {
-    if (sentMs < cell.writtenMs) return 400;
-    if (score[canvas]?.new_submission !== false && ++cell.attempts > 1) return 422;
+    if (sentMs < cell.writtenMs) return canvasError(400, 'Provided timestamp before last updated timestamp');
+    const { new_submission: isNew = true, submitted_at: submittedAt = score.timestamp } = score[canvas] ?? {};
+    if (isNew && score.activityProgress !== 'Initialized') {
+      if (Date.parse(submittedAt) > nowMs + 60_000)
+        return canvasError(400, 'Provided submitted_at timestamp in the future');
+      if (cell.attempts > 0)
+        return refusal('The maximum number of allowed attempts has been reached for this submission');
+      Object.assign(cell, { attempts: 1, submittedAt });
+    }
     delete cell.override;
-  } else if (Math.floor(sentMs / 1000) <= Math.floor(cell.writtenMs / 1000)) return 409;
+  } else if (Math.floor(sentMs / 1000) <= Math.floor(cell.writtenMs / 1000)) return answer(409);
   const isTextColumn = dialect === 'moodle' && column.scoreMaximum > 100;
   const isGraded = score.scoreGiven !== undefined && score.gradingProgress === 'FullyGraded' && !isTextColumn;
   const raw = isGraded ? Number(((score.scoreGiven! / score.scoreMaximum!) * column.scoreMaximum).toFixed(2)) : null;
   column.cells.set(score.userId, Object.assign(cell, { raw, writtenMs: nowMs }));
-  return dialect === 'brightspace' ? 204 : 200;
+  return answer(dialect === 'brightspace' ? 204 : 200);
 }
 
 /** What people see in a cell. */

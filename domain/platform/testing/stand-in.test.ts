@@ -80,6 +80,7 @@ test('the stand-in refuses each faulty deep link', async () => {
   const claims = {
     aud: 'platform',
     nonce: 'new',
+    sub: 'tool',
     [lti('version')]: '1.3.0',
     [lti('message_type')]: 'LtiDeepLinkingResponse',
     [lti('deployment_id')]: '1',
@@ -109,7 +110,6 @@ test.each<[Dialect, string, { score?: object; cell?: object; column?: object }, 
   ['canvas', 'an override', { cell: { override: 17 } }, 200, 10],
   ['canvas', 'a second attempt', { cell: { attempts: 1 } }, 422, 5],
   ['canvas', 'an unpublished assignment', { column: { closed: 'unpublished' } }, 422, 5],
-  ['canvas', 'an ended course', { column: { closed: 'ended' } }, 422, 5],
   ['brightspace', 'a teacher’s score', { score: { userId: '3' } }, 422, 5],
 ])('the stand-in follows %s on %s', (dialect, _, over, status, shown) => {
   const cells = new Map([['7', { raw: 5, writtenMs: 10_000, attempts: 0, ...over.cell }]]);
@@ -127,5 +127,5 @@ test.each<[Dialect, string, { score?: object; cell?: object; column?: object }, 
     { ...score, ...over.score },
     { dialect, nowMs: 20_000, isLearner: (id) => id === '7' },
   );
-  expect([answer, shownIn(column, '7')]).toEqual([status, shown]);
+  expect([answer.status, shownIn(column, '7')]).toEqual([status, shown]);
 });

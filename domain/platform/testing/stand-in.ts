@@ -7,11 +7,23 @@ import { text } from 'node:stream/consumers';
 import { type JSONWebKeySet, SignJWT } from 'jose';
 import { checkDeepLink, checkLogin, checkTokenRequest, type Expected, ims, type Item } from './demands.ts';
 import { type Registration, registrationSchema } from './demands.ts';
-import { type Column, type Dialect, resultsOf, takeScore } from './gradebook.ts';
+import { listMembers } from './class-list.ts';
+import { canvasError, type Column, type Dialect, resultsOf, takeScore } from './gradebook.ts';
 import { claimsOf, type Click, type ClaimedCourse, type User } from './launch-claims.ts';
 
 export const newKey = (kid: string) => ({ kid, ...generateKeyPairSync('rsa', { modulusLength: 2048 }) });
 const usualKey = newKey('first');
+
+const membersScope = `${ims}/lti-nrps/scope/contextmembership.readonly`;
+
+const gradesScope = (name: string): string => `${ims}/lti-ags/scope/${name}`;
+
+const services: Record<string, { scope: string; header: string; type: string }> = {
+  'GET memberships': { scope: membersScope, header: 'accept', type: 'lti-nrps.v2.membershipcontainer' },
+  'GET courses': { scope: gradesScope('lineitem.readonly'), header: 'accept', type: 'lis.v2.lineitemcontainer' },
+  'GET results': { scope: gradesScope('result.readonly'), header: 'accept', type: 'lis.v2.resultcontainer' },
+  'POST scores': { scope: gradesScope('score'), header: 'content-type', type: 'lis.v1.score' },
+};
 
 const status = (code: number, body: string | null = null): Response => new Response(body, { status: code });
 const html = (body: string): Response => new Response(body, { headers: { 'content-type': 'text/html' } });
@@ -28,6 +40,10 @@ export class StandIn {
   readonly clientId = randomUUID();
   origin = '';
   key = usualKey;
+  /** An administrator's choices. */
+  grantsClassList = true;
+  isAnonymous = false;
+  issuer: string | undefined;
   tool!: Registration;
   clock = (): number => Date.now();
   toolKeys = async (): Promise<JSONWebKeySet> => (await fetch(this.tool.jwks_uri)).json() as Promise<JSONWebKeySet>;
@@ -67,7 +83,7 @@ export class StandIn {
   stop = (): void => this.#server.close().closeAllConnections();
 
   get expected(): Expected {
-    const issuer = this.dialect === 'canvas' ? 'https://canvas.invalid' : this.origin;
+    const issuer = this.issuer ?? (this.dialect === 'canvas' ? 'https://canvas.invalid' : this.origin);
     const audience = this.dialect === 'brightspace' ? 'https://audience.invalid' : `${this.origin}/token`;
     return {
       issuer,
@@ -89,10 +105,27 @@ export class StandIn {
 
   /** A copy keeps the links' parameters, and gets new columns. */
   addCourse(original?: ClaimedCourse): ClaimedCourse {
-    const course: ClaimedCourse = { id: String(this.#courses.length), history: original?.id ?? '', links: [] };
+    const course: ClaimedCourse = {
+      id: String(this.#courses.length),
+      history: original?.id ?? '',
+      links: [],
+      members: new Set(),
+      former: new Set(),
+    };
     this.#courses.push(course);
     for (const link of original?.links ?? []) this.addLink(course, link);
     return course;
+  }
+
+  unenrol(course: ClaimedCourse, user: User): void {
+    course.members.delete(user);
+    course.former.add(user);
+  }
+
+  /** As Moodle does by default: the course keeps its id, its staff, its links and their columns. */
+  reset(course: ClaimedCourse): void {
+    for (const user of course.members) if (user.role === 'Learner') this.unenrol(course, user);
+    for (const { column } of course.links) column?.cells.clear();
   }
 
   /** What its administrator's browser opens after they paste the tool's address. */
@@ -112,6 +145,14 @@ export class StandIn {
 
   columnsUrl = ({ id }: ClaimedCourse): string =>
     `${this.origin}${this.dialect === 'canvas' ? '/api/lti' : ''}/courses/${id}`;
+
+  membersUrl = (course: ClaimedCourse): string =>
+    `${this.columnsUrl(course)}/${this.dialect === 'canvas' ? 'names_and_roles' : 'memberships'}`;
+
+  get #setting() {
+    const parameters = this.tool[`${ims}/lti-tool-configuration`]?.custom_parameters ?? {};
+    return { dialect: this.dialect, isAnonymous: this.isAnonymous, parameters };
+  }
 
   #urlOf = (column: Column): string =>
     `${this.origin}/columns/${this.#columns.indexOf(column)}${this.dialect === 'moodle' ? '?type_id=1' : ''}`;
@@ -140,7 +181,8 @@ export class StandIn {
           return status(401, 'token_already_used');
         this.tool = registrationSchema.parse(await request.json());
         const deployed = dialect === 'brightspace' ? {} : { deployment_id: '1' };
-        return Response.json({ client_id: clientId, [`${ims}/lti-tool-configuration`]: deployed });
+        const where = dialect === 'canvas' ? deployed : { [`${ims}/lti-tool-configuration`]: deployed };
+        return Response.json({ client_id: clientId, ...where });
       }
       case 'GET /keys':
         return Response.json({ keys: [{ ...this.key.publicKey.export({ format: 'jwk' }), kid: this.key.kid }] });
@@ -162,29 +204,31 @@ export class StandIn {
         return html('<p>Added.</p>');
       case 'POST /token': {
         const token = randomUUID();
-        this.tokens.set(`Bearer ${token}`, {
-          scopes: await checkTokenRequest(await form(), expected),
-          untilMs: this.clock() + 3_600_000,
-        });
+        const scopes = await checkTokenRequest(await form(), expected);
+        if (!this.grantsClassList && scopes.includes(membersScope)) return status(400, '{"error":"invalid_scope"}');
+        this.tokens.set(`Bearer ${token}`, { scopes, untilMs: this.clock() + 3_600_000 });
         return html(JSON.stringify({ access_token: token, token_type: 'Bearer', expires_in: 3600 }));
       }
       default:
-        return this.#serveGrades(request);
+        return this.#serve(request);
     }
   }
 
   async #authorise(query: Record<string, string>): Promise<Response> {
     const click = this.#clicks[Number(query['lti_message_hint'])]!;
     const { nonce, state, redirect_uri } = checkLogin(query, click.user.sub, this.expected);
-    const { course, link } = click;
+    const { user, course, link } = click;
+    if (user.role !== 'Administrator') course.members.add(user);
+    course.former.delete(user);
     const urls = {
       lineitems: this.columnsUrl(course),
       lineitem: link?.column && this.#urlOf(link.column),
+      members: this.grantsClassList ? this.membersUrl(course) : undefined,
       back: `${this.origin}/back?${course.id}`,
     };
     const iat = Math.floor(this.clock() / 1000);
     const claims = { iss: this.expected.issuer, aud: this.clientId, iat, exp: iat + 60, nonce };
-    const token = await new SignJWT({ ...claims, ...claimsOf(click, this.dialect, urls), ...click.claims })
+    const token = await new SignJWT({ ...claims, ...claimsOf(click, { ...this.#setting, urls }), ...click.claims })
       .setProtectedHeader({ alg: 'RS256', typ: 'JWT', kid: this.key.kid, ...click.header })
       .sign(
         click.header?.alg === 'HS256'
@@ -195,38 +239,46 @@ export class StandIn {
   }
 
   /** It lets nobody create or change a column. */
-  async #serveGrades(request: Request): Promise<Response> {
+  async #serve(request: Request): Promise<Response> {
     const url = new URL(request.url);
     const [, kind, id, part = kind] = url.pathname.replace('/api/lti', '').split('/');
-    const services: Record<string, string[]> = {
-      'GET courses': ['lineitem.readonly', 'accept', 'v2.lineitemcontainer'],
-      'GET results': ['result.readonly', 'accept', 'v2.resultcontainer'],
-      'POST scores': ['score', 'content-type', 'v1.score'],
-    };
-    const [scope, header, type] = services[`${request.method} ${part}`]!;
+    const service = services[`${request.method} ${part === 'names_and_roles' ? 'memberships' : part}`]!;
     const token = this.tokens.get(request.headers.get('authorization') ?? '');
-    if (!token?.scopes.includes(`${ims}/lti-ags/scope/${scope}`) || token.untilMs < this.clock()) return status(401);
-    if (request.headers.get(header!) !== `application/vnd.ims.lis.${type}+json`) return status(400);
-    if (part === 'courses') {
-      const own = this.#columns.filter(({ course, closed }) => course === id && closed !== 'deleted');
+    if (!token?.scopes.includes(service.scope) || token.untilMs < this.clock()) return status(401);
+    if (request.headers.get(service.header) !== `application/vnd.ims.${service.type}+json`) return status(400);
+    const column = kind === 'columns' ? this.#columns[Number(id)] : undefined;
+    const course = this.#courses[Number(kind === 'columns' ? column?.course : id)];
+    if (course === undefined || column?.closed === 'deleted') return status(404);
+    if (service.scope === membersScope) {
+      const members = listMembers(course, url.searchParams.get('rlid'), this.#setting);
+      return this.#page(url, members, (some) => ({ id: url.href, context: { id }, members: some }));
+    }
+    if (this.dialect === 'canvas' && course.endsAt && course.endsAt.getTime() <= this.clock())
+      return canvasError(422, 'This course has concluded. AGS requests will no longer be accepted for this course.');
+    if (column === undefined) {
+      const own = this.#columns.filter((one) => one.course === id && one.closed !== 'deleted');
       return this.#page(
         url,
         own.map((one) => ({ id: this.#urlOf(one), label: one.label, resourceId: one.resourceId })),
       );
     }
-    const column = this.#columns[Number(id)];
-    if (column === undefined || column.closed === 'deleted') return status(404);
     if (part === 'results') return this.#page(url, resultsOf(column));
-    const isLearner = (sub: string) => this.#users.get(sub)?.role === 'Learner';
-    return status(takeScore(column, await request.json(), { dialect: this.dialect, nowMs: this.clock(), isLearner }));
+    const isLearner = (sub: string): boolean => {
+      const user = this.#users.get(sub);
+      return user?.role === 'Learner' && !course.former.has(user);
+    };
+    return takeScore(column, await request.json(), { dialect: this.dialect, nowMs: this.clock(), isLearner });
   }
 
   /** Moodle breaks if it is asked for pages. The others give one item a page here, unless Canvas is asked for more. */
-  #page(url: URL, items: object[]): Response {
-    if (this.dialect === 'moodle') return url.searchParams.has('limit') ? status(404) : Response.json(items);
-    if (url.searchParams.has('per_page')) return Response.json(items);
+  #page(url: URL, items: object[], wrap = (some: object[]): object => some): Response {
+    if (this.dialect === 'moodle') return url.searchParams.has('limit') ? status(404) : Response.json(wrap(items));
+    if (url.searchParams.has('per_page')) return Response.json(wrap(items));
     const page = Number(url.searchParams.get('page'));
-    const next = page + 1 < items.length ? `,<${url.origin}${url.pathname}?page=${page + 1}>; rel="next"` : '';
-    return Response.json(items.slice(page, page + 1), { headers: { link: `<${url.href}>; rel="current"${next}` } });
+    const following = new URL(url);
+    following.searchParams.set('page', String(page + 1));
+    const next = page + 1 < items.length ? `,<${following.href}>; rel="next"` : '';
+    const headers = { link: `<${url.href}>; rel="current"${next}` };
+    return Response.json(wrap(items.slice(page, page + 1)), { headers });
   }
 }

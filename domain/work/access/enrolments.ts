@@ -2,7 +2,13 @@
 import type { Adjustment, Enrolment, OtherWindow } from '#content/course/enrolment.ts';
 import { momentOf } from '#contract/teaching/moment-of.ts';
 import { isAmong, ms, readBulk } from '#domain/bulk-sql.ts';
-import { datesOf, learnersWindows, windowPrecedence, type StoredWindow } from '#domain/course/other-windows.ts';
+import {
+  datesOf,
+  learnersWindows,
+  sectionsWindows,
+  windowPrecedence,
+  type StoredWindow,
+} from '#domain/course/other-windows.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { CohortReader, Viewer } from './reader.ts';
 import { sharesGrades } from './sharing.ts';
@@ -121,6 +127,21 @@ export async function readEnrolments(
       return [accountId, shares ? enrolment : { ...enrolment, examsOnly: true }];
     }),
   );
+}
+
+/** What would hold for somebody who joined now, by their cell in the roster's column of sections. */
+export async function readSectionEnrolments(
+  { database, id }: CohortReader,
+  zone: string,
+  cells: readonly (string | null)[],
+): Promise<Map<string | null, Enrolment>> {
+  const entry = sql`select ${id}::uuid as "cohortId", null as "accountId", listed as cell`;
+  const rows = await database.$queryRaw<{ cell: string | null; windows: StoredWindow[] | null }[]>`
+    select listed as cell, (select jsonb_agg(${windowItems}) from (${sectionsWindows(entry)}) as windows) as windows
+    from json_array_elements_text(${JSON.stringify([...new Set(cells)])}::json) as listed`;
+  const nothing = { granted: null, adjustments: null, excused: null, sittings: null, regraded: null };
+  const blank = { ...nothing, joinedMs: 0, leftMs: null, extraPercent: 0, extraMinutes: 0 };
+  return new Map(rows.map(({ cell, windows }) => [cell, parseEnrolments(id, zone, [{ ...blank, windows }])[0]!]));
 }
 
 /** The ids of the accounts that have started one of the cohort's present exams. */

@@ -6,6 +6,7 @@ import { remembered } from '#content/course/remembered.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
+import { platformToLink } from '#domain/platform/unlinked.ts';
 import { courseColumns, courseOfRow, type CourseRow } from '#domain/course/read-course.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
 import { Prisma, type CohortRole } from '#prisma/generated/client.ts';
@@ -32,6 +33,9 @@ export interface OwnMembership extends CourseRow, EnrolmentRow, StoredNotice {
   answeredSharing: boolean;
   shares: boolean;
   extraById: string | null;
+  /** The name of the cohort's platform, if this account has yet to be linked to it. */
+  platformToLink: string | null;
+  hasPlatform: boolean;
 }
 
 /** In the order of the cohorts' names, and without those that the viewer has left. */
@@ -42,6 +46,7 @@ export const listMemberships = (viewer: Viewer): Promise<readonly OwnMembership[
       select c.id, c.name, c."closedAt" is not null as archived, m.role::text, c."closedUntilPass",
         (m."gradesStaySince" is not null or m."gradesDeclinedAt" is not null) as "answeredSharing",
         m."sharesSince" is not null as shares,
+        case when not m."offPlatform" then ${platformToLink} end as "platformToLink", exists (select from "PlatformCourse" where "cohortId" = c.id) as "hasPlatform",
         m."extraById", c.notice, c."noticeAt", ${courseColumns}, ${enrolmentColumns(viewer)}
       from "Membership" m join "Cohort" c on c.id = m."cohortId"
       where m."accountId" = ${viewer.id}::uuid and m."leftAt" is null

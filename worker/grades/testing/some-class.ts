@@ -7,7 +7,7 @@ import { enrol } from '#server/cohorts/cohort/members.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
 import { post, registeredPlatform } from '#server/entrances/lti/testing/journey.ts';
-import { signInAs, storedCourse, type TestPlatform } from '#server/entrances/lti/testing/journey.ts';
+import { signInAs, storedCourse, storeIdentity, type TestPlatform } from '#server/entrances/lti/testing/journey.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { resendGradesByForm } from '#server/summaries/sent-grades/actions.ts';
 import { someActor } from '#server/testing/database.ts';
@@ -42,6 +42,7 @@ export async function someClass(terms: object = {}, dialect?: Dialect) {
   const { id, course, link } = await at(() => storedCourse(platform, taught));
   const user = platform.addUser('Learner');
   await at(() => enrol(cohort, learner));
+  await storeIdentity(platform, user, learner);
   await database().platformLearner.create({ data: { courseId: id, accountId: learner.id, subject: user.sub } });
   const column = link.column!;
   return {

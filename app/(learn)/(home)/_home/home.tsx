@@ -14,6 +14,7 @@ import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 import { CourseCalendar } from './course/course-calendar.tsx';
 import { ExamNotes } from './exam-notes.tsx';
 import { Invitations } from './invitations.tsx';
+import { LinkNotes } from './link-notes.tsx';
 import { loadHome } from './state/load-home.ts';
 import { OwnMap } from './map/own-map.tsx';
 import { StandardLine } from './map/standard-line.tsx';
@@ -48,6 +49,7 @@ export async function Home() {
         )}
         <DiskNotice disk={disk} />
         <Invitations actor={actor} />
+        <LinkNotes account={actor.id} />
         <Notices account={actor.id} />
         <Unread account={actor.id} />
         <ExamNotes home={home} />

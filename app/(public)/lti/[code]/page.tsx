@@ -8,6 +8,7 @@ import { Brand } from '#ui/shell/brand.tsx';
 import { CreateAccount, Join, LinkAccount, SignInFirst } from './_launch/account-steps.tsx';
 import { Choose, LinkCourse } from './_launch/course-steps.tsx';
 import { Narrow } from './_launch/layouts.tsx';
+import { Preview, WaitForInstructor } from './_launch/staff-steps.tsx';
 
 export const metadata: Metadata = { title: 'Continue from your course' };
 
@@ -29,7 +30,7 @@ export default async function LaunchPage({ params }: { params: Promise<{ code: s
 function show(step: LaunchStep, launch: Launch, actor: Actor | null) {
   switch (step.kind) {
     case 'enter':
-    case 'assist':
+    case 'ask':
     case 'arrive':
       // Only a route can set cookies.
       return redirect(`/api/lti/launch/${launch.id}`);
@@ -41,6 +42,10 @@ function show(step: LaunchStep, launch: Launch, actor: Actor | null) {
           </p>
         </Narrow>
       );
+    case 'preview':
+      return <Preview launch={launch} link={step.link} />;
+    case 'wait':
+      return <WaitForInstructor launch={launch} />;
     case 'create-account':
       return <CreateAccount launch={launch} />;
     case 'link-account':

@@ -24,6 +24,7 @@ import { cohortTitle, type CohortPageProps } from '../_cohort/cohort-title.ts';
 import { FinalGrades } from '../_cohort/final-grades.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
+import { PlatformNotes } from '../_cohort/platform-notes.tsx';
 import { Page } from '../_cohort/subpage.tsx';
 import { SuiteWarning } from '../_katas/suite-warning.tsx';
 import './cohort.css';
@@ -61,6 +62,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
         hasFinalGrades={final?.kind === 'found'}
       />
       {!cohort.archived && <SuiteWarning actor={actor} cohort={id} />}
+      {!cohort.archived && cohort.platform && <PlatformNotes cohort={cohort} courses={linked} />}
       <ExamLines cohort={id} exams={exams} nowMs={nowMs} />
       {notice && (
         <div className="mb-5">
@@ -69,7 +71,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
       )}
       <div className="cohort">
         <div className="grid min-w-0 gap-8">
-          {steps && <Checklist title="Before the first day" steps={listFirstSteps(id, steps, cohort.learners)} />}
+          {steps && <Checklist title="Before the first day" steps={listFirstSteps(cohort, steps)} />}
           {works && (
             <Board
               cohort={id}
@@ -88,7 +90,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
         </div>
         <div className="cohort-side">
           {works && <CohortWork cohort={id} board={board} side={side} nowMs={nowMs} />}
-          <CohortDetails cohort={cohort} own={actor.id} linked={linked.length > 0} />
+          <CohortDetails cohort={cohort} own={actor.id} />
         </div>
       </div>
       {!cohort.archived && <LiveCohort cohort={id} pulse={pulse} />}

@@ -31,7 +31,7 @@ export function ArchiveCohort({ cohort, archived }: { cohort: string; archived: 
           fields={fields}
           onClose={() => setPreview(null)}
         >
-          {preview.kind === 'archive' ? <IfArchived {...preview} /> : <IfRestored {...preview} />}
+          {preview.kind === 'archive' ? <IfArchived cohort={cohort} {...preview} /> : <IfRestored {...preview} />}
         </Question>
       )}
     </>

@@ -1,12 +1,21 @@
 /** What an instructor reads before they archive or restore a cohort. */
 import { counted } from '#contract/text/counted.ts';
 import type { ArchivePreview, RestorePreview } from '#server/summaries/gradebook/caveats.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { PointChanges } from '#ui/grade/point-changes.tsx';
+import { listedNames } from '#ui/text/listed-names.ts';
 import { AffectedNote } from './affected-note.tsx';
 
-export function IfArchived({ kept, hidden, awaitingReview, awaitingVerdict, notYetDue, pending }: ArchivePreview) {
+export function IfArchived({ cohort, ...preview }: ArchivePreview & { cohort: string }) {
+  const { kept, hidden, awaitingReview, awaitingVerdict, notYetDue, pending, unsent } = preview;
   return (
     <>
+      {unsent.length > 0 && (
+        <p className="note note-ochre block">
+          <Link href={`/cohorts/${cohort}/platform`}>Send the zeros now</Link>, and see that {listedNames(unsent)} has
+          every grade before you archive. A platform may leave an empty cell out of a total.
+        </p>
+      )}
       {kept > 0 && (
         <p className="text-ink">
           The grades of {counted(kept, 'learner')} become final as they stand now. You can still see and export them.
@@ -35,7 +44,7 @@ export function IfArchived({ kept, hidden, awaitingReview, awaitingVerdict, notY
 export function IfRestored({ changes }: RestorePreview) {
   return (
     <>
-      <p>The join code and links will work again, and instructors will be able to see learners’ work.</p>
+      <p>People will be able to join again, and instructors will be able to see learners’ work.</p>
       {changes !== null && (
         <div>
           <p>

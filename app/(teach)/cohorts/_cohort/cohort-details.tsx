@@ -16,11 +16,10 @@ interface CohortDetailsProps {
   cohort: CohortDetail;
   /** The viewer's account. */
   own: string;
-  linked: boolean;
 }
 
-export function CohortDetails({ cohort, ...view }: CohortDetailsProps) {
-  const { id, name, archived, joinCode, members, role, learners, leads } = cohort;
+export function CohortDetails({ cohort, own }: CohortDetailsProps) {
+  const { id, name, archived, joinCode, members, role, learners, leads, platform } = cohort;
   const instructors = members.filter((member) => member.role === 'instructor').length;
   const rows = members.map((one): PackedMember => [
     one.id,
@@ -34,7 +33,7 @@ export function CohortDetails({ cohort, ...view }: CohortDetailsProps) {
   return (
     <section>
       <h2 className="side-head">Cohort</h2>
-      {!archived && joinCode !== null && (
+      {!archived && joinCode !== null && !platform?.isOnlyWayIn && (
         <Details title="Join code" open={learners === 0}>
           <JoinCode code={showJoinCode(joinCode)} link={`/join/${joinCode}`} />
           <div className="mt-3">
@@ -50,7 +49,14 @@ export function CohortDetails({ cohort, ...view }: CohortDetailsProps) {
           </div>
         </Details>
       )}
-      <Members cohort={id} count={members.length} members={JSON.stringify(rows)} leads={leads} {...view} />
+      <Members
+        cohort={id}
+        count={members.length}
+        members={JSON.stringify(rows)}
+        leads={leads}
+        own={own}
+        platform={platform}
+      />
       <Details title="Instructors" aside={String(instructors)}>
         {leads ? (
           <AppointInstructor cohort={id} />

@@ -23,7 +23,7 @@ interface CohortHeadProps {
 }
 
 export function CohortHead({ cohort, notice, waiting, linked, hasFinalGrades }: CohortHeadProps) {
-  const { id, name, learners, archived, joinCode } = cohort;
+  const { id, name, learners, archived, joinCode, platform } = cohort;
   const hasGradebook = archived ? hasFinalGrades : learners + cohort.former.length > 0;
   return (
     <header className="cohort-head">
@@ -35,6 +35,13 @@ export function CohortHead({ cohort, notice, waiting, linked, hasFinalGrades }: 
           {counted(learners, 'learner')}.{' '}
           {archived || joinCode === null ? (
             'Archived.'
+          ) : platform?.isOnlyWayIn ? (
+            <>
+              They join from {platform.name}.{' '}
+              <Link href={`/cohorts/${id}/people`} className="whitespace-nowrap">
+                Class list
+              </Link>
+            </>
           ) : (
             <>
               Join code{' '}

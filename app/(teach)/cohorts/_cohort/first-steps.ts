@@ -2,15 +2,15 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { publicKatas } from '#domain/kata/known-katas.ts';
+import type { CohortRow } from '#server/cohorts/cohort/queries.ts';
 import type { FirstSteps } from '#server/summaries/board/first-steps.ts';
 import type { ChecklistItem } from '#ui/controls/checklist.tsx';
 
 const firstKata = publicKatas.all[0]!;
 
-/** `learners`: how many have joined, by their own link or by the code. */
-export function listFirstSteps(cohort: string, steps: FirstSteps, learners: number): ChecklistItem[] {
+export function listFirstSteps({ id, learners, platform }: CohortRow, steps: FirstSteps): ChecklistItem[] {
   const { timeZone, course, invited, joined, tried } = steps;
-  const page = `/cohorts/${cohort}`;
+  const page = `/cohorts/${id}`;
   return [
     {
       done: true,
@@ -35,12 +35,19 @@ export function listFirstSteps(cohort: string, steps: FirstSteps, learners: numb
         : 'Start a kata yourself. It doesn’t count towards this cohort’s results.',
       action: { label: 'Try a kata', href: `/katas/${firstKata.slug}` },
     },
-    {
-      done: invited > 0 || learners > 0,
-      title: 'Invite people',
-      note: invited > 0 ? linksNote(invited, joined) : 'Paste a list of people, or give everyone the join code.',
-      action: { label: 'Invite people', href: `${page}/people` },
-    },
+    platform?.isOnlyWayIn
+      ? {
+          done: invited > 0 || learners > 0,
+          title: 'Check the class list',
+          note: `Learners join by a link in ${platform.name}. Add any sections before the first exam.`,
+          action: { label: 'Class list', href: `${page}/people` },
+        }
+      : {
+          done: invited > 0 || learners > 0,
+          title: 'Invite people',
+          note: invited > 0 ? linksNote(invited, joined) : 'Paste a list of people, or give everyone the join code.',
+          action: { label: 'Invite people', href: `${page}/people` },
+        },
     {
       done: false,
       title: 'Wait for the first submission',

@@ -5,6 +5,7 @@
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { appointInstructorByForm, dismissMemberByForm } from '#server/cohorts/cohort/actions.ts';
+import type { CohortRow } from '#server/cohorts/cohort/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Moment } from '#ui/time/moment.tsx';
@@ -41,11 +42,10 @@ interface MembersProps {
   own: string;
   /** Whether the viewer may change the staff. */
   leads: boolean;
-  /** Whether a platform's course leads into the cohort. */
-  linked: boolean;
+  platform: CohortRow['platform'];
 }
 
-export function Members({ cohort, count, members, own, leads, linked }: MembersProps) {
+export function Members({ cohort, count, members, own, leads, platform }: MembersProps) {
   const [open, setOpen] = useState(false);
   const [told, setTold] = useState('');
   return (
@@ -78,7 +78,7 @@ export function Members({ cohort, count, members, own, leads, linked }: MembersP
                   {member.role !== 'learner' && !member.removed && (
                     <ChangeRole cohort={cohort} member={member} onDone={setTold} />
                   )}
-                  <Dismiss linked={linked} cohort={cohort} member={member} onDone={setTold} />
+                  <Dismiss platform={platform} cohort={cohort} member={member} onDone={setTold} />
                 </span>
               )}
             </li>
@@ -117,7 +117,7 @@ function ChangeRole({ cohort, member: { name, email, role }, onDone }: ChangePro
   );
 }
 
-function Dismiss({ cohort, member, linked, onDone }: ChangeProps & Pick<MembersProps, 'linked'>) {
+function Dismiss({ cohort, member, platform, onDone }: ChangeProps & Pick<MembersProps, 'platform'>) {
   const { id, name, email, role, earlierTerms } = member;
   return (
     <AskFirst
@@ -146,8 +146,8 @@ function Dismiss({ cohort, member, linked, onDone }: ChangeProps & Pick<MembersP
               : 'Their grades stay with the cohort, and you’ll still see what they submitted for the course as a member. You won’t see later work.'}
           </p>
           <p>Any exam that they have started here stays with the cohort, and so does its grade.</p>
-          <p>They can rejoin with the join code. To prevent that, replace the code.</p>
-          {linked && <p>They can also rejoin from the platform, until you remove them from the course there.</p>}
+          {!platform?.isOnlyWayIn && <p>They can rejoin with the join code. To prevent that, replace the code.</p>}
+          {platform && <p>They can rejoin from {platform.name}, until you remove them from the course there.</p>}
         </>
       ) : (
         <p>They’ll lose access to the cohort and its learners’ work. Their reviews are kept.</p>

@@ -12,7 +12,7 @@ const fields = {
   },
   issuer: { label: 'Issuer', hint: 'Also called the platform ID.' },
   clientId: { label: 'Client ID' },
-  deployments: { label: 'Deployment IDs' },
+  deployments: { label: 'Deployment IDs', hint: 'Only Blackboard needs them.', required: false },
   authorisationUrl: { label: 'Authentication request URL' },
   tokenUrl: { label: 'Access token URL' },
   keysUrl: { label: 'Public key set URL' },

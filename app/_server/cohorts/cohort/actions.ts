@@ -3,13 +3,13 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
-import type { FormAction } from '#contract/site/form-state.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { missing } from '#server/refusal.ts';
 import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
 import { scriptAction } from '#server/requests/request/script-action.ts';
-import { requireActor, type Actor } from '#server/requests/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { answerSharing } from './agreement.ts';
+import { cohortAction } from './cohort-action.ts';
 import { archiveCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
 import {
   appointInstructor,
@@ -23,21 +23,6 @@ import {
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
-
-/** A signed-in user's form. `act` checks their rights in the cohort, and `message` words its success. */
-const cohortAction = <Input>(
-  schema: z.ZodType<Input>,
-  act: (actor: Actor, input: Input) => Promise<CohortDone>,
-  message: (input: Input) => string,
-): FormAction =>
-  formAction({
-    schema,
-    who: requireActor,
-    async act(actor, input) {
-      const done = await act(actor, input);
-      return done.kind === 'done' ? { kind: 'done', message: message(input) } : done;
-    },
-  });
 
 export const renameCohortByForm = cohortAction(
   z.object({ cohort, name: nameSchema }),

@@ -1,5 +1,6 @@
 /** Finds the cohort that a join code opens. */
 import { readJoinCode } from '#domain/cohort/join-code.ts';
+import { comeFrom, readOnlyWayIn } from '#domain/platform/ways-in.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
@@ -21,6 +22,8 @@ export async function findJoinable(actor: Actor, typed: string): Promise<Joinabl
   const { id, name } = cohort;
   const decision = mayJoin(await roleIn(id, actor.id));
   if (decision.kind === 'denied') return { kind: 'member', name, message: decision.message };
+  const platform = await readOnlyWayIn(database(), id);
+  if (platform !== null) return refused(comeFrom(platform));
   return { kind: 'open', code: cohort.joinCode, name, id };
 }
 

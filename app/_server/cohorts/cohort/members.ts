@@ -47,7 +47,7 @@ export async function addLearner(
   // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
   const rejoined = await transaction.membership.updateMany({
     where: { cohortId, accountId, leftAt: { not: null } },
-    data: { ...place, leftAt: null, declinedAt: null, gradesDeclinedAt: null },
+    data: { ...place, leftAt: null, declinedAt: null, gradesDeclinedAt: null, admitted: false, offPlatform: false },
   });
   if (rejoined.count > 0) {
     const kept = { by: accountId, cohort: cohortId, about: accountId };
@@ -172,15 +172,20 @@ export const dismissMember = (actor: Actor, cohortId: string, accountId: string)
     const member = await readDeparting(cohortId, accountId, transaction);
     const decision = mayDismiss(actor, await placeIn(cohortId, actor.id, transaction), member);
     if (decision.kind === 'denied') return refused(decision.message);
-    await end(transaction, cohortId, accountId);
+    await end(transaction, cohortId, accountId, { offPlatform: true });
     const kind = member.place!.role === 'learner' ? 'learner-dismissed' : 'instructor-dismissed';
     await keepChange(transaction, { kind, detail: {}, by: actor.id, cohort: cohortId, about: accountId });
     return { kind: 'done' };
   });
 
-async function end(transaction: Prisma.TransactionClient, cohortId: string, accountId: string): Promise<void> {
+async function end(
+  transaction: Prisma.TransactionClient,
+  cohortId: string,
+  accountId: string,
+  also: Prisma.MembershipUpdateInput = {},
+): Promise<void> {
   await transaction.membership.update({
     where: { cohortId_accountId: { cohortId, accountId } },
-    data: { leftAt: now() },
+    data: { leftAt: now(), ...also },
   });
 }

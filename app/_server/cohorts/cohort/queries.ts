@@ -24,6 +24,8 @@ export type CohortRow = {
   timeZone: string;
   /** Null for a learner. */
   joinCode: string | null;
+  /** The name of its platform, if it has one, and whether that is its only way in. */
+  platform: { name: string; isOnlyWayIn: boolean } | null;
 };
 
 export type CohortDetail = CohortRow & Members & { leads: boolean };
@@ -61,7 +63,7 @@ const present = { leftAt: null };
 const listedFor = (actor: Actor): Prisma.CohortWhereInput =>
   actor.operator ? {} : { memberships: { some: { ...present, accountId: actor.id } } };
 
-type Listed = Omit<CohortRow, 'learners' | 'joinCode'>;
+type Listed = Omit<CohortRow, 'learners' | 'joinCode' | 'platform'>;
 
 const rowOf = ({ id, name, archivedAt, timeZone, memberships }: Cohort & { memberships: StaffPlace[] }): Listed => ({
   id,
@@ -81,14 +83,17 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
     where: { id, ...listedFor(actor) },
     include: {
       memberships: { where: { ...present, accountId: actor.id }, select: { role: true, assistant: true } },
+      platformCourses: { select: { platform: { select: { name: true } } }, orderBy: { id: 'asc' } },
       _count: { select: { memberships: { where: { ...present, role: 'learner', account: { removedAt: null } } } } },
     },
     orderBy: [{ archivedAt: { sort: 'asc', nulls: 'first' } }, { name: 'asc' }, { id: 'asc' }],
   });
   return cohorts.map((cohort) => {
+    const name = cohort.platformCourses[0]?.platform.name;
+    const platform = name === undefined ? null : { name, isOnlyWayIn: !cohort.keepsWaysIn };
     const row = rowOf(cohort);
     const manages = mayManageCohort(actor, row.role).kind === 'allowed';
-    return { ...row, learners: cohort._count.memberships, joinCode: manages ? cohort.joinCode : null };
+    return { ...row, learners: cohort._count.memberships, joinCode: manages ? cohort.joinCode : null, platform };
   });
 }
 

@@ -14,7 +14,7 @@ import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts
 import { etcd, pass, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { selectOptionalCohortChanges } from '../change/queries.ts';
-import { matchLearner } from '../roster/match-learner.ts';
+import { matchLearners } from '../roster/match-learner.ts';
 import { answerSharing, listPlaces, selectOptionalQuestion } from './agreement.ts';
 import { selectOptionalPlace } from './learner-place.ts';
 import { appointInstructor, dismissMember, findAppointee, joinCohort, leaveCohort, stepDown } from './members.ts';
@@ -97,7 +97,7 @@ it('an instructor can match a learner who left and changed their address, and th
   await agreeAndLeave();
   await changeEmail(database(), ada.id, 'nobody@example.test');
   const row = await database().invitation.findFirstOrThrow({ where: { cohortId: id } });
-  await matchLearner(term.instructor.id, row, ada.id);
+  await matchLearners(term.instructor.id, row.cohortId, [{ invitation: row.id, learner: ada.id }]);
   await changeEmail(database(), ada.id, 'nobody-else@example.test');
   expect(await rows()).toMatchObject([{ ...kept, studentId: '007', email: row.email }]);
   expect(await logged()).toEqual(['learner-left', 'learner-changed-email', 'invitation-matched']);

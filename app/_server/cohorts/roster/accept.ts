@@ -2,6 +2,7 @@
 import { now } from '#domain/clock.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
+import { onlyWayIn } from '#domain/platform/ways-in.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { hashAccount, insertAccount, type NewAccount } from '#server/people/account/create-account.ts';
@@ -9,7 +10,7 @@ import { insertLinkedAccount } from '#server/people/sign-on/identities.ts';
 import type { Person as Identified } from '#server/people/sign-on/person.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { addLearner } from '../cohort/members.ts';
-import { mayAccept, unknownLink } from './policy.ts';
+import { mayAccept, unknownLink, type LinkState } from './policy.ts';
 import { readComer } from './queries.ts';
 
 type Person = { id: string; email: string };
@@ -67,7 +68,7 @@ async function accept(
   return { kind: 'done' };
 }
 
-type LockedRow = Row & { used: boolean; archived: boolean };
+type LockedRow = Row & LinkState;
 
 /** The row's lock admits only one of two concurrent users. The cohort's lock keeps imports and matches out. */
 async function lockRow(transaction: Prisma.TransactionClient, code: string): Promise<LockedRow | null> {
@@ -75,8 +76,8 @@ async function lockRow(transaction: Prisma.TransactionClient, code: string): Pro
     select id from "Cohort" where id = (select "cohortId" from "Invitation" where code = ${code}) for share`;
   const [row] = await transaction.$queryRaw<LockedRow[]>`
     select invitation.id, "cohortId", invitation.name, email, "accountId" is not null as used,
-      "closedAt" is not null as archived
-    from "Invitation" invitation join "Cohort" cohort on cohort.id = "cohortId"
+      "closedAt" is not null as archived, ${onlyWayIn} as "onlyWayIn"
+    from "Invitation" invitation join "Cohort" c on c.id = "cohortId"
     where code = ${code} for update of invitation`;
   return row ?? null;
 }

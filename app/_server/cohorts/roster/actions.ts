@@ -4,6 +4,7 @@ import { z } from 'zod';
 import {
   columnsMax,
   fileBytesMax,
+  invitationsMax,
   legacyEncodings,
   namePartsMax,
   rowsMax,
@@ -11,6 +12,8 @@ import {
 } from '#contract/roster/row.ts';
 import type { FormAction } from '#contract/site/form-state.ts';
 import { counted } from '#contract/text/counted.ts';
+import { readOnlyWayIn } from '#domain/platform/ways-in.ts';
+import { database } from '#server/database.ts';
 import { refused, missing } from '#server/refusal.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
 import { formAction, type Outcome } from '#server/requests/request/form-action.ts';
@@ -21,7 +24,7 @@ import { correctInvitation } from './correct-invitation.ts';
 import { importRoster } from './import-roster.ts';
 import { removeInvitation, replaceLink, selectOptionalInvitation, type Invitation } from './invitation.ts';
 import { cohortMails, mailInvitations } from './mail-invitations.ts';
-import { matchLearner } from './match-learner.ts';
+import { matchLearners } from './match-learner.ts';
 import { readApart } from './reading/read-apart.ts';
 
 const managedCohort = {
@@ -115,17 +118,30 @@ const invitationAction = <Input extends z.infer<typeof invitationSchema>>(
 
 const joined = (name: string) => refused(`${name} has already joined.`);
 
+const linksWork = async ({ cohortId }: Invitation): Promise<boolean> =>
+  (await readOnlyWayIn(database(), cohortId)) === null;
+
 /** The old link stops working. */
 export const replaceLinkByForm = invitationAction(invitationSchema, async (by, invitation) =>
   (await replaceLink(by, invitation))
-    ? { kind: 'done', message: `${invitation.name} has a new link. The old one no longer works.` }
+    ? {
+        kind: 'done',
+        message: (await linksWork(invitation))
+          ? `${invitation.name} has a new link. The old one no longer works.`
+          : `No account holds the row of ${invitation.name} now.`,
+      }
     : joined(invitation.name),
 );
 
 /** Refuses if the person has already joined. */
 export const removeInvitationByForm = invitationAction(invitationSchema, async (by, invitation) =>
   (await removeInvitation(by, invitation))
-    ? { kind: 'done', message: `${invitation.name} is no longer invited. Their link no longer works.` }
+    ? {
+        kind: 'done',
+        message: (await linksWork(invitation))
+          ? `${invitation.name} is no longer invited. Their link no longer works.`
+          : `${invitation.name} is no longer on the list.`,
+      }
     : joined(invitation.name),
 );
 
@@ -135,8 +151,25 @@ export const correctInvitationByForm = invitationAction(invitationSchema.extend(
 /** Fields `invitation` and `learner`, the account of a member who is on no row of the roster. */
 export const matchLearnerByForm = invitationAction(
   invitationSchema.extend({ learner: z.uuid('Choose a learner.') }),
-  (by, invitation, { learner }) => matchLearner(by, invitation, learner),
+  (by, { cohortId }, pair) => matchLearners(by, cohortId, [pair]),
 );
+
+const pairsSchema = z
+  .string()
+  .transform((text) => text.split(' ', invitationsMax).map((pair) => pair.split('/', 2)))
+  .pipe(
+    z.array(
+      z.tuple([z.uuid(), z.uuid()], 'Reload the page.').transform(([invitation, learner]) => ({ invitation, learner })),
+    ),
+  );
+
+/** Fields `cohort` and `pairs`: those that the instructor saw, each as `INVITATION/ACCOUNT`, with spaces between them. */
+export const matchAllByForm = formAction({
+  schema: z.object({ cohort: z.string(), pairs: pairsSchema }),
+  who: requireActor,
+  find: managedCohort,
+  act: (actor, { cohort, pairs }) => matchLearners(actor.id, cohort, pairs),
+});
 
 const noMail = refused('This site doesn’t send email for this cohort.');
 

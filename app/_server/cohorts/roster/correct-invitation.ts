@@ -22,7 +22,8 @@ export const correctInvitation = (
   // Takes the same lock as an import, so that the two cannot assign one email twice.
   holdCohort(invitation.cohortId, 'grades', async (transaction) => {
     const { id, cohortId, accountId: about } = invitation;
-    const others = (await listPeople(cohortId, transaction)).filter((person) => person.invitation !== id);
+    const people = await listPeople(cohortId, transaction);
+    const others = people.filter((person) => person.invitation !== id);
     const [problem] = findProblems([{ row: 1, ...typed }], new Set());
     if (problem) return refused(problem.message);
     const email = plainEmail(typed.email);
@@ -39,11 +40,13 @@ export const correctInvitation = (
       if (identifier !== '' && holder) return refused(`${holder.name} already has this ${label}.`);
     }
     const { studentId, username, section } = detailsOf(typed, null);
+    const before = people.find((person) => person.invitation === id);
     // An empty field erases a detail, and a form without the field leaves it.
     const details = {
       ...(typed.studentId !== undefined && { studentId }),
       ...(typed.username !== undefined && { username }),
       ...(typed.section !== undefined && { section }),
+      ...(typed.section !== undefined && section !== before?.section && { followsPlatform: false }),
     };
     // Someone who joined with this email keeps it, but the rest can still be corrected.
     const where = email === invitation.email ? { id } : isOpen(invitation);

@@ -10,7 +10,7 @@ import { joinInvited } from './accept.ts';
 import { correctInvitation } from './correct-invitation.ts';
 import { importRoster } from './import-roster.ts';
 import { replaceLink, selectOptionalInvitation } from './invitation.ts';
-import { matchLearner } from './match-learner.ts';
+import { matchLearners } from './match-learner.ts';
 import { listPeople } from './queries.ts';
 
 withServerDatabase();
@@ -101,9 +101,15 @@ it('a matching name alone gives nobody a roster row, until an instructor matches
   await joinCohort(learner, joinCode);
   expect(await idsOf(learner)).toEqual([]);
   for (const stranger of [operator, await someActor()])
-    expect(await matchLearner(operator.id, row, stranger.id)).toMatchObject({ kind: 'refused' });
-  expect(await matchLearner(operator.id, row, learner.id)).toMatchObject({ kind: 'done' });
-  expect(await matchLearner(operator.id, await rowOf(ada.name), learner.id)).toMatchObject({ kind: 'refused' });
+    expect(
+      await matchLearners(operator.id, row.cohortId, [{ invitation: row.id, learner: stranger.id }]),
+    ).toMatchObject({ kind: 'refused' });
+  expect(await matchLearners(operator.id, row.cohortId, [{ invitation: row.id, learner: learner.id }])).toMatchObject({
+    kind: 'done',
+  });
+  expect(
+    await matchLearners(operator.id, row.cohortId, [{ invitation: (await rowOf(ada.name)).id, learner: learner.id }]),
+  ).toMatchObject({ kind: 'refused' });
   expect(await invite(rows)).toMatchObject({ added: 0, updated: 0 });
   expect(await idsOf(learner)).toEqual(['1']);
   expect(await people()).toContainEqual(expect.objectContaining({ email: 'listed@example.test', place: 'learner' }));

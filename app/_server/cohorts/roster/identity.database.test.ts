@@ -14,7 +14,7 @@ import { joinInvited, signOnInvited, signUpInvited } from './accept.ts';
 import { correctInvitation } from './correct-invitation.ts';
 import { importRoster } from './import-roster.ts';
 import { lookUpInvitation } from './look-up.ts';
-import { matchLearner } from './match-learner.ts';
+import { matchLearners } from './match-learner.ts';
 
 withServerDatabase();
 
@@ -129,7 +129,7 @@ it.each(['link', 'mail', 'sign-on', 'match'] as const)(
       link: () => joinInvited(row.code, ann),
       mail: () => confirmByMail(ann),
       'sign-on': () => keepSignOn(ann.id, vouchedFor(ann.email)),
-      match: () => matchLearner(by, row, ann.id),
+      match: () => matchLearners(by, row.cohortId, [{ invitation: row.id, learner: ann.id }]),
     };
     await proofs[way]();
     expect(await holderOf('Ann')).toBe(ann.id);

@@ -13,6 +13,7 @@ import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { linkRows } from '#domain/cohort/link-rows.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
+import { markDropped } from '#domain/platform/class-list/place-learners.ts';
 import { tell } from '#domain/queue.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
@@ -67,6 +68,11 @@ export const importRoster = (by: string, { cohortId, rows, gone, dropped = [], m
     const absent = new Set([...missing.filter(({ invitation }) => shown.has(invitation!)), ...leavers]);
     const unlisted = [...absent].flatMap(({ invitation }) => invitation ?? []);
     await transaction.invitation.updateMany({ where: { id: { in: unlisted } }, data: { unlistedAt: now() } });
+    if (people.some(({ onPlatform }) => onPlatform)) {
+      const named = rows.some(({ section }) => section) ? known.flatMap((person) => person?.invitation ?? []) : [];
+      await transaction.invitation.updateMany({ where: { id: { in: named } }, data: { followsPlatform: false } });
+      await markDropped(transaction, cohortId);
+    }
 
     const detail = { added: made.length, updated: updated.length, unlisted: absent.size };
     if (changes.length + absent.size > 0)

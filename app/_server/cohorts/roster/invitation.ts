@@ -2,6 +2,7 @@
 import { keepChange } from '#domain/change/keep-change.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
+import { passOverAll } from '#domain/platform/pass-over.ts';
 import { database } from '#server/database.ts';
 
 export interface Invitation {
@@ -49,6 +50,7 @@ export const replaceLink = (by: string, invitation: Invitation): Promise<boolean
 /** Removes a person and their link from the roster. Returns false if they have already joined. */
 export const removeInvitation = (by: string, invitation: Invitation): Promise<boolean> =>
   database().$transaction(async (transaction) => {
+    await passOverAll(transaction, { invitation: isOpen(invitation) });
     const { count } = await transaction.invitation.deleteMany({ where: isOpen(invitation) });
     if (count === 0) return false;
     const { id, cohortId: cohort, email, accountId: about } = invitation;

@@ -1,6 +1,7 @@
 /** Shows what an invitation link opens, before the user joins. */
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
+import { readOnlyWayIn } from '#domain/platform/ways-in.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
@@ -21,7 +22,8 @@ export async function lookUpInvitation(typed: string, actor: Actor | null, addre
   if (!invitation) return unknownLink;
   await limits.invitationsByAddress.giveBack(address);
   const { cohort, name, email, accountId } = invitation;
-  const link = { used: accountId !== null, archived: cohort.archivedAt !== null };
+  const onlyWayIn = await readOnlyWayIn(database(), cohort.id);
+  const link = { used: accountId !== null, archived: cohort.archivedAt !== null, onlyWayIn };
   const decision = mayAccept(link, await readComer(cohort.id, actor?.id));
   if (decision.kind === 'denied') return refused(decision.message);
   return { kind: 'open', cohort: cohort.name, instructors: await listInstructors(cohort.id), name, email };

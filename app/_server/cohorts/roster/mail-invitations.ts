@@ -4,10 +4,13 @@ import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import type { Person } from '#contract/roster/person.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
+import { readOnlyWayIn } from '#domain/platform/ways-in.ts';
 import { database } from '#server/database.ts';
 
 export const cohortMails = async (id: string): Promise<boolean> =>
-  mailIsOn() && (await database().cohort.count({ where: { id, demo: false, archivedAt: null } })) > 0;
+  mailIsOn() &&
+  (await database().cohort.count({ where: { id, demo: false, archivedAt: null } })) > 0 &&
+  (await readOnlyWayIn(database(), id)) === null;
 
 /** Adds `mail` to those whose link is unused. */
 export async function withDeliveries(cohortId: string, people: readonly Person[]): Promise<Person[]> {

@@ -6,6 +6,7 @@ import { database } from '#server/database.ts';
 import { byName } from '../cohort/queries.ts';
 import { roleIn } from '../cohort/roles.ts';
 import type { Comer } from './policy.ts';
+import { withPlatform } from './with-platform.ts';
 
 /** How many people a cohort's rosters have named, and how many of them have joined. */
 export async function countInvitations(cohortId: string): Promise<{ invited: number; joined: number }> {
@@ -26,7 +27,7 @@ export async function readComer(cohortId: string, accountId?: string, from: Read
 }
 
 /** Lists everyone known to a cohort, by name. Omits people who left without grades and were never on a roster. */
-export async function listPeople(cohortId: string, from: Reader = database()): Promise<Person[]> {
+export async function listPeople(cohortId: string, from: Prisma.TransactionClient = database()): Promise<Person[]> {
   const invitations = await from.invitation.findMany({ where: { cohortId } });
   const memberships = await from.membership.findMany({ where: { cohortId }, include: withAccount });
   const places = new Map(memberships.map((membership) => [membership.accountId, membership]));
@@ -49,7 +50,7 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
       listed: true,
       ...placeOf(one),
     }));
-  return [...invited, ...others].toSorted(
+  return (await withPlatform(from, cohortId, [...invited, ...others])).toSorted(
     (one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email),
   );
 }

@@ -49,6 +49,8 @@ export async function takeChoice(frame: string): Promise<FrameNews | null> {
   const iat = Math.floor(now().getTime() / 1000) - clockToleranceSeconds;
   const answer = new SignJWT({
     iss: launch.platform.clientId!,
+    // Only Blackboard asks for this.
+    sub: launch.platform.clientId!,
     aud: launch.platform.issuer,
     iat,
     exp: iat + 300,

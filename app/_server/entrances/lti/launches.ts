@@ -6,7 +6,7 @@ import { hash, randomUUID } from 'node:crypto';
 import { cookies } from 'next/headers';
 import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
-import { launchLifeMs } from '#domain/platform/lti.ts';
+import { launchLifeMs, sharesClients } from '#domain/platform/lti.ts';
 import { PlatformProblem } from '#domain/platform/problem.ts';
 import { isUuid } from '#domain/uuid.ts';
 import type { Cohort, Launch as Row, Platform, PlatformCourse } from '#prisma/generated/client.ts';
@@ -70,8 +70,20 @@ export async function openLaunch(id: string): Promise<Launch | Closed> {
   if (nonceOf((await cookies()).get(cookieOf(row.nonce))?.value ?? '') !== row.nonce)
     return { platform: row.platform, cause: 'This browser has no cookie for it: it is over, or cookies are blocked.' };
   const message = row.message as Message;
-  const where = { platformId: row.platformId, deployment: message.deployment, context: message.course.context };
-  return { ...row, message, course: await database().platformCourse.findFirst({ where, include: { cohort: true } }) };
+  return { ...row, message, course: await findCourse(row.platform, message) };
+}
+
+/** Canvas gives a course another deployment whenever somebody installs the tool again. */
+async function findCourse(
+  platform: Platform,
+  { course: { context }, deployment }: Message,
+): Promise<LinkedCourse | null> {
+  const courses = await database().platformCourse.findMany({
+    where: { platformId: platform.id, context, ...(sharesClients(platform) && { deployment }) },
+    include: { cohort: true },
+    orderBy: { id: 'desc' },
+  });
+  return courses.find((one) => one.deployment === deployment) ?? courses[0] ?? null;
 }
 
 /** An older session may be one that somebody else left open. */

@@ -30,7 +30,7 @@ const stateOf = async () => (await listPlatforms())[0]!.state;
 
 describe('registration', () => {
   test.each(['moodle', 'canvas', 'brightspace'] as const)(
-    '%s registers by one address, for one deployment',
+    '%s registers by one address, for any deployment',
     async (dialect) => {
       const platform = await addPlatform(dialect);
       expect(await stateOf()).toBe('invited');
@@ -41,9 +41,22 @@ describe('registration', () => {
       expect(await paste(platform, platform)).toContain('already used');
       expect(await click(platform, byTeacher(platform))).toBe('link-course');
       expect(await stateOf()).toBe('launched');
-      expect(await click(platform, { ...byTeacher(platform), claims: { [lti('deployment_id')]: '2' } })).toContain(
-        '“2” isn’t registered',
+      expect(await click(platform, { ...byTeacher(platform), claims: { [lti('deployment_id')]: '2' } })).toBe(
+        'link-course',
       );
+    },
+  );
+
+  test.each(['moodle', 'canvas', 'brightspace'] as const)(
+    'Blackboard launches only from its first deployment, if it answers a registration as %s does',
+    async (dialect) => {
+      const platform = await addPlatform(dialect);
+      platform.issuer = 'https://blackboard.com';
+      await paste(platform, platform);
+      expect((await listPlatforms())[0]!.deployments).toEqual(dialect === 'brightspace' ? [] : ['1']);
+      expect(await click(platform, byTeacher(platform))).toBe('link-course');
+      const claims = { [lti('deployment_id')]: '2' };
+      expect(await click(platform, { ...byTeacher(platform), claims })).toContain('“2” isn’t registered');
     },
   );
 
@@ -132,10 +145,10 @@ describe('a launch', () => {
       [{ [lti('deployment_id')]: undefined }, '“deployment_id”'],
       [{ [lti('version')]: '1.1' }, '“version”'],
       [{ [lti('message_type')]: 'LtiStartProctoring' }, '“message_type”'],
-      [{ [lti('context')]: undefined }, '“context”'],
+      [{ [lti('context')]: undefined }, 'Org Unit Information'],
       [
         { [lti('roles')]: ['http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor'] },
-        'learners and instructors',
+        'Enrol in it first',
       ],
       [
         { [`${ims}/lti-dl/claim/deep_linking_settings`]: { deep_link_return_url: 'javascript:1' } },

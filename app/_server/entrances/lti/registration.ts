@@ -1,7 +1,7 @@
 /** LTI Dynamic Registration: a platform opens the operator's address, and we exchange our details with it. */
 import { z } from 'zod';
 import { askPlatform } from '#domain/platform/ask-platform.ts';
-import { gradeScopes, idSchema, isOnThisMachine, spec, urlSchema } from '#domain/platform/lti.ts';
+import { gradeScopes, idSchema, isOnThisMachine, membersScope, spec, urlSchema } from '#domain/platform/lti.ts';
 import { parseAt, PlatformProblem } from '#domain/platform/problem.ts';
 import type { Platform } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -25,6 +25,8 @@ const askedSchema = z.object({
 
 const answerSchema = z.object({
   client_id: idSchema,
+  /** Canvas puts it here, and the standard below. */
+  deployment_id: idSchema.nullish(),
   [tool]: z.object({ deployment_id: idSchema.nullish() }).optional(),
 });
 
@@ -58,15 +60,14 @@ async function exchange(platform: Platform, asked: z.infer<typeof askedSchema>):
   const headers = { accept: 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
   const offer = (await askPlatform(platform, step, source, { headers })).json;
   const metadata = parseAt(step, metadataSchema, offer);
-  // Canvas needs a placement of its own to offer a tool for assignments.
   const isCanvas = JSON.stringify(offer).includes('"product_family_code":"canvas"');
-  const placements = ['ContentArea', ...(isCanvas ? ['https://canvas.instructure.com/lti/assignment_selection'] : [])];
   const { json } = await askPlatform(platform, step, metadata.registration_endpoint, {
     method: 'POST',
     headers: { ...headers, 'content-type': 'application/json' },
-    body: JSON.stringify(ourDetails(placements)),
+    body: JSON.stringify(ourDetails(isCanvas)),
   });
-  const { client_id: clientId, [tool]: details } = parseAt(step, answerSchema, json);
+  const { client_id: clientId, [tool]: details, ...answer } = parseAt(step, answerSchema, json);
+  const deployment = details?.deployment_id ?? answer.deployment_id;
   if (await isRegisteredTwice(platform.id, metadata.issuer, clientId)) throw new PlatformProblem(step, registeredTwice);
   const { count } = await database().platform.updateMany({
     where: { id: platform.id, clientId: null },
@@ -77,13 +78,22 @@ async function exchange(platform: Platform, asked: z.infer<typeof askedSchema>):
       tokenUrl: metadata.token_endpoint,
       keysUrl: metadata.jwks_uri,
       audience: metadata.authorization_server ?? '',
-      deployments: details?.deployment_id ? [details.deployment_id] : [],
+      deployments: deployment ? [deployment] : [],
     },
   });
   if (count === 0) throw new PlatformProblem(step, spent);
 }
 
-const ourDetails = (placements: string[]): object => ({
+const canvasParameters = {
+  sections: '$com.instructure.User.sectionNames',
+  course_end: '$Canvas.course.endAt',
+  term_end: '$Canvas.term.endAt',
+};
+
+/** Canvas needs a placement of its own to offer a tool for assignments. */
+const canvasPlacements = ['ContentArea', 'https://canvas.instructure.com/lti/assignment_selection'];
+
+const ourDetails = (isCanvas: boolean): object => ({
   application_type: 'web',
   client_name: 'Quorum Dojo',
   logo_uri: `${publicUrl()}/icon.svg`,
@@ -93,14 +103,20 @@ const ourDetails = (placements: string[]): object => ({
   initiate_login_uri: ltiUrl('login'),
   redirect_uris: [ltiUrl('launch')],
   jwks_uri: ltiUrl('keys'),
-  scope: gradeScopes,
+  scope: `${gradeScopes} ${membersScope}`,
   [tool]: {
     // With the port, or Moodle refuses.
     domain: new URL(publicUrl()).host,
     target_link_uri: ltiUrl('launch'),
     description: 'Timed katas in distributed systems',
     claims: ['iss', 'sub', 'name', 'email'],
-    custom_parameters: { context_id_history: '$Context.id.history' },
-    messages: [{ type: 'LtiDeepLinkingRequest', target_link_uri: ltiUrl('launch'), placements }],
+    custom_parameters: { context_id_history: '$Context.id.history', ...(isCanvas && canvasParameters) },
+    messages: [
+      {
+        type: 'LtiDeepLinkingRequest',
+        target_link_uri: ltiUrl('launch'),
+        placements: isCanvas ? canvasPlacements : ['ContentArea'],
+      },
+    ],
   },
 });

@@ -14,6 +14,7 @@ import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
 import { dismissMember } from '#server/cohorts/cohort/members.ts';
 import { placeIn } from '#server/cohorts/cohort/roles.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
+import { answerStaff } from '#server/cohorts/linked/staff-requests.ts';
 import { database } from '#server/database.ts';
 import { refusalOfProof } from '#server/people/account/proof.ts';
 import { removePlatformByForm, unlinkPersonByForm } from '#server/people/platform/actions.ts';
@@ -51,6 +52,7 @@ describe('accounts', () => {
   test.each(['moodle', 'canvas'] as const)('a learner from %s agrees once, and then just arrives', async (dialect) => {
     vi.stubEnv('SIGN_UP', 'closed');
     const { platform, cohort, learner } = await someClass(dialect);
+    platform.isAnonymous = dialect === 'canvas';
     expect(await click(platform, { ...learner, claims: { email_verified: true } })).toBe('create-account');
     expect(await post(signUpByLaunch, learner.user)).toBe(raft);
     const { id } = await me();
@@ -87,6 +89,7 @@ describe('accounts', () => {
     expect(await post(signUpByLaunch, { name: 'Twin', email: 'twin@example.test' })).toBe('sign-in');
     // It shares the issuer, and its learner has the same subject.
     const other = await someClass('canvas');
+    other.platform.isAnonymous = true;
     expect(await click(other.platform, other.learner)).toBe('create-account');
     expect(await post(signUpByLaunch, { name: 'Twin', email })).toContain('already has this email');
     expect(await whoIsIn()).toBeNull();
@@ -196,6 +199,7 @@ describe('roles', () => {
     const { cohortId } = await database().platformCourse.findFirstOrThrow();
     expect(await placeIn(cohortId, leader.id)).toEqual({ role: 'instructor', assistant: false });
     await firstClick(platform, { user: second, course });
+    await answerStaff(leader.id, cohortId, (await me()).id, true);
     expect(await placeIn(cohortId, (await me()).id)).toEqual({ role: 'instructor', assistant: true });
     await dismissMember(leader, cohortId, (await me()).id);
     expect(await click(platform, { user: second, course })).toContain('no longer in this cohort');

@@ -3,7 +3,7 @@ import { createRemoteJWKSet, customFetch, errors, type JWTPayload, jwtVerify } f
 import { printable } from '#contract/text/printable.ts';
 import { now } from '#domain/clock.ts';
 import { askPlatform } from '#domain/platform/ask-platform.ts';
-import { clockToleranceSeconds } from '#domain/platform/lti.ts';
+import { clockToleranceSeconds, sharesClients } from '#domain/platform/lti.ts';
 import { PlatformProblem } from '#domain/platform/problem.ts';
 import type { Platform } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -25,7 +25,7 @@ export async function verifyToken(platform: Platform, token: string, nonce: stri
   if (parties.some((party) => party !== clientId)) throw fault('The token’s audience includes another tool.');
   const message = messageOf(id, claims);
   const deployments = [message.deployment];
-  if (!platform.deployments.includes(message.deployment)) {
+  if (sharesClients(platform) && !platform.deployments.includes(message.deployment)) {
     const where = { id, OR: [{ deployments: { isEmpty: true } }, { deployments: { equals: deployments } }] };
     const { count } = await database().platform.updateMany({ where, data: { deployments } });
     if (count === 0) throw fault(`The deployment “${printable(message.deployment, 255)}” isn’t registered here.`);

@@ -18,18 +18,18 @@ import { isRegisteredTwice, registeredTwice } from './platforms.ts';
 
 const typedId = z.string().trim().pipe(idSchema);
 
-const listOf = (item: z.ZodType<string, string>) =>
+const listOf = (item: z.ZodType<string, string>, least = 1) =>
   z
     .string()
     .transform((text) => text.split(/[\s,]+/).filter(Boolean))
-    .pipe(z.array(item).min(1, 'Enter at least one.').max(20, 'Enter at most 20.'));
+    .pipe(z.array(item).min(least, 'Enter at least one.').max(20, 'Enter at most 20.'));
 
 const named = { name: nameSchema, origins: listOf(urlSchema.transform((url) => new URL(url).origin)) };
 
 const registration = {
   issuer: typedId,
   clientId: typedId,
-  deployments: listOf(idSchema),
+  deployments: listOf(idSchema, 0),
   authorisationUrl: urlSchema,
   tokenUrl: urlSchema,
   keysUrl: urlSchema,
@@ -78,12 +78,25 @@ export const unlinkPersonByForm = formAction({
   act: (actor, { id, email }, { name }) =>
     database().$transaction(async (transaction) => {
       const where = { issuer: issuerOf(id), account: { email } };
-      const accountId = (await transaction.identity.findFirst({ where }))?.accountId;
-      if (accountId === undefined) return refused('No account with this email is linked to this platform.');
+      const identity = await transaction.identity.findFirst({ where });
+      if (identity === null) return refused('No account with this email is linked to this platform.');
+      const { accountId } = identity;
       await transaction.account.update({ where: { id: accountId }, data: { sessionVersion: { increment: 1 } } });
       await transaction.identity.deleteMany({ where });
       await transaction.launch.deleteMany({ where: { accountId } });
-      await transaction.platformLearner.deleteMany({ where: { accountId, course: { platformId: id } } });
+      // Their place on a class list stays with its scores, so that the right account's grades replace those.
+      const listed = { accountId, course: { platformId: id } };
+      await transaction.invitation.updateMany({
+        where: {
+          accountId,
+          OR: [
+            { platformLearners: { some: listed } },
+            { cohort: { platformCourses: { some: { platformId: id } } }, email: identity.email ?? '' },
+          ],
+        },
+        data: { accountId: null, joinedAt: null },
+      });
+      await transaction.platformLearner.updateMany({ where: listed, data: { accountId: null } });
       await keepChange(transaction, { kind: 'person-unlinked', detail: { name }, by: actor.id, about: accountId });
       return { kind: 'done', message: 'Unlinked and signed out.' } as const;
     }),

@@ -10,6 +10,7 @@ import { readGrades } from '#domain/work/standing/grades.ts';
 import { readUnfinished } from '#domain/work/standing/verdicts.ts';
 import { selectOptionalCohort, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
+import { listUnsent } from '../sent-grades/queries.ts';
 import { asCohort } from '#server/readers.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -104,6 +105,8 @@ export interface ArchivePreview {
   notYetDue: Affected[];
   /** Their cells would stay empty. */
   pending: Affected[];
+  /** The names of the platforms that lack some of its zeros or other grades. */
+  unsent: string[];
 }
 
 export interface RestorePreview {
@@ -138,6 +141,7 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
   return {
     kind: 'archive',
     kept: kept.length,
+    unsent: await listUnsent(cohort.id),
     hidden: hidden.map(onlyNamed),
     awaitingReview: affectedAmong(graded, awaitsReview),
     awaitingVerdict: affectedAmong(

@@ -99,13 +99,19 @@ export const ownLists: Readonly<Record<string, (viewer: Viewer) => Rows>> = {
   cohorts,
   platformCourses: ({ id: accountId }) =>
     database().platformLearner.findMany({
-      where: { accountId },
+      where: { OR: [{ accountId }, { accountId: null, invitation: { accountId } }] },
       select: {
         subject: true,
+        droppedAt: true,
         course: { select: { title: true, platform: { select: { name: true } } } },
         // Without an override's points, which the platform may still be hiding from them.
         scores: { select: { column: { select: { title: true } }, points: true, outOf: true, state: true } },
       },
+    }),
+  staffRequests: ({ id: accountId }) =>
+    database().staffRequest.findMany({
+      where: { accountId },
+      select: { cohort: { select: { name: true } }, declinedAt: true },
     }),
   tokens: ({ id: accountId }) =>
     database().personalToken.findMany({

@@ -13,6 +13,7 @@ import { isRecent } from '#contract/teaching/reopening.ts';
 import { now } from '#domain/clock.ts';
 import { datesOf } from '#domain/course/other-windows.ts';
 import { readMaterial } from '#domain/kata/read-material.ts';
+import { readHeldBack, type HeldBack } from '#domain/work/exam/held-back.ts';
 import { readExamLearners, type ExamLearner } from '#domain/work/exam/room.ts';
 import { listWaitingBrowsers, type WaitingBrowser } from '#domain/work/exam/seats.ts';
 import { listRunningSittings } from '#domain/work/exam/sittings.ts';
@@ -54,7 +55,7 @@ export type RoomWindow = Pick<OwnExam, 'opensMs' | 'closesMs'>;
 export interface RoomRow {
   id: string;
   name: string;
-  /** Only if another learner has the same name. */
+  /** Only if another learner has the same name, or they are held back. */
   email: string | null;
   section: string | null;
   place: RoomPlace;
@@ -62,6 +63,8 @@ export interface RoomRow {
   sittings: number;
   hasLeft: boolean;
   isExempt: boolean;
+  /** Set if they cannot start until staff admit them. */
+  heldBack?: HeldBack;
   /** The titles of its stages, if their sitting asks another kata than the usual one. */
   otherStages: readonly string[] | null;
   /** Set if they came during their window. Until then, the exam closed nothing to them. */
@@ -118,7 +121,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
   const examined = learners.filter(({ enrolment }) => enrolment.sittings.some(isOfExam));
   const accounts = examined.map((learner) => learner.id);
   const asked = learners.map(({ enrolment }) => askedExam(assignment, enrolment, nowMs));
-  const [graded, waiting, sections, stagesOf, stored, unjoined, releases] = await Promise.all([
+  const [graded, waiting, sections, stagesOf, stored, unjoined, releases, heldBack] = await Promise.all([
     readGrades(asCohort(cohortId), accounts, { course }),
     listWaitingBrowsers(asCohort(cohortId)),
     readSections(cohortId),
@@ -126,6 +129,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
     database().assignment.findFirst({ where: { cohortId, id }, select: { roomCode: true } }),
     listUnjoined(cohortId),
     listKataReleases(found, learners, nowMs),
+    readHeldBack(asCohort(cohortId), id),
   ]);
   const namesakes = Map.groupBy(learners, ({ name }) => name);
   const rows = learners.map((one, index): RoomRow => {
@@ -133,12 +137,13 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, id: str
     const stages = stagesOf.get(kata)!;
     const otherStages = kata === assignment.kata ? null : stages.map(({ title }) => title);
     const grade = graded.learners.get(one.id)?.grades.find(isOfExam);
-    const email = namesakes.get(one.name)!.length > 1 ? one.email : null;
+    const email = namesakes.get(one.name)!.length > 1 || heldBack.has(one.id) ? one.email : null;
     return {
       ...roomRow(one, { assignment, stages, grade, nowMs }),
       otherStages,
       email,
       section: sections.get(one.id) ?? null,
+      ...(heldBack.has(one.id) && { heldBack: heldBack.get(one.id) }),
     };
   });
   const writers = new Map(rows.flatMap((row) => (row.place.kind === 'writing' ? [[row.place.attempt, row]] : [])));

@@ -29,6 +29,7 @@ import type { Session } from '#server/requests/session/session-token.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
 import { begunPath, mayStartIn, type StartPosted } from '../attempt/requests.ts';
 import { startLanguages } from './offer.ts';
+import { selectWhyWaiting } from './why-waiting.ts';
 import { roomCodeRefusal } from './room-code.ts';
 
 const examStartSchema = z.object({
@@ -97,7 +98,12 @@ async function readAdmission(
   title: string,
 ): Promise<Admitted | Refused> {
   const membership = memberships.find(({ id }) => id === cohort);
-  if (membership?.role === 'learner') return admitLearner(membership, title, at.getTime());
+  if (membership?.role === 'learner') {
+    const admission = admitLearner(membership, title, at.getTime());
+    if (admission.kind === 'refused') return admission;
+    const whyWaiting = await selectWhyWaiting(transaction, actor.id, membership, admission.assignment.id);
+    return whyWaiting === null ? admission : refused(whyWaiting);
+  }
   if (mayManageCohort(actor, membership?.role ?? null).kind === 'denied') return refused(missing.cohort);
 
   const { assignments } = await readCourse(transaction, cohort);

@@ -19,13 +19,21 @@ import { Narrow } from './layouts.tsx';
 export async function LinkCourse({ launch, actor }: { launch: Launch; actor: Actor }) {
   const { existing, sources, original } = await listChoices(launch, actor);
   const { title } = launch.message.course;
+  const last = launch.course?.cohort;
   const hidden = { launch: launch.id };
   return (
-    <Narrow title={`Set up ${title}`}>
-      <p className="text-ink-2">
-        This course needs a cohort. Continue only if you lead the course, because colleagues who come later will be
-        assistants.
-      </p>
+    <Narrow title={last ? `Start a new term in ${title}?` : `Set up ${title}`}>
+      {last ? (
+        <p className="text-ink-2">
+          Its cohort is archived, and keeps <a href={`/cohorts/${last.id}`}>its final grades</a>. Start a new term once
+          you have reset the course in {launch.platform.name}. No more of last term’s grades will then go there.
+        </p>
+      ) : (
+        <p className="text-ink-2">
+          This course needs a cohort, which learners will join only from {launch.platform.name}. Continue if you lead
+          the course. You’ll confirm the colleagues who come later.
+        </p>
+      )}
       <SignedInAs actor={actor} />
       {original && (
         <p className="note">The course’s links work in the cohort that they came from, and in its copies.</p>

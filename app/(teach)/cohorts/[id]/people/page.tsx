@@ -7,6 +7,7 @@ import { cohortMails, withDeliveries } from '#server/cohorts/roster/mail-invitat
 import { listPeople } from '#server/cohorts/roster/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
+import { listSentCourses, type SentCourse } from '#server/summaries/sent-grades/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
@@ -28,19 +29,21 @@ export default async function PeoplePage({ params }: CohortPageProps) {
   const learners = people.filter(({ place }) => place !== 'instructor');
   const mails = await cohortMails(cohort.id);
   const rows = mails ? await withDeliveries(cohort.id, learners) : learners;
+  const onlyWayIn = cohort.platform?.isOnlyWayIn ? cohort.platform.name : null;
+  const courses = cohort.platform ? await listSentCourses(id) : [];
   const joined = learners.filter(({ place }) => place === 'learner').length;
   return (
-    <Subpage actor={actor} cohort={cohort} title="People">
+    <Subpage actor={actor} cohort={cohort} title={onlyWayIn ? 'Class list' : 'People'}>
       <p className="mt-1 mb-4 max-w-[68ch] text-ink-2">
         {learners.length > 0 && `${joined} of ${learners.length} have joined. `}
-        {!mailIsOn() && 'This site doesn’t send email. '}Everyone gets a personal link
-        {mails ? ', which you can email or copy.' : ' for you to send them.'}{' '}
+        {onlyWayIn ? `Learners join by a link in ${onlyWayIn}.` : linksWords(mails)}{' '}
         {learners.length > 0 && !cohort.archived && (
           <a href="#add" className="wide:hidden">
-            Add people
+            {onlyWayIn ? 'Add sections' : 'Add people'}
           </a>
         )}
       </p>
+      {!cohort.archived && courses.map((course) => <ListNote key={course.id} course={course} />)}
       {cohort.archived ? (
         <p className="note">
           This cohort is archived, so its invitation links don’t work. Restore it to invite people.
@@ -50,22 +53,40 @@ export default async function PeoplePage({ params }: CohortPageProps) {
           cohort={cohort.id}
           account={actor.id}
           mails={mails}
+          invites={!onlyWayIn}
           people={JSON.stringify(people)}
-          links={learners.length > 0 && <LinksTable cohort={cohort.id} people={JSON.stringify(rows)} />}
+          links={
+            learners.length > 0 && <LinksTable cohort={cohort.id} people={JSON.stringify(rows)} invites={!onlyWayIn} />
+          }
           aside={
-            <section className="mt-8">
-              <h2 className="mb-2">Or share one join code</h2>
-              <JoinCode code={showJoinCode(cohort.joinCode!)} link={`/join/${cohort.joinCode}`} />
-              {signUpSetting() === 'closed' && (
-                <p className="mt-2 text-13 text-ink-2">
-                  Sign-up is closed, so the code works only for people who already have an account.
-                </p>
-              )}
-            </section>
+            !onlyWayIn && (
+              <section className="mt-8">
+                <h2 className="mb-2">Or share one join code</h2>
+                <JoinCode code={showJoinCode(cohort.joinCode!)} link={`/join/${cohort.joinCode}`} />
+                {signUpSetting() === 'closed' && (
+                  <p className="mt-2 text-13 text-ink-2">
+                    Sign-up is closed, so the code works only for people who already have an account.
+                  </p>
+                )}
+              </section>
+            )
           }
         />
       )}
       {!cohort.archived && <LiveCohort cohort={id} pulse={pulse} />}
     </Subpage>
+  );
+}
+
+const linksWords = (mails: boolean): string =>
+  `${mailIsOn() ? '' : 'This site doesn’t send email. '}Everyone gets a personal link${mails ? ', which you can email or copy.' : ' for you to send them.'}`;
+
+function ListNote({ course: { platform, hasList, listProblem } }: { course: SentCourse }) {
+  if (hasList && listProblem === null) return null;
+  return (
+    <p className="note note-ochre mb-4 wrap-anywhere">
+      {listProblem ??
+        `${platform} hasn’t offered its class list, so people who never click get no grades there. Click one of the course’s links. If this note stays, ask its administrator to allow “Names and Roles”.`}
+    </p>
   );
 }

@@ -7,6 +7,7 @@ import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 import { cohortTitle, type CohortPageProps } from '../../_cohort/cohort-title.ts';
+import { HeldZeros } from '../../_cohort/held-zeros.tsx';
 import { Subpage } from '../../_cohort/subpage.tsx';
 import { LinkedCourse } from './linked-course.tsx';
 
@@ -25,13 +26,15 @@ export default async function SentGradesPage({ params }: CohortPageProps) {
       <p className="mt-1 max-w-[68ch] text-ink-2">
         {leftOut ? 'Changes go out by themselves, so correct grades here.' : 'No course is linked to this cohort.'}
       </p>
+      <div className="not-empty:mt-4">
+        <HeldZeros cohort={cohort.id} />
+      </div>
       {courses.map((course) => (
-        <LinkedCourse key={course.id} course={course} leads={cohort.leads} />
+        <LinkedCourse key={course.id} course={course} leads={cohort.leads} archived={cohort.archived} />
       ))}
       {leftOut && (
         <div className="mt-8">
           <LeftOut title="Learners who get no grade until they click a link" names={leftOut.absent} />
-          <LeftOut title="Learners who get no 0 until you match them to the roster" names={leftOut.unlisted} />
           <LeftOut title="Assignments without a column" names={leftOut.unlinked} />
         </div>
       )}

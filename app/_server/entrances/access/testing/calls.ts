@@ -17,6 +17,7 @@ import * as extraTime from '#server/cohorts/extra-time/actions.ts';
 import * as incidents from '#server/cohorts/incident/actions.ts';
 import * as katas from '#server/cohorts/kata/actions.ts';
 import * as regrade from '#server/cohorts/regrade/actions.ts';
+import * as linkedCohort from '#server/cohorts/linked/actions.ts';
 import * as roster from '#server/cohorts/roster/actions.ts';
 import * as invited from '#server/cohorts/roster/join-actions.ts';
 import { database } from '#server/database.ts';
@@ -138,6 +139,21 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     post(platform.unlinkPersonByForm, { ...(await linked(scene)), email: `${scene.owner}@example.test` }),
   'platform/removePlatformByForm': async (scene) => post(platform.removePlatformByForm, await linked(scene)),
   'sent-grades/resendGradesByForm': async (scene) => post(sentGrades.resendGradesByForm, await linked(scene)),
+  'sent-grades/sendZerosByForm': async (scene) => post(sentGrades.sendZerosByForm, await linked(scene)),
+  'sent-grades/withdrawZerosByForm': async (scene) => post(sentGrades.withdrawZerosByForm, await linked(scene)),
+  'linked/closeWaysInByForm': async ({ cohort }) => {
+    await database().cohort.update({ where: { id: cohort }, data: { keepsWaysIn: true } });
+    return post(linkedCohort.closeWaysInByForm, { cohort });
+  },
+  'linked/answerStaffByForm': async ({ cohort }) => {
+    const { id: account } = await database().account.create({
+      data: { name: 'Tutor', email: somebodyNew().email, staffRequests: { create: { cohortId: cohort } } },
+    });
+    return post(linkedCohort.answerStaffByForm, { cohort, account, confirms: 'yes' });
+  },
+  'linked/admitLearnerByForm': ({ cohort, owner }) => post(linkedCohort.admitLearnerByForm, { cohort, account: owner }),
+  'linked/markOffPlatformByForm': ({ cohort, owner }) =>
+    post(linkedCohort.markOffPlatformByForm, { cohort, account: owner }),
   'sent-grades/unlinkCourseByForm': async (scene) => post(sentGrades.unlinkCourseByForm, await linked(scene)),
   'mail/requestConfirmationByForm': () => post(mail.requestConfirmationByForm, {}),
   async 'mail/confirmAddressByForm'({ owner }) {
@@ -240,6 +256,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     post(roster.correctInvitationByForm, { invitation, name: 'Grace', email: `${randomUUID()}@example.test` }),
   'roster/matchLearnerByForm': ({ invitation, owner }) =>
     post(roster.matchLearnerByForm, { invitation, learner: owner }),
+  'roster/matchAllByForm': ({ cohort, invitation, owner }) =>
+    post(roster.matchAllByForm, { cohort, pairs: `${invitation}/${owner}` }),
   'roster/replaceLinkByForm': ({ invitation }) => post(roster.replaceLinkByForm, { invitation }),
   'roster/removeInvitationByForm': ({ invitation }) => post(roster.removeInvitationByForm, { invitation }),
   'roster/mailInvitationsByForm': ({ cohort: id }) => post(roster.mailInvitationsByForm, { cohort: id }),

@@ -163,7 +163,11 @@ export async function linkedCourse(
   return { teacher, course, link: course.links[0]! };
 }
 
-async function storeIdentity({ id }: TestPlatform, { sub }: User, { id: accountId }: Actor): Promise<void> {
+export async function storeIdentity(
+  { id }: TestPlatform,
+  { sub }: User,
+  { id: accountId }: { id: string },
+): Promise<void> {
   const data = { issuer: issuerOf(id), subject: sub, accountId, linkedAt: now(), signedOnAt: now() };
   await database().identity.create({ data });
 }

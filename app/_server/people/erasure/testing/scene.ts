@@ -141,6 +141,7 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       otherWindows: {
         create: { cohortId, assignment: examKata, opens: '2020-10-01T10:00', closes: '2020-10-01T11:00' },
       },
+      staffRequests: { create: { cohortId } },
       jobShare: { create: { begunAt: at } },
       erasureRequest: { create: { askedAt: at } },
     },

@@ -49,7 +49,7 @@ export function Intake({ typed, phase, onType, onGiven }: IntakeProps) {
       />
       <p id={`${id}-note`} role="status" className={refusal ? 'mt-1 text-13 text-shu' : 'hint'}>
         {refusal ??
-          'Paste from a spreadsheet or an email, or drop an Excel or CSV file here. You’ll see a preview before anyone is invited.'}
+          'Paste from a spreadsheet or an email, or drop an Excel or CSV file here. You’ll see a preview first.'}
       </p>
       <p className="mt-3 flex flex-wrap gap-2">
         <Button

@@ -14,6 +14,8 @@ interface PeopleDeskProps {
   account: string;
   /** Whether the site can email this cohort's links. */
   mails: boolean;
+  /** False if a platform is the only way in. A list then only adds details, such as sections. */
+  invites: boolean;
   /** As JSON, like the rows of the board. */
   people: string;
   /** What the page shows while no list is being checked: the links and their side panel. */
@@ -21,9 +23,9 @@ interface PeopleDeskProps {
   aside: ReactNode;
 }
 
-export function PeopleDesk({ cohort, account, mails, people: json, links, aside }: PeopleDeskProps) {
+export function PeopleDesk({ cohort, account, mails, invites, people: json, links, aside }: PeopleDeskProps) {
   const people = useMemo(() => JSON.parse(json) as Person[], [json]);
-  const { typed, sheet, phase, keepTyped, keepSheet, give, choose, close, send } = useImport(cohort, account);
+  const { typed, sheet, phase, keepTyped, keepSheet, give, choose, close, send } = useImport(cohort, account, invites);
   const review = useMemo(() => sheet && reviewSheet(sheet, people), [sheet, people]);
 
   if (sheet === null || review === null)
@@ -42,7 +44,7 @@ export function PeopleDesk({ cohort, account, mails, people: json, links, aside 
           {links}
           <div>
             <section id="add">
-              <h2 className="mb-3">Add people</h2>
+              <h2 className="mb-3">{invites ? 'Add people' : 'Add sections and IDs'}</h2>
               <Intake typed={typed} phase={phase} onType={keepTyped} onGiven={give} />
             </section>
             {aside}
@@ -57,6 +59,7 @@ export function PeopleDesk({ cohort, account, mails, people: json, links, aside 
       sheet={sheet}
       review={review}
       mails={mails}
+      invites={invites}
       phase={phase}
       onChange={keepSheet}
       onChoose={choose}

@@ -24,7 +24,7 @@ function preview(text: string, people: Person[], { mails = true, withoutMail = f
   if (read.kind !== 'read') throw new Error(read.message);
   const sheet = { ...openSheet(null, read.reading), withoutMail };
   return pageTextOf(
-    renderToStaticMarkup(<Preview sheet={sheet} review={reviewSheet(sheet, people)} mails={mails} {...idle} />),
+    renderToStaticMarkup(<Preview sheet={sheet} review={reviewSheet(sheet, people)} mails={mails} invites {...idle} />),
   );
 }
 

@@ -22,6 +22,7 @@ interface PreviewProps {
   review: Review;
   /** Whether the site can email the links. */
   mails: boolean;
+  invites: boolean;
   phase: Phase;
   onChange: (sheet: Sheet) => void;
   onChoose: (choice: Choice) => void;
@@ -29,7 +30,7 @@ interface PreviewProps {
   onClose: () => void;
 }
 
-export function Preview({ sheet, review, mails, phase, onChange, onChoose, onImport, onClose }: PreviewProps) {
+export function Preview({ sheet, review, mails, invites, phase, onChange, onChoose, onImport, onClose }: PreviewProps) {
   const pending = phase.kind === 'reading' ? phase.choice : null;
   const importing = phase.kind === 'importing';
   const refusal = phase.kind === 'refused' ? phase.message : null;
@@ -76,7 +77,9 @@ export function Preview({ sheet, review, mails, phase, onChange, onChoose, onImp
       ? `Fix or skip ${counted(bad, 'row')} first.`
       : mails
         ? `${emailed} will be emailed.`
-        : 'Each new person gets a link for you to send them.';
+        : invites
+          ? 'Each new person gets a link for you to send them.'
+          : 'Nobody is invited. Learners still join from the platform.';
   const verb =
     rows.length === 0 && dropped.length > 0 ? 'Update the list' : `Import ${counted(rows.length, 'person', 'people')}`;
   const choosing = { choice: pending ?? sheet.choice, onChoose };

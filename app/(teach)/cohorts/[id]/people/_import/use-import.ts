@@ -31,7 +31,10 @@ function useKept<Value>(name: string, initial: Value): [Value, (value: Value) =>
 }
 
 /** What an import did, in a sentence or two. */
-function importedWords({ added, updated, unlisted, mailed = 0 }: Extract<Imported, { kind: 'done' }>): string {
+function importedWords(
+  { added, updated, unlisted, mailed = 0 }: Extract<Imported, { kind: 'done' }>,
+  invites: boolean,
+): string {
   const people = (count: number) => counted(count, 'person', 'people');
   const parts = [
     added > 0 && `${people(added)} added`,
@@ -41,7 +44,7 @@ function importedWords({ added, updated, unlisted, mailed = 0 }: Extract<Importe
   if (parts.length === 0) return 'No changes. Everyone was already on the list.';
   if (mailed > 0) return `${parts.join(', ')}. Emailing ${people(mailed)}.`;
   const advice = added > 1 ? ' Copy their links and send them out.' : ' Copy their link and send it.';
-  return `${parts.join(', ')}.${added > 0 ? advice : ''}`;
+  return `${parts.join(', ')}.${added > 0 && invites ? advice : ''}`;
 }
 
 export type Phase =
@@ -62,7 +65,7 @@ async function listOf(what: File | string): Promise<GivenList> {
 }
 
 /** `account` keys what is stored, so that the next user of this browser does not see it. */
-export function useImport(cohort: string, account: string) {
+export function useImport(cohort: string, account: string, invites: boolean) {
   // Stored apart, because a keystroke need not write the file again.
   const [typed, keepTyped] = useKept(`typed roster ${cohort} ${account}`, '');
   const [list, keepList] = useKept<GivenList | null>(`given roster ${cohort} ${account}`, null);
@@ -121,7 +124,7 @@ export function useImport(cohort: string, account: string) {
     const answer = await inviteRoster({ cohort, rows, gone, dropped: emails, mail }).catch(failed);
     if (answer.kind === 'done') {
       keepTyped('');
-      close({ kind: 'done', message: importedWords(answer) });
+      close({ kind: 'done', message: importedWords(answer, invites) });
     } else setPhase(answer);
     refreshNow();
   };

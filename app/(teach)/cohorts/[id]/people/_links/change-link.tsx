@@ -3,6 +3,7 @@
 import type { ComponentProps } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Person } from '#contract/roster/person.ts';
+import { markOffPlatformByForm } from '#server/cohorts/linked/actions.ts';
 import {
   correctInvitationByForm,
   mailInvitationByForm,
@@ -13,11 +14,11 @@ import {
 import type { Question } from '#ui/controls/ask-first.tsx';
 import { CorrectFields, MatchField } from './person-fields.tsx';
 
-export type LinkChange = 'correct' | 'mail' | 'match' | 'replace' | 'reinvite' | 'remove';
+export type LinkChange = 'correct' | 'mail' | 'match' | 'replace' | 'reinvite' | 'unmatch' | 'dismiss' | 'remove';
 
 type Asked = Pick<ComponentProps<typeof Question>, 'question' | 'yes' | 'action' | 'children'>;
 
-/** `unmatched` holds the members who are on no row of the roster. */
+/** `unmatched` holds the members who may be matched to this person's row. */
 export function questionAbout(change: LinkChange, person: Person, unmatched: readonly Person[]): Asked {
   const name = <bdi>{visibleText(person.name)}</bdi>;
   switch (change) {
@@ -37,7 +38,7 @@ export function questionAbout(change: LinkChange, person: Person, unmatched: rea
       };
     case 'match':
       return {
-        question: <>Has {name} already joined by the code?</>,
+        question: <>Has {name} already joined?</>,
         yes: 'Match',
         action: matchLearnerByForm,
         children: <MatchField person={person} unmatched={unmatched} />,
@@ -64,7 +65,41 @@ export function questionAbout(change: LinkChange, person: Person, unmatched: rea
             </p>
           ),
       };
+    case 'unmatch':
+      return {
+        question: <>Undo the match for {name}?</>,
+        yes: 'Undo',
+        action: replaceLinkByForm,
+        children: (
+          <p>
+            <bdi>{visibleText(person.account!.email)}</bdi> keeps its work, but no longer holds this row. {name} can
+            then come from the platform with another account, and sit the exams again.
+          </p>
+        ),
+      };
+    case 'dismiss':
+      return {
+        question: <>Is {name} not in the platform’s course?</>,
+        yes: 'Dismiss',
+        action: markOffPlatformByForm,
+        children: (
+          <>
+            <p>This account stays as it is, and no longer holds back anybody’s zeros.</p>
+            <p>
+              If its owner is in the course, cancel. Have them click a link there, or choose “Match to a learner” on
+              their row.
+            </p>
+          </>
+        ),
+      };
     case 'remove':
+      if (person.onPlatform)
+        return {
+          question: <>Remove {name} from the list?</>,
+          yes: 'Remove',
+          action: removeInvitationByForm,
+          children: <p>They’ll get no more zeros, and stay off this list unless they click a link as a learner.</p>,
+        };
       return {
         question: <>Remove the invitation for {name}?</>,
         yes: 'Remove',

@@ -3,7 +3,7 @@
 import { Ellipsis } from 'lucide-react';
 import { CopyButton } from '#app/(teach)/cohorts/_forms/copy-button.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Person } from '#contract/roster/person.ts';
+import { isUnresolved, type Person } from '#contract/roster/person.ts';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
 import { icon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
@@ -14,16 +14,26 @@ import { Mailed } from './mailing.tsx';
 
 interface LinkRowProps {
   person: Person;
-  /** Whether the cohort has a roster, and whether any member is on none of its rows. */
-  roster: { exists: boolean; unmatched: boolean };
+  /** Whether the cohort has a roster and a platform's class list, and whether its links work. */
+  roster: { exists: boolean; hasList: boolean; invites: boolean };
+  mayBeMatched: boolean;
   onAsk: (change: LinkChange) => void;
 }
 
-export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
-  const { invitation, name, place, listed, code, studentId, section, mail } = person;
+function remarkOn({ invitation, listed, onPlatform, link }: Person, roster: LinkRowProps['roster']): string | null {
+  if (!listed) return onPlatform ? 'dropped the course' : 'not on the latest list';
+  if (link?.kind === 'unlinked') return 'account not linked';
+  if (roster.hasList && !onPlatform) return 'not on the platform';
+  return invitation === null && roster.exists ? 'not on the roster' : null;
+}
+
+export function LinkRow({ person, roster, mayBeMatched, onAsk }: LinkRowProps) {
+  const { invitation, name, place, listed, code, studentId, section, mail, onPlatform, link } = person;
   const shownName = visibleText(name);
-  const open = place === 'invited' || place === 'left' || joinedByAnother(person);
-  const remark = !listed ? 'not on the latest list' : invitation === null && roster.exists ? 'not on the roster' : null;
+  // The class list would only give a linked account its row again.
+  const isSettled = onPlatform && link?.kind === 'linked' && listed;
+  const open = !isSettled && (place === 'invited' || place === 'left' || joinedByAnother(person));
+  const remark = remarkOn(person, roster);
   const offer = (change: LinkChange, label: string) => (
     <button type="button" className={panelItem} onClick={() => onAsk(change)}>
       {label}
@@ -67,7 +77,7 @@ export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
           </span>
         )}
       </td>
-      <td className="max-wide:w-36">
+      <td className={roster.invites ? 'max-wide:w-36' : 'max-wide:w-12'}>
         <span className="flex items-center justify-end gap-1">
           {code !== null && (
             <CopyButton
@@ -78,13 +88,20 @@ export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
               Copy
             </CopyButton>
           )}
-          {invitation !== null && (
+          {(invitation !== null || isUnresolved(person)) && (
             <Disclosure label={`More actions for ${shownName}`} button={<Ellipsis {...icon} />}>
-              {offer('correct', 'Edit details')}
+              {invitation !== null && offer('correct', 'Edit details')}
               {mail !== undefined && listed && mail?.state !== 'waiting' && offer('mail', 'Email link')}
-              {place === 'invited' && roster.unmatched && offer('match', 'Match to a learner')}
-              {open && (code === null ? offer('reinvite', 'Invite again') : offer('replace', 'Replace link'))}
-              {open && offer('remove', 'Remove invitation')}
+              {mayBeMatched && offer('match', 'Match to a learner')}
+              {isUnresolved(person) && offer('dismiss', 'Not on the platform')}
+              {invitation !== null && open && (
+                <>
+                  {code !== null && offer('replace', 'Replace link')}
+                  {place !== 'invited' &&
+                    (roster.invites ? offer('reinvite', 'Invite again') : offer('unmatch', 'Undo match'))}
+                  {offer('remove', roster.invites ? 'Remove invitation' : 'Remove from the list')}
+                </>
+              )}
             </Disclosure>
           )}
         </span>
@@ -122,6 +139,7 @@ function Address({ person }: { person: Person }) {
 }
 
 function Place({ person: { place, sinceMs } }: { person: Person }) {
+  if (place === 'invited') return <span className="text-ink-3">Hasn’t clicked a link</span>;
   if (place === 'left')
     return (
       <span className="text-ink-3">

@@ -5,7 +5,8 @@ import { markupOf } from '#app/(teach)/testing/markup.tsx';
 import { invited } from '../testing/invited.ts';
 import { LinksTable } from './links-table.tsx';
 
-const read = (...people: Person[]) => pageTextOf(markupOf(<LinksTable cohort="c" people={JSON.stringify(people)} />));
+const read = (...people: Person[]) =>
+  pageTextOf(markupOf(<LinksTable cohort="c" invites people={JSON.stringify(people)} />));
 
 const ada = invited('Ada');
 const joinedAs = (email: string): Person => ({

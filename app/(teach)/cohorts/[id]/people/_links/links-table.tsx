@@ -6,7 +6,8 @@ import { CopyButton } from '#app/(teach)/cohorts/_forms/copy-button.tsx';
 import { FindField } from '#app/(teach)/cohorts/_forms/find-field.tsx';
 import { useFirst } from '#app/(teach)/cohorts/_panel/use-first.tsx';
 import { plainName } from '#contract/roster/compare.ts';
-import { awaited, isUnmatched, type Person } from '#contract/roster/person.ts';
+import { mayMatch } from '#contract/roster/matches.ts';
+import { awaited, isUnmatched, isUnresolved, type Person } from '#contract/roster/person.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
@@ -17,6 +18,7 @@ import { questionAbout, type LinkChange } from './change-link.tsx';
 import { linkLines } from './link-lines.ts';
 import { LinkRow } from './link-row.tsx';
 import { MailTheRest } from './mailing.tsx';
+import { MatchAll } from './match-all.tsx';
 
 const shownAtFirst = 60;
 /** From this many people on, typing a name is quicker than scanning the list. */
@@ -26,28 +28,36 @@ const actionsHeading = <span className="sr-only">Actions</span>;
 
 const hasFailed = ({ mail }: Person): boolean => mail?.state === 'failed';
 
-/** `people`: as JSON. */
-export function LinksTable({ cohort, people: json }: { cohort: string; people: string }) {
+interface LinksTableProps {
+  cohort: string;
+  /** As JSON. */
+  people: string;
+  /** False if a platform is the only way in, so that nobody has a link. */
+  invites: boolean;
+}
+
+export function LinksTable({ cohort, people: json, invites }: LinksTableProps) {
   const people = useMemo(() => JSON.parse(json) as Person[], [json]);
   const waiting = people.filter(awaited);
-  // Failures come first, or a long list would hide them.
+  // Unlinked accounts and failures come first, or a long list would hide them.
   const ordered = [
+    ...people.filter(isUnresolved),
     ...waiting.toSorted((one, other) => +hasFailed(other) - +hasFailed(one)),
-    ...people.filter((person) => !awaited(person)),
+    ...people.filter((person) => !awaited(person) && !isUnresolved(person)),
   ];
   const [find, setFind] = useState('');
   const found = ordered.filter(({ name, email, studentId, username, section }) =>
     plainName([name, email, studentId, username, section].join(' ')).includes(plainName(find)),
   );
-  const unmatched = people.filter(isUnmatched);
-  const roster = { exists: unmatched.length < people.length, unmatched: unmatched.length > 0 };
+  const candidates = (row: Person) => people.filter((learner) => mayMatch(row, learner));
+  const roster = { exists: !people.every(isUnmatched), hasList: people.some(({ onPlatform }) => onPlatform), invites };
   const { shown, showAll } = useFirst(found, shownAtFirst);
   const [outcome, setOutcome] = useState<{ message: string } | null>(null);
   const [asked, setAsked] = useState<{ change: LinkChange; person: Person } | null>(null);
   return (
     <section>
       <div className="flex flex-wrap items-center gap-2 border-b border-line-strong pb-2">
-        <h2 className="flex-1 whitespace-nowrap">Personal links</h2>
+        <h2 className="flex-1 whitespace-nowrap">{invites ? 'Personal links' : 'Learners'}</h2>
         {people.length >= findableFrom && (
           <FindField
             label="Find a person"
@@ -56,6 +66,7 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
             onType={setFind}
           />
         )}
+        <MatchAll cohort={cohort} people={people} onDone={(message) => setOutcome({ message })} />
         {waiting.length > 0 && (
           <>
             <a className={buttonClass({ look: 'ghost' })} href={`/cohorts/${cohort}/people/links.csv`} download>
@@ -81,7 +92,12 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
       <table className="ledger table-fixed">
         <LedgerHead
           className="max-wide:sr-only"
-          columns={['Name', 'Email', ['Single-use link', 'w-52'], [actionsHeading, 'w-32']]}
+          columns={[
+            'Name',
+            'Email',
+            [invites ? 'Single-use link' : 'Status', 'w-52'],
+            [actionsHeading, invites ? 'w-32' : 'w-12'],
+          ]}
         />
         <tbody>
           {shown.map((person) => (
@@ -89,6 +105,7 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
               key={person.invitation ?? person.account!.id}
               person={person}
               roster={roster}
+              mayBeMatched={people.some((learner) => mayMatch(person, learner))}
               onAsk={(change) => setAsked({ change, person })}
             />
           ))}
@@ -97,8 +114,8 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
       <FollowDeliveries deliveries={waiting.map(({ mail }) => mail)} />
       {asked && (
         <Question
-          {...questionAbout(asked.change, asked.person, unmatched)}
-          fields={{ invitation: asked.person.invitation! }}
+          {...questionAbout(asked.change, asked.person, candidates(asked.person))}
+          fields={{ cohort, invitation: asked.person.invitation ?? '', account: asked.person.account?.id ?? '' }}
           onClose={() => setAsked(null)}
           onDone={(message) => setOutcome({ message })}
         />

@@ -53,7 +53,7 @@ export function MatchField({ person, unmatched }: { person: Person; unmatched: r
         be sure it’s them.
       </p>
       <label>
-        <span className="field-label">Learner who joined by the code</span>
+        <span className="field-label">Learner who has joined</span>
         <Select data-first-focus name="learner" required defaultValue={likely?.account!.id}>
           <option value="">Choose a learner</option>
           {unmatched.map(({ account, name, email }) => (

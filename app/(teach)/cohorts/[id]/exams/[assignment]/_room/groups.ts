@@ -20,7 +20,8 @@ export function groupOf({ place, isExempt }: RoomRow): Group {
   return isExempt ? 'exempt' : place.kind;
 }
 
-const needsLook = ({ arrival, grade }: RoomRow): boolean => arrival !== null || grade?.pending === 'our-error';
+const needsLook = ({ arrival, heldBack, grade }: RoomRow): boolean =>
+  arrival !== null || heldBack !== undefined || grade?.pending === 'our-error';
 
 /** A long group shows only its first rows, so those that need a look come first. */
 export const inGroup = (rows: readonly RoomRow[], group: Group): RoomRow[] =>

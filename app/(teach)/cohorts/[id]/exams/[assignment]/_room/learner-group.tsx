@@ -68,6 +68,7 @@ function LearnerLine({ row, room, address, clock, onAsk }: Setting & { row: Room
         {isWriting(row) ? <TimeLeft deadlineMs={row.place.deadlineMs} saysLeft /> : resultWords(row, room.exam.points)}
       </p>
       <p className="room-offers">
+        {row.heldBack && offer('Admit', { kind: 'admit', row })}
         {(isWriting(row) || canReopen(row)) && offer('More time', { kind: 'time', row })}
         {!isWriting(row) && !row.hasLeft && offer(row.place.kind === 'done' ? 'Allow a resit' : 'Other dates', window)}
       </p>

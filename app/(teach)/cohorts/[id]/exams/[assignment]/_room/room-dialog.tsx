@@ -2,13 +2,18 @@
 /** The room's one open dialog. It keeps the learners as they were when it opened, so no refresh changes whom it reaches. */
 import { LearnerTime, type Clock } from '#app/(teach)/cohorts/_time/more-time.tsx';
 import { WindowDialog } from '#app/(teach)/cohorts/_windows/window-dialog.tsx';
+import { admitLearnerByForm } from '#server/cohorts/linked/actions.ts';
+import type { RoomRow } from '#server/summaries/room/select-room.ts';
+import { Question } from '#ui/controls/ask-first.tsx';
 import type { DoneRow, WritingRow } from './groups.ts';
 import { nameOf } from './learner-name.tsx';
 import { RoomTime, type Everyone, type RoomSetting } from './room-time.tsx';
+import { heldBackWords } from './row-words.ts';
 
 export type Asked =
   | { kind: 'time'; row: WritingRow | DoneRow }
   | ({ kind: 'time-for-all' } & Everyone)
+  | { kind: 'admit'; row: RoomRow }
   | { kind: 'window'; account: string };
 
 export function RoomDialog({ asked, exam, clock, ...closing }: RoomSetting & { asked: Asked }) {
@@ -22,6 +27,24 @@ export function RoomDialog({ asked, exam, clock, ...closing }: RoomSetting & { a
     }
     case 'time-for-all':
       return <RoomTime {...asked} exam={exam} clock={clock} {...closing} />;
+    case 'admit':
+      return (
+        <Question
+          question={
+            <>
+              Admit <bdi>{nameOf(asked.row)}</bdi>?
+            </>
+          }
+          yes="Admit"
+          action={admitLearnerByForm}
+          fields={{ cohort: exam.cohort, account: asked.row.id }}
+          onClose={closing.onClose}
+          onDone={(message) => closing.onDone({ message })}
+        >
+          <p>{heldBackWords[asked.row.heldBack!].risk}</p>
+          <p>This holds for all of the cohort’s exams.</p>
+        </Question>
+      );
     case 'window':
       return <WindowDialog {...exam} account={asked.account} onClose={closing.onClose} />;
   }

@@ -38,12 +38,28 @@ function stageWords({ stage }: RoomRow, stages: Room['stages']): string {
   return stage === 'passed' ? 'Passed' : `Stage ${stage + 1} of ${stages.length}: ${stages[stage]}`;
 }
 
+export const heldBackWords: Record<NonNullable<RoomRow['heldBack']>, { short: string; risk: string }> = {
+  unlinked: {
+    short: 'Account not linked',
+    risk: 'Their account isn’t linked to the platform, so they may have a second one. If they can, have them click a link there instead.',
+  },
+  'no-section': {
+    short: 'Section unknown',
+    risk: 'The site doesn’t know their section, so they would sit in the usual window. If that isn’t theirs, give them a section on the class list instead.',
+  },
+  newcomer: {
+    short: 'May have sat it already',
+    risk: 'They joined after an unlinked account had begun this exam. Check that it wasn’t theirs.',
+  },
+};
+
 /** What an instructor may want to ask them about. */
-export const cautionWords = ({ place, arrival, hasLeft }: RoomRow, clock: ZoneClock): string =>
+export const cautionWords = ({ place, arrival, hasLeft, heldBack }: RoomRow, clock: ZoneClock): string =>
   listed(
     place.kind === 'writing' && place.silentMs !== null && `Silent since ${clock.time(place.silentMs)}`,
     arrival !== null &&
       `${arrival.kind === 'joined' ? 'Joined' : 'Rejoined'} during the window (${clock.time(arrival.atMs)})`,
+    heldBack !== undefined && heldBackWords[heldBack].short,
     hasLeft && 'Left the cohort',
   );
 

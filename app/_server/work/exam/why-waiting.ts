@@ -1,0 +1,26 @@
+/** Tells a learner in a linked cohort why they cannot start an exam yet. */
+import type { OwnMembership } from '#domain/work/access/own-courses.ts';
+import { readHeldBack } from '#domain/work/exam/held-back.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { asCohort } from '#server/readers.ts';
+
+/** Null if nothing holds them back. A cohort without a platform costs no statement. */
+export async function selectWhyWaiting(
+  database: Prisma.TransactionClient,
+  accountId: string,
+  { id, hasPlatform, platformToLink }: OwnMembership,
+  assignment: string,
+): Promise<string | null> {
+  if (!hasPlatform) return null;
+  switch ((await readHeldBack(asCohort(id, database), assignment, [accountId])).get(accountId)) {
+    case 'unlinked':
+      if (platformToLink === null) return 'Ask your instructor to admit you to this exam.';
+      return `Link your account first: open a link in your course in ${platformToLink}, in this browser. If you can’t, ask your instructor to admit you.`;
+    case 'no-section':
+      return 'Sections sit this exam at different times, and the site doesn’t know yours. Ask your instructor to admit you.';
+    case 'newcomer':
+      return 'You joined after this exam had begun. Ask your instructor to admit you.';
+    case undefined:
+      return null;
+  }
+}
