@@ -13,7 +13,7 @@ const read = (needs: Partial<Needs>, unjoined = 0) =>
 
 it('an instructor reads that no one needs help only if everyone has also joined', () => {
   expect(read({}).text).toBe('No one needs help.');
-  expect(read({}, 2).targetsOf('See who has not used their link')).toEqual(['/cohorts/c/people']);
+  expect(read({}, 2).targetsOf('See who has not joined')).toEqual(['/cohorts/c/people']);
 });
 
 it.each([

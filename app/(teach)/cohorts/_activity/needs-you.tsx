@@ -73,7 +73,7 @@ export function NeedsYou({ cohort, needs, unjoined, nowMs }: NeedsYouProps) {
       </Group>
       <Group title="Not joined" count={unjoined}>
         <p className="needs-names">
-          <Link href={`${page}/people`}>See who has not used their link</Link>
+          <Link href={`${page}/people`}>See who has not joined</Link>
         </p>
       </Group>
     </>

@@ -30,17 +30,17 @@ function Named({ caveats, sendsGrades }: Extract<Checked, { kind: 'found' }>) {
   return (
     <>
       <AffectedNote people={caveats.offRoster}>
-        They aren’t on the roster, so {effect}. Under Invite people, add any who are missing, then match them:
+        They aren’t on the roster, so {effect}. On the roster’s page, add any who are missing, then match them:
       </AffectedNote>
       <AffectedNote people={caveats.formulaLike}>
         Their address, ID or username looks like a formula, so the platforms’ files leave them out. Correct it, or enter
         their grades by hand:
       </AffectedNote>
       <AffectedNote people={caveats.clashes.map(sharing)}>
-        They share an identifier, so the platforms’ files leave them out. Match or correct them under Invite people:
+        They share an identifier, so the platforms’ files leave them out. Match or correct them on the roster:
       </AffectedNote>
       <AffectedNote people={caveats.withoutId}>
-        They have no student ID, so an import by ID would fail. Add it under Invite people, or let Moodle match by email
+        They have no student ID, so an import by ID would fail. Add it to the roster, or let Moodle match by email
         address:
       </AffectedNote>
       <AffectedNote people={caveats.hitByError}>

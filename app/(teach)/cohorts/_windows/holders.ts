@@ -40,7 +40,7 @@ function ofSection({ name, window, inherited, applying }: SectionHolder, { learn
     shared.length > 0 &&
       `This includes ${counted(shared.length, 'learner')} in several sections, such as “${listedNames([shared[0]!.section!])}”. If more than one has other dates, the latest apply.`,
     unplaced > 0 &&
-      `The usual dates apply to ${counted(unplaced, 'learner')} without a section. Match them to the roster under Invite people.`,
+      `The usual dates apply to ${counted(unplaced, 'learner')} without a section. Give them one on the roster.`,
     started > 0 &&
       `For ${counted(started, 'learner')} who already started the exam, a later close only extends running clocks.`,
     apart > 0 &&
