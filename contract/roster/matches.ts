@@ -1,13 +1,15 @@
-/** Which learners an instructor may match to a row of the roster that nobody holds. Pure. */
-import type { Person } from './person.ts';
+/** Which learners an instructor may match to a row of the roster. Pure. */
+import { isUnresolved, type Person } from './person.ts';
 
 /**
  * A row from a class list is one person's, so it takes no account that is linked to another. A file's row also takes
  * somebody whom the class list has under another address.
  */
 export function mayMatch(row: Person, learner: Person): boolean {
+  // An address or a link gave them the row, and only an instructor can say that the platform's person is the same.
+  if (row === learner) return row.onPlatform === true && isUnresolved(row);
   if (row.account !== null || learner.account === null || learner.place === 'instructor') return false;
-  if (row.onPlatform) return learner.link?.kind === 'unlinked' && !learner.onPlatform;
+  if (row.onPlatform) return isUnresolved(learner) && !learner.onPlatform;
   return learner.invitation === null || learner.followsPlatform === true;
 }
 
@@ -23,6 +25,7 @@ const likelyAddress = ({ link, account }: Person): string | undefined =>
 export function matchesByAddress(people: readonly Person[]): Match[] {
   const claims = Map.groupBy(people, likelyAddress);
   return people.flatMap((row) => {
+    if (mayMatch(row, row)) return { row, learner: row };
     const [learner, ...rivals] = claims.get(row.email)?.filter((one) => mayMatch(row, one)) ?? [];
     return learner && rivals.length === 0 ? { row, learner } : [];
   });

@@ -24,6 +24,7 @@ const harmless = [
   // These go with their rows.
   'Account.email',
   'Identity.email',
+  'PlatformLearner.invitationId',
   'Submission.attemptId',
   'Writing.attemptId',
   'Attempt.sessionId',

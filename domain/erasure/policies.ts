@@ -170,5 +170,5 @@ async function unlist(transaction: Prisma.TransactionClient, where: Prisma.Sql):
   const gone = await transaction.$queryRaw<{ id: string; platformId: string; subject: string }[]>`
     with gone as (delete from "PlatformLearner" where ${where} returning "courseId", subject)
     select course.id, "platformId", subject from gone join "PlatformCourse" course on course.id = "courseId"`;
-  for (const { subject, ...course } of gone) await passOver(transaction, course, subject);
+  for (const { id, platformId, subject } of gone) await passOver(transaction, id, subject, platformId);
 }

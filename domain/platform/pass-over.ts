@@ -5,27 +5,30 @@
 import { hash } from 'node:crypto';
 import type { Prisma } from '#prisma/generated/client.ts';
 
-export const subjectHash = (platformId: string, subject: string): string => hash('sha256', `${platformId} ${subject}`);
+/** `scope` is the course's id for one term, or the platform's for the course's later terms too. */
+export const subjectHash = (scope: string, subject: string): string => hash('sha256', `${scope} ${subject}`);
 
 /** Also deletes their place on the course's list, unless it has an account. */
 export async function passOver(
   transaction: Prisma.TransactionClient,
-  course: { id: string; platformId: string },
+  courseId: string,
   subject: string,
+  scope = courseId,
 ): Promise<void> {
-  const mark = subjectHash(course.platformId, subject);
+  const mark = subjectHash(scope, subject);
   await transaction.platformCourse.updateMany({
-    where: { id: course.id, NOT: { passedOver: { has: mark } } },
+    where: { id: courseId, NOT: { passedOver: { has: mark } } },
     data: { passedOver: { push: mark } },
   });
-  await transaction.platformLearner.deleteMany({ where: { courseId: course.id, subject, accountId: null } });
+  await transaction.platformLearner.deleteMany({ where: { courseId, subject, accountId: null } });
 }
 
-/** Does that for everybody who matches, in each course. */
-export async function passOverAll(
+/** Takes a row's person off the class lists. Somebody who has dropped the course comes back if they enrol again. */
+export async function unlistRow(
   transaction: Prisma.TransactionClient,
-  where: Prisma.PlatformLearnerWhereInput,
+  invitation: Prisma.InvitationWhereInput,
 ): Promise<void> {
-  const learners = await transaction.platformLearner.findMany({ where, include: { course: true } });
-  for (const { course, subject } of learners) await passOver(transaction, course, subject);
+  const listed = await transaction.platformLearner.findMany({ where: { invitation, droppedAt: null } });
+  for (const { courseId, subject } of listed) await passOver(transaction, courseId, subject);
+  await transaction.platformLearner.deleteMany({ where: { invitation, accountId: null } });
 }

@@ -18,18 +18,14 @@ export const platformToLink = sql`(
  * counts while their grades stay, or they could leave and come back as somebody new.
  */
 export const unresolvedIn = (cohortId: string): Prisma.Sql => sql`
-  select account.id, account.name, account.email from "Membership" m join "Account" account on account.id = "accountId"
+  select account.id, account.name from "Membership" m join "Account" account on account.id = "accountId"
   where m."cohortId" = ${cohortId}::uuid and role = 'learner' and not "offPlatform" and "removedAt" is null
     and ("leftAt" is null or "gradesStaySince" is not null) and ${platformToLink} is not null
     and not exists (
       select from "Invitation" entry join "PlatformLearner" learner on learner."invitationId" = entry.id
-      where entry."cohortId" = m."cohortId" and entry."accountId" = account.id and learner."accountId" is null)`;
+      where entry."cohortId" = m."cohortId" and entry."accountId" = account.id and "isMatched" and learner."accountId" is null)`;
 
-export interface Unresolved {
-  id: string;
-  name: string;
-  email: string;
-}
-
-export const listUnresolved = (database: Pick<PrismaClient, '$queryRaw'>, cohortId: string): Promise<Unresolved[]> =>
-  database.$queryRaw`${unresolvedIn(cohortId)} order by account.name, account.id`;
+export const listUnresolved = (
+  database: Pick<PrismaClient, '$queryRaw'>,
+  cohortId: string,
+): Promise<{ id: string }[]> => database.$queryRaw(unresolvedIn(cohortId));

@@ -8,6 +8,7 @@ import { database } from '#server/database.ts';
 import { firstClick, withLaunches } from '#server/entrances/lti/testing/journey.ts';
 import { listPlatforms } from '#server/people/platform/platforms.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
+import { resendGradesByForm } from '#server/summaries/sent-grades/actions.ts';
 import { exam, listedClass } from './testing/listed-class.ts';
 import { dialects, overdue } from './testing/some-class.ts';
 
@@ -124,7 +125,7 @@ describe('zeros', () => {
     const { enrolled, importFile, giveDates, round, shown, cohort, page } = await listedClass(overdue, dialect);
     const ada = enrolled("Ada O'Neil");
     const cy = enrolled('Cy');
-    await importFile([{ ...cy, section: 'Team 1, Thursday' }]);
+    await importFile([ada, { ...cy, section: 'Team 1, Thursday' }]);
     await giveDates('Thursday', { due: '2026-03-05T09:00' });
     await round();
     expect([shown(ada), shown(cy)]).toEqual([0, null]);
@@ -168,15 +169,60 @@ describe('zeros', () => {
     expect([(await rowOf('Bo')).listed, shown(bo)]).toEqual([true, 0]);
   });
 
-  test('the class of a course that was reset before archiving gets none of last term’s zeros', async () => {
-    const { platform, course, enrolled, refresh, shown, page } = await listedClass(overdue);
-    for (const name of ['Ada', 'Bo', 'Cy']) enrolled(name);
+  test('a reset before archiving pauses the grades, so that the next class gets none of last term’s zeros', async () => {
+    const { platform, course, enrolled, refresh, arrive, shown, page, send } = await listedClass(overdue);
+    const [repeater] = ['Ada', 'Bo', 'Cy', 'Dee'].map((name) => enrolled(name));
     await refresh();
     platform.reset(course);
-    const dee = enrolled('Dee');
+    course.members.add(repeater!);
+    const next = [enrolled('Eve'), enrolled('Fay')];
+    await arrive(next[0]!);
     await refresh();
-    expect(shown(dee)).toBeNull();
-    expect(await page('people')).toContain('If the course was reset');
+    await refresh();
+    expect(next.map(shown)).toEqual([null, null]);
+    expect(await page('grades')).toContain('If it was reset');
+    await send(resendGradesByForm);
+    await refresh();
+    expect(next.map(shown)).toEqual([0, 0]);
+  });
+
+  test.each([true, false])(
+    'a 0 without a section waits for the last section (class list: %s)',
+    async (grantsClassList) => {
+      const { enrolled, giveDates, arrive, round, shown } = await listedClass(exam, 'moodle', { grantsClassList });
+      const cy = enrolled('Cy');
+      await giveDates('Thursday', thursday);
+      await arrive(cy);
+      await round(dayMs);
+      expect(shown(cy)).toBeNull();
+      await round(4 * dayMs);
+      expect(shown(cy)).toBe(0);
+    },
+  );
+
+  test('a grade that Moodle hides with a dropout counts as no override', async () => {
+    const { platform, course, link, enrolled, refresh, page } = await listedClass(overdue);
+    const ben = enrolled('Ben');
+    await refresh();
+    platform.unenrol(course, ben);
+    link.column!.cells.clear();
+    await refresh();
+    expect(await page('grades')).toContain('Grades: 1 sent.');
+  });
+
+  test('somebody who drops the course, is removed and enrols again gets their zeros', async () => {
+    const { platform, course, enrolled, refresh, round, rowOf, send, shown } = await listedClass({
+      due: '2026-03-02T09:00',
+    });
+    const ben = enrolled('Ben');
+    await refresh();
+    platform.unenrol(course, ben);
+    await refresh();
+    await send(removeInvitationByForm, { invitation: (await rowOf('Ben')).invitation });
+    course.members.add(ben);
+    course.former.delete(ben);
+    await round(dayMs);
+    expect(shown(ben)).toBe(0);
   });
 });
 

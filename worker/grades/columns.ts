@@ -73,7 +73,8 @@ async function compare(round: Round, column: PlatformColumn): Promise<void> {
   const columnId = column.id;
   const results = await readResults(round, column);
   const scores = await database.score.findMany({
-    where: { columnId, state: { in: ['sent', 'overridden'] } },
+    // Moodle's results leave out somebody who has dropped the course.
+    where: { columnId, state: { in: ['sent', 'overridden'] }, learner: { droppedAt: null } },
     include: { learner: true },
   });
   for (const { learnerId, learner, points, outOf, posted, ...was } of scores) {

@@ -2,12 +2,14 @@
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
 import { sectionSchema } from '#contract/roster/details.ts';
+import { invitationsMax } from '#contract/roster/row.ts';
 import { now } from '#domain/clock.ts';
-import { keepClassList } from '#domain/platform/class-list/keep-class-list.ts';
+import { keepClassList, type Listing } from '#domain/platform/class-list/keep-class-list.ts';
 import type { Member } from '#domain/platform/class-list/plan-rows.ts';
 import { idSchema, spec } from '#domain/platform/lti.ts';
-import { asProblem } from '#domain/platform/problem.ts';
+import { asProblem, PlatformProblem } from '#domain/platform/problem.ts';
 import { lowestRole } from '#domain/platform/roles.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 import type { Round } from './round.ts';
 import { readList } from './services.ts';
@@ -54,21 +56,27 @@ async function readMembers(round: Round, membersUrl: string): Promise<Member[]> 
   return [...new Map(members.map((member) => [member.subject, member])).values()];
 }
 
-/** A list that fails half-way changes nothing, and holds up no grade. */
-export async function fetchClassList(round: Round, membersUrl: string): Promise<void> {
+const tooLong = `The class list would bring the roster to more than ${invitationsMax} people.`;
+
+/** A list that fails half-way changes nothing, and holds up no grade. Returns null then, or if the cohort is archived. */
+export async function fetchClassList(round: Round, membersUrl: string): Promise<Listing | null> {
   const { database, course } = round;
-  const where = { id: course.id };
+  const note = (data: Prisma.PlatformCourseUpdateManyMutationInput) =>
+    database.platformCourse.updateMany({ where: { id: course.id }, data });
   // This comes first, so that a newcomer's click during the request causes another.
-  await database.platformCourse.updateMany({ where, data: { membersAskedAt: now() } });
-  const keep = (members: Member[]) =>
+  await note({ membersAskedAt: now() });
+  const members = await readMembers(round, membersUrl).catch(asProblem);
+  if (members instanceof PlatformProblem) {
+    await note({ membersProblem: members.message });
+    return null;
+  }
+  const listing = await whenFree(() =>
     database.$transaction(async (transaction) => {
       const open = await transaction.$queryRaw<object[]>`
         select id from "Cohort" where id = ${course.cohortId}::uuid and "closedAt" is null for no key update`;
       return open.length > 0 ? givingWay(transaction, () => keepClassList(transaction, course.id, members)) : null;
-    });
-  const membersProblem = await readMembers(round, membersUrl).then(
-    (members) => whenFree(() => keep(members)),
-    (error: unknown) => asProblem(error).message,
+    }),
   );
-  await database.platformCourse.updateMany({ where, data: { membersProblem } });
+  await note({ membersProblem: listing === 'too-long' ? tooLong : null });
+  return listing;
 }

@@ -1,11 +1,12 @@
 /** In a linked cohort, one person has one account that sits its exams and earns its grades. */
 import { describe, expect, test, vi } from 'vitest';
 import HomePage from '#app/(learn)/(home)/page.tsx';
+import { matchesByAddress } from '#contract/roster/matches.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { dismissMember, joinCohort, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { admitLearnerByForm, closeWaysInByForm, markOffPlatformByForm } from '#server/cohorts/linked/actions.ts';
 import { joinInvited, signUpInvited } from '#server/cohorts/roster/accept.ts';
-import { matchLearnerByForm, replaceLinkByForm } from '#server/cohorts/roster/actions.ts';
+import { matchAllByForm, matchLearnerByForm, replaceLinkByForm } from '#server/cohorts/roster/actions.ts';
 import { lookUpInvitation } from '#server/cohorts/roster/look-up.ts';
 import { listOwnInvitations } from '#server/cohorts/roster/own-invitations.ts';
 import { database } from '#server/database.ts';
@@ -18,6 +19,7 @@ import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
 import { unlinkCourseByForm } from '#server/summaries/sent-grades/actions.ts';
 import { someActor } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
+import { listOffers } from '#server/work/exam/offer.ts';
 import { exam, listedClass } from './testing/listed-class.ts';
 import { kata, overdue } from './testing/some-class.ts';
 
@@ -74,6 +76,7 @@ describe('exams', () => {
     const home = async () => (await at(() => readPage(HomePage, ben))).text;
     await round();
     expect(await home()).toContain('Link your account to Campus');
+    expect((await at(() => listOffers(ben)))[0]!.whyWaiting).toContain('Link your account first');
     expect(await start(ben)).toContain('Link your account first');
     expect((await arrive(user, ben)).id).toBe(ben.id);
     expect(await home()).not.toContain('Link your account');
@@ -85,10 +88,13 @@ describe('exams', () => {
     const { cohort, instructor, at, enrolled, earlierMember, arrive, start, send, round } = await listedClass(exam);
     const ben = await earlierMember('Benny');
     const ada = await arrive(enrolled('Ada'));
+    const namesake = await arrive(enrolled('benny'));
     const heldBack = async () =>
       (await at(() => selectOptionalRoom(instructor, cohort, kata)))!.rows.flatMap((row) => row.heldBack ?? []);
     expect(await heldBack()).toEqual(['unlinked']);
-    await send(admitLearnerByForm, { account: ben.id });
+    await send(admitLearnerByForm, { account: ben.id, assignment: 'logical-clocks' });
+    expect(await start(ben)).toContain('Link your account');
+    await send(admitLearnerByForm, { account: ben.id, assignment: kata });
     expect(await start(ben)).toBe('started');
     await database().attempt.updateMany({
       where: { accountId: ben.id },
@@ -97,8 +103,8 @@ describe('exams', () => {
     if (then === 'leaves') expect(await at(() => leaveCohort(ben, cohort))).toEqual({ kind: 'done' });
     await round(minuteMs);
     const second = await arrive(enrolled('Ben'));
-    expect(await start(second)).toContain('Ask your instructor to admit you');
-    expect([await heldBack(), await start(ada)]).toEqual([['newcomer'], 'started']);
+    for (const one of [second, namesake]) expect(await start(one)).toContain('your only account');
+    expect([await heldBack(), await start(ada)]).toEqual([['maybe-sat', 'maybe-sat'], 'started']);
     await send(markOffPlatformByForm, { account: ben.id });
     expect(await start(second)).toBe('started');
   });
@@ -160,7 +166,7 @@ describe('zeros', () => {
     },
   );
 
-  test('a linked account without points gets no 0 beside an unlinked one, but keeps one that went out', async () => {
+  test('a linked account gets no 0 beside an unlinked one, but keeps one that went out', async () => {
     const { enrolled, earlierMember, arrive, round, shown } = await listedClass(overdue);
     const ada = enrolled('Ada');
     await round();
@@ -169,6 +175,24 @@ describe('zeros', () => {
     await arrive(ben);
     await round();
     expect([shown(ada), shown(ben)]).toEqual([0, null]);
+  });
+
+  test('an address that an unlinked account has confirmed sends its grades nowhere, until they are matched', async () => {
+    const { cohort, instructor, at, enrolled, earlierMember, round, shown, people, send } = await listedClass(overdue);
+    const ada = await earlierMember('Ada');
+    await database().account.update({ where: { id: ada.id }, data: { emailConfirmedAt: new Date() } });
+    await at(() => adjustAs(instructor, cohort, [ada], { points: '20' }));
+    const claimant = enrolled('Ben', { email: ada.email });
+    await round();
+    expect(shown(claimant)).toBeNull();
+    const [match] = matchesByAddress(await people());
+    await send(matchAllByForm, { pairs: `${match!.row.invitation}/${ada.id}` });
+    await round();
+    expect(shown(claimant)).toBe(20);
+    await dismissMember(instructor, cohort, ada.id);
+    await send(replaceLinkByForm, { invitation: match!.row.invitation });
+    await round();
+    expect(shown(claimant)).toBe(0);
   });
 
   test('after the operator unlinks a second account, the first one’s 0 replaces its points', async () => {
@@ -182,7 +206,7 @@ describe('zeros', () => {
     await round();
     expect(shown(user)).toBe(20);
     await send(unlinkPersonByForm, { id: platform.id, email: second.email }, await someActor(true));
-    await dismissMember(instructor, cohort, second.id);
+    expect(matchesByAddress(await given.people())).toEqual([]);
     await database().account.update({ where: { id: second.id }, data: { email: `gone-${second.email}` } });
     await arrive(user, first);
     await round();

@@ -2,56 +2,69 @@
 import { hash } from 'node:crypto';
 import type { Grade } from '#content/course/grade.ts';
 import { runningScoreOf, scoreOf, scoreTurnsOf } from '#content/course/score.ts';
-import { plainName } from '#contract/roster/compare.ts';
 import { now } from '#domain/clock.ts';
-import { listUnresolved, type Unresolved } from '#domain/platform/unlinked.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
+import { listUnresolved } from '#domain/platform/unlinked.ts';
 import { readSource } from './graded-people.ts';
 import type { Round } from './round.ts';
 
 const isPresent = { OR: [{ accountId: null }, { account: { removedAt: null } }] };
-const withNames = {
-  account: { select: { name: true } },
-  invitation: { select: { name: true, email: true, section: true, accountId: true } },
-} as const;
-type Learner = Prisma.PlatformLearnerGetPayload<{ include: typeof withNames }>;
+const entry = { select: { section: true, followsPlatform: true, accountId: true, isMatched: true } } as const;
 
 /** Returns false if nothing has changed since the last time, and then computes no grade. */
 export async function planScores(round: Round): Promise<boolean> {
   const { database, course } = round;
+  const { cohortId } = course;
   const at = now();
   const { learners, columns, sendsZeros, cohort, ...last } = await database.platformCourse.findUniqueOrThrow({
     where: { id: course.id },
     include: {
-      cohort: { select: { archivedAt: true } },
-      learners: { where: isPresent, include: withNames, orderBy: { id: 'asc' } },
+      cohort: {
+        select: {
+          archivedAt: true,
+          otherWindows: { where: { section: { not: null } }, select: { section: true }, orderBy: { id: 'asc' } },
+        },
+      },
+      learners: {
+        where: isPresent,
+        include: { invitation: entry, account: { select: { invitations: { where: { cohortId }, ...entry } } } },
+        orderBy: { id: 'asc' },
+      },
       columns: { select: { id: true, assignment: true }, orderBy: { id: 'asc' } },
     },
   });
-  // An unlinked account that holds somebody's row of the roster earns their grades.
   const people = learners.map(({ accountId, invitation }) => ({
-    accountId: accountId ?? invitation?.accountId ?? null,
+    accountId: accountId ?? (invitation?.isMatched ? invitation.accountId : null),
     section: invitation?.section ?? null,
   }));
+  const sections = cohort.otherWindows.map(({ section }) => ({ accountId: null, section }));
   const gradedAt = cohort.archivedAt ?? at;
-  const source = await readSource(round, people, gradedAt, cohort.archivedAt !== null);
-  const unresolved = await listUnresolved(database, course.cohortId);
-  const inputs = hash('sha256', JSON.stringify([learners, unresolved, columns, sendsZeros, source.inputs]));
+  const source = await readSource(round, [...people, ...sections], gradedAt, cohort.archivedAt !== null);
+  // Anybody can type any name, so an unlinked account may hold anybody's work.
+  const isInDoubt = (await listUnresolved(database, cohortId)).length > 0;
+  const inputs = hash('sha256', JSON.stringify([learners, isInDoubt, columns, sendsZeros, source.inputs]));
   if (inputs === last.gradedFrom && (last.regradeAt === null || at < last.regradeAt)) return false;
 
   const grades = await source.grade();
-  const score = cohort.archivedAt || sendsZeros ? scoreOf : runningScoreOf;
-  const mayBeOneOf = doubtAbout(unresolved);
+  const score = (grade: Grade) =>
+    (cohort.archivedAt || sendsZeros ? scoreOf : runningScoreOf)(grade, gradedAt.getTime());
+  const sectionsGrades = grades.slice(people.length).flatMap((own) => own ?? []);
+  const stillOpen = new Set(
+    sectionsGrades.filter((grade) => score(grade) === null).map(({ assignment }) => assignment),
+  );
   // As in the files, a learner or an assignment without a grade is left out, and the platform keeps what it has.
   const cells = learners.flatMap((learner, index) => {
     const own = grades[index] ?? [];
-    const getsNoZeros = learner.droppedAt !== null || mayBeOneOf(learner, own);
+    const { account, invitation, droppedAt } = learner;
+    const getsNoZeros = droppedAt !== null || (isInDoubt && !invitation?.isMatched);
+    // Until we know their section, their 0 waits for every section's time.
+    const isPlaced = (account?.invitations ?? [invitation]).some((row) => row && (row.section || !row.followsPlatform));
     return columns.flatMap((column) => {
       const grade = own.find(({ assignment }) => assignment === column.assignment);
       if (grade === undefined || grade.hidden) return [];
-      const given = score(grade, gradedAt.getTime());
+      const given = score(grade);
       const points = given === 0 && grade.outOf === 0 ? null : given;
-      const isHeld = points === 0 && getsNoZeros && grade.adjusted === 'no' && !grade.exam?.sitting;
+      const isMissing = points === 0 && grade.adjusted === 'no' && !grade.exam?.sitting;
+      const isHeld = isMissing && (getsNoZeros || (!isPlaced && stillOpen.has(grade.assignment)));
       const workedAt = grade.submittedMs === null ? null : new Date(grade.submittedMs);
       return { columnId: column.id, learnerId: learner.id, points, outOf: grade.outOf, workedAt, isHeld };
     });
@@ -82,17 +95,4 @@ export async function planScores(round: Round): Promise<boolean> {
       shown = null
     where score.points is distinct from excluded.points or (score.points > 0 and score."outOf" <> excluded."outOf")`;
   return true;
-}
-
-/** Anybody can type any name, so a person without points may own any of these accounts, and a namesake probably does. */
-function doubtAbout(unresolved: readonly Unresolved[]): (learner: Learner, grades: readonly Grade[]) => boolean {
-  const known = new Set(unresolved.flatMap(({ name, email }) => [plainName(name), email]));
-  return ({ account, invitation }, grades) => {
-    const isMatched = account === null && Boolean(invitation?.accountId);
-    if (known.size === 0 || isMatched) return false;
-    const names = [account, invitation].flatMap((one) => (one ? plainName(one.name) : []));
-    return (
-      grades.every(({ points }) => points === 0) || [...names, invitation?.email ?? ''].some((one) => known.has(one))
-    );
-  };
 }

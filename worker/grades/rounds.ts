@@ -55,8 +55,9 @@ async function runRound(database: PrismaClient, id: string, warn: (line: string)
   }
 
   const { membersUrl, cohort } = course;
-  if (membersUrl && !cohort.archivedAt && isOutdated(course.membersAskedAt))
-    await fetchClassList(round, membersUrl).catch(note);
+  const wantsList = membersUrl && !cohort.archivedAt && isOutdated(course.membersAskedAt);
+  // Next term's class must not get this term's zeros.
+  if (wantsList && (await fetchClassList(round, membersUrl).catch(note)) === 'emptied') return giveUp(round, emptied);
   // Planning needs no platform, so instructors see what waits during an outage.
   const hasChanged = await planScores(round).catch(note);
   if (!hasChanged && problems.length === 0 && course.retryAt && course.retryAt > now())
@@ -79,6 +80,8 @@ async function runRound(database: PrismaClient, id: string, warn: (line: string)
   await database.platformCourse.updateMany({ where: { id }, data: { problem, dueAt, failures, retryAt } });
 }
 
+const emptied =
+  'Most learners have left the platform’s course at once. If it was reset, archive the cohort, and click a link to start a new term. Otherwise press Resume.';
 const ended =
   'The course has ended on the platform, and takes no more grades. To send some, reopen it, and press Resume.';
 
@@ -86,7 +89,7 @@ const ended =
 async function giveUp({ database, course: { id } }: Round, problem: string): Promise<void> {
   await database.score.updateMany({
     where: { column: { courseId: id }, state: 'waiting' },
-    data: { state: 'refused', dueAt: null, problem: 'The course takes no grades.' },
+    data: { state: 'refused', dueAt: null, problem: 'Sending has stopped.' },
   });
   await database.platformCourse.updateMany({ where: { id }, data: { problem, dueAt: null } });
 }

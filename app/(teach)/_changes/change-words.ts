@@ -40,7 +40,7 @@ const wordings: { [Kind in ChangeKind]: (detail: Details[Kind]) => string } = {
   'ways-in-closed': () => 'Closed the join code and the roster’s links',
   'staff-asked': () => 'Came from the platform as staff, and asked to assist',
   'staff-declined': () => 'Declined an assistant from the platform',
-  'learner-admitted': () => 'Admitted a learner to exams',
+  'learner-admitted': () => 'Admitted a learner to an exam',
   'learner-off-platform': () => 'Marked a learner as not on the platform',
   'assistant-arrived': () => 'Joined from the platform as an assistant',
   'cohort-made': ({ name, from }) =>

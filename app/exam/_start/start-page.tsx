@@ -67,6 +67,7 @@ async function Start({ actor, offer, leads }: { actor: Actor; offer: ExamOffer; 
         <bdi>{visibleText(title)}</bdi>
       </Heading>
       {notice && <NoticeLine from={cohort.name} notice={notice} />}
+      {offer.whyWaiting && <p className="note note-ochre">{offer.whyWaiting}</p>}
       {offer.kind === 'trial' && (
         <p className="note note-ochre block">
           <b>This is a trial, without a grade.</b> You see what a learner sees, but your other pages stay open, and you

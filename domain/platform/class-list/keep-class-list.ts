@@ -12,25 +12,26 @@ import { planRows, type Member, type Row, type RowPlan } from './plan-rows.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-/** Fewer may all drop a course by chance. */
-const classSizeMin = 3;
+/** Fewer may leave a course at once by chance. */
+const leaversMin = 3;
 
-const wasReset =
-  'The platform lists none of this cohort’s learners any more, so its newcomers are left out. If the course was reset, archive the cohort, and click a link to start a new term.';
+/** `emptied`: most of the class has gone at once, as after a reset. Newcomers are then left for the next time. */
+export type Listing = 'kept' | 'emptied' | 'too-long';
 
-/** Returns why it left people out, or null. The caller must hold the cohort's lock. */
+/** The caller must hold the cohort's lock. */
 export async function keepClassList(
   transaction: Transaction,
   courseId: string,
   members: readonly Member[],
-): Promise<string | null> {
+): Promise<Listing> {
   const course = await transaction.platformCourse.findUniqueOrThrow({ where: { id: courseId } });
   const { cohortId } = course;
   const subjects = members.map(({ subject }) => subject);
-  const stayed = await transaction.platformLearner.count({ where: { courseId, subject: { in: subjects } } });
-  // Next term's class must not get this term's zeros.
-  const isReset = stayed === 0 && (await transaction.platformLearner.count({ where: { courseId } })) >= classSizeMin;
-  if (!isReset) await addNewcomers(transaction, course, members);
+  const listed = { courseId, droppedAt: null };
+  const before = await transaction.platformLearner.count({ where: listed });
+  const leavers = await transaction.platformLearner.count({ where: { ...listed, subject: { notIn: subjects } } });
+  const isEmptied = leavers >= leaversMin && leavers > before / 2;
+  if (!isEmptied) await addNewcomers(transaction, course, members);
   await transaction.$executeRaw`
     update "PlatformLearner" set "droppedAt" = case when "droppedAt" is null then ${now()}::timestamptz end
     where "courseId" = ${courseId}::uuid and (subject = any(${subjects}::text[])) = ("droppedAt" is not null)`;
@@ -43,11 +44,11 @@ export async function keepClassList(
   });
   const rows = await listRows(transaction, course);
   const plan = planRows(members, learners, rows);
-  if (rows.length + plan.made.length > invitationsMax && plan.made.length > 0)
-    return `The class list would bring the roster to more than ${invitationsMax} people.`;
-  if (plan.tied.length + plan.moved.length > 0) await applyPlan(transaction, cohortId, plan);
+  const isTooLong = plan.made.length > 0 && rows.length + plan.made.length > invitationsMax;
+  if (!isTooLong && plan.tied.length + plan.moved.length > 0) await applyPlan(transaction, cohortId, plan);
   await markDropped(transaction, cohortId);
-  return isReset ? wasReset : null;
+  if (isEmptied) return 'emptied';
+  return isTooLong ? 'too-long' : 'kept';
 }
 
 /** Moodle lists a non-editing teacher as a learner, so the staff whom we know are left out. */
@@ -56,9 +57,10 @@ async function addNewcomers(transaction: Transaction, course: PlatformCourse, me
   const staff = await transaction.identity.findMany({
     where: { issuer: issuerOf(platformId), account: { memberships: { some: { cohortId, role: 'instructor' } } } },
   });
-  const passedOver = new Set([...course.passedOver, ...staff.map(({ subject }) => subjectHash(platformId, subject))]);
+  const marks = new Set([...course.passedOver, ...staff.map(({ subject }) => subjectHash(courseId, subject))]);
+  const isPassedOver = (subject: string) => [courseId, platformId].some((id) => marks.has(subjectHash(id, subject)));
   const data = members
-    .filter(({ learns, subject }) => learns && !passedOver.has(subjectHash(platformId, subject)))
+    .filter(({ learns, subject }) => learns && !isPassedOver(subject))
     .map(({ subject }) => ({ courseId, subject }));
   await transaction.platformLearner.createMany({ data, skipDuplicates: true });
 }

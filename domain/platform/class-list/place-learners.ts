@@ -20,7 +20,7 @@ export async function placeLearners(database: Writer, cohortId: string, subject?
     where learner.id = linked.id and learner."accountId" is null`;
   // A matched account may turn out to be somebody else's.
   await database.$executeRaw`
-    update "Invitation" entry set "accountId" = null, "joinedAt" = null
+    update "Invitation" entry set "accountId" = null, "joinedAt" = null, "isMatched" = false
     from "PlatformLearner" learner join "PlatformCourse" course on course.id = learner."courseId"
     join "Identity" identity on identity.issuer = ${courseIssuer} and identity.subject <> learner.subject
     where entry."cohortId" = ${cohortId}::uuid and learner."invitationId" = entry.id

@@ -2,10 +2,11 @@
 ALTER TABLE "Cohort" ADD COLUMN     "keepsWaysIn" BOOLEAN NOT NULL DEFAULT false;
 
 -- AlterTable
-ALTER TABLE "Invitation" ADD COLUMN     "followsPlatform" BOOLEAN NOT NULL DEFAULT false;
+ALTER TABLE "Invitation" ADD COLUMN     "followsPlatform" BOOLEAN NOT NULL DEFAULT false,
+ADD COLUMN     "isMatched" BOOLEAN NOT NULL DEFAULT false;
 
 -- AlterTable
-ALTER TABLE "Membership" ADD COLUMN     "admitted" BOOLEAN NOT NULL DEFAULT false,
+ALTER TABLE "Membership" ADD COLUMN     "admittedTo" TEXT[] DEFAULT ARRAY[]::TEXT[],
 ADD COLUMN     "offPlatform" BOOLEAN NOT NULL DEFAULT false;
 
 -- AlterTable

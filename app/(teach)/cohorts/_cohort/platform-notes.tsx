@@ -36,7 +36,7 @@ export async function PlatformNotes({ cohort, courses }: { cohort: CohortDetail;
             action={closeWaysInByForm}
             fields={{ cohort: id }}
           >
-            <p>The join code and the roster’s links will stop working for good.</p>
+            <p>The join code and the roster’s links will stop working.</p>
             <p>
               Members keep their work. To start an exam, they must link their account by a click in {name}, or you must
               admit them.
@@ -56,7 +56,7 @@ export async function PlatformNotes({ cohort, courses }: { cohort: CohortDetail;
 }
 
 const Note = ({ words, children }: { words: ReactNode; children: ReactNode }) => (
-  <div className="note note-ochre flex-wrap items-center">
+  <div className="note note-ochre flex-wrap items-center py-2">
     <p className="min-w-0 flex-[1_1_16rem] wrap-anywhere">{words}</p>
     {children}
   </div>

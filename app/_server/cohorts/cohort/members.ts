@@ -47,7 +47,7 @@ export async function addLearner(
   // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
   const rejoined = await transaction.membership.updateMany({
     where: { cohortId, accountId, leftAt: { not: null } },
-    data: { ...place, leftAt: null, declinedAt: null, gradesDeclinedAt: null, admitted: false, offPlatform: false },
+    data: { ...place, leftAt: null, declinedAt: null, gradesDeclinedAt: null, admittedTo: [], offPlatform: false },
   });
   if (rejoined.count > 0) {
     const kept = { by: accountId, cohort: cohortId, about: accountId };

@@ -1,11 +1,13 @@
 'use server';
 /** What staff decide about who belongs in a linked cohort. Each form has the field `cohort`. */
 import { z } from 'zod';
-import type { FormAction } from '#contract/site/form-state.ts';
+import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { missing, refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { cohortAction } from '../cohort/cohort-action.ts';
-import { manage } from '../cohort/cohorts.ts';
+import { manage, type CohortDone } from '../cohort/cohorts.ts';
 import { refusalToLead } from '../cohort/managed.ts';
 import { answerStaff } from './staff-requests.ts';
 
@@ -33,34 +35,36 @@ export const answerStaffByForm = cohortAction(
   ({ confirms }) => (confirms === 'yes' ? 'They’re now an assistant.' : 'Declined.'),
 );
 
-/** Field `account`: a present or former learner. */
-const markAction = (
-  data: { admitted: true } | { offPlatform: true },
-  kind: 'learner-admitted' | 'learner-off-platform',
-  message: string,
-): FormAction =>
-  cohortAction(
-    aboutMember,
-    (actor, { cohort, account }) =>
-      manage(
-        actor,
-        cohort,
-        async (transaction) => {
-          const where = { cohortId: cohort, accountId: account, role: 'learner' } as const;
-          if ((await transaction.membership.updateMany({ where, data })).count === 0)
-            return refused('Member not found.');
-          await keepChange(transaction, { kind, detail: {}, by: actor.id, cohort, about: account });
-          return { kind: 'done' };
-        },
-        'grades',
-      ),
-    () => message,
+/** Changes a present or former learner's membership, if the actor manages the cohort. */
+const markLearner = (
+  actor: Actor,
+  { cohort, account }: z.infer<typeof aboutMember>,
+  data: Prisma.MembershipUpdateManyMutationInput,
+  change: ChangeOf,
+): Promise<CohortDone> =>
+  manage(
+    actor,
+    cohort,
+    async (transaction) => {
+      const where = { cohortId: cohort, accountId: account, role: 'learner' } as const;
+      if ((await transaction.membership.updateMany({ where, data })).count === 0) return refused('Member not found.');
+      await keepChange(transaction, { ...change, by: actor.id, cohort, about: account });
+      return { kind: 'done' };
+    },
+    'grades',
   );
 
-export const admitLearnerByForm = markAction({ admitted: true }, 'learner-admitted', 'They can now start the exam.');
+/** Fields `account` and `assignment`, an exam's id. */
+export const admitLearnerByForm = cohortAction(
+  aboutMember.extend({ assignment: z.string().regex(/^[\w-]{1,100}$/, 'This cohort has no such exam.') }),
+  (actor, given) =>
+    markLearner(actor, given, { admittedTo: { push: given.assignment } }, { kind: 'learner-admitted', detail: {} }),
+  () => 'They can now start the exam.',
+);
 
-export const markOffPlatformByForm = markAction(
-  { offPlatform: true },
-  'learner-off-platform',
-  'This account no longer holds back any zeros.',
+/** Field `account`. */
+export const markOffPlatformByForm = cohortAction(
+  aboutMember,
+  (actor, given) => markLearner(actor, given, { offPlatform: true }, { kind: 'learner-off-platform', detail: {} }),
+  () => 'This account no longer holds back any zeros.',
 );

@@ -2,7 +2,7 @@
 import { keepChange } from '#domain/change/keep-change.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
-import { passOverAll } from '#domain/platform/pass-over.ts';
+import { unlistRow } from '#domain/platform/pass-over.ts';
 import { database } from '#server/database.ts';
 
 export interface Invitation {
@@ -37,7 +37,7 @@ export const isOpen = ({ id, cohortId, email }: Invitation) => ({
 /** Replaces a person's link, and the old one stops working. Returns false if they have already joined. */
 export const replaceLink = (by: string, invitation: Invitation): Promise<boolean> =>
   database().$transaction(async (transaction) => {
-    const data = { code: newJoinCode(personalLength), accountId: null, joinedAt: null };
+    const data = { code: newJoinCode(personalLength), accountId: null, joinedAt: null, isMatched: false };
     const { count } = await transaction.invitation.updateMany({ where: isOpen(invitation), data });
     const { cohortId: cohort, email, accountId: about } = invitation;
     if (count === 0) return false;
@@ -50,7 +50,7 @@ export const replaceLink = (by: string, invitation: Invitation): Promise<boolean
 /** Removes a person and their link from the roster. Returns false if they have already joined. */
 export const removeInvitation = (by: string, invitation: Invitation): Promise<boolean> =>
   database().$transaction(async (transaction) => {
-    await passOverAll(transaction, { invitation: isOpen(invitation) });
+    await unlistRow(transaction, isOpen(invitation));
     const { count } = await transaction.invitation.deleteMany({ where: isOpen(invitation) });
     if (count === 0) return false;
     const { id, cohortId: cohort, email, accountId: about } = invitation;

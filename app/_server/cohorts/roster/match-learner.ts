@@ -28,23 +28,24 @@ export const matchLearners = (by: string, cohortId: string, pairs: readonly Pair
     for (const pair of pairs) {
       const row = rows.get(pair.invitation);
       const learner = learners.get(pair.learner);
-      if (row?.account) return refused(`${row.name} has already joined.`);
+      if (row?.account && row !== learner) return refused(`${row.name} has already joined.`);
       if (!row || !learner || !mayMatch(row, learner))
         return refused('This learner has left, or is already on the roster.');
       rows.delete(pair.invitation);
       learners.delete(pair.learner);
       matches.push({ row, learner });
     }
-    const given: Match[] = [];
-    for (const match of matches) if (await mergeRows(transaction, match)) given.push(match);
-    const held = given.map(({ row, learner }) => ({
-      id: row.invitation,
-      accountId: learner.account!.id,
-      joinedAt: new Date(learner.sinceMs),
-    }));
+    const held = [];
+    for (const match of matches) {
+      const { account, sinceMs } = match.learner;
+      const id = await mergeRows(transaction, match);
+      held.push({ id, accountId: account!.id, joinedAt: new Date(sinceMs), isMatched: match.row.onPlatform === true });
+    }
     await transaction.$executeRaw`
-      update "Invitation" entry set "accountId" = held."accountId", "joinedAt" = held."joinedAt"
-      from json_to_recordset(${JSON.stringify(held)}::json) as held(id uuid, "accountId" uuid, "joinedAt" timestamptz)
+      update "Invitation" entry set "accountId" = held."accountId", "isMatched" = held."isMatched",
+        "joinedAt" = coalesce(entry."joinedAt", held."joinedAt")
+      from json_to_recordset(${JSON.stringify(held)}::json)
+        as held(id uuid, "accountId" uuid, "joinedAt" timestamptz, "isMatched" boolean)
       where entry.id = held.id`;
     const logged = { kind: 'invitation-matched', by, cohort: cohortId } as const;
     await keepChanges(
@@ -61,14 +62,14 @@ export const matchLearners = (by: string, cohortId: string, pairs: readonly Pair
 
 /**
  * If a file and a class list each gave the learner a row, the file's stays, with their place on the platform. Returns
- * whether the chosen row stays.
+ * the id of the row that is theirs.
  */
-async function mergeRows(transaction: Prisma.TransactionClient, { row, learner }: Match): Promise<boolean> {
-  if (learner.invitation === null) return true;
+async function mergeRows(transaction: Prisma.TransactionClient, { row, learner }: Match): Promise<string> {
+  if (learner.invitation === null || learner === row) return row.invitation!;
   const [kept, gone] = row.followsPlatform
     ? [learner.invitation, row.invitation!]
     : [row.invitation!, learner.invitation];
   await transaction.platformLearner.updateMany({ where: { invitationId: gone }, data: { invitationId: kept } });
   await transaction.invitation.delete({ where: { id: gone } });
-  return kept === row.invitation;
+  return kept;
 }

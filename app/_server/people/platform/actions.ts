@@ -85,16 +85,19 @@ export const unlinkPersonByForm = formAction({
       await transaction.identity.deleteMany({ where });
       await transaction.launch.deleteMany({ where: { accountId } });
       // Their place on a class list stays with its scores, so that the right account's grades replace those.
+      const linked = { platformCourses: { some: { platformId: id } } };
       const listed = { accountId, course: { platformId: id } };
       await transaction.invitation.updateMany({
         where: {
           accountId,
-          OR: [
-            { platformLearners: { some: listed } },
-            { cohort: { platformCourses: { some: { platformId: id } } }, email: identity.email ?? '' },
-          ],
+          OR: [{ platformLearners: { some: listed } }, { cohort: linked, email: identity.email ?? '' }],
         },
-        data: { accountId: null, joinedAt: null },
+        data: { accountId: null, joinedAt: null, isMatched: false },
+      });
+      // An account that only the platform could open has no other owner, so it need hold back nobody's zeros.
+      await transaction.membership.updateMany({
+        where: { accountId, cohort: linked, account: { passwordHash: null, identities: { none: {} } } },
+        data: { offPlatform: true },
       });
       await transaction.platformLearner.updateMany({ where: listed, data: { accountId: null } });
       await keepChange(transaction, { kind: 'person-unlinked', detail: { name }, by: actor.id, about: accountId });

@@ -99,6 +99,7 @@ test('before archiving, the instructor hears whose grades it hides, and whose ar
     kind: 'archive',
     kept: 3,
     pending: [],
+    unsent: [],
     hidden: [{ name: 'Di', titles: [] }],
     awaitingReview: [{ name: 'Ada', titles }],
     awaitingVerdict: [

@@ -64,7 +64,7 @@ export async function listLeftOut(cohortId: string): Promise<Record<'absent' | '
       removedAt: null,
       memberships: { some: { cohortId, role: 'learner', leftAt: null } },
       platformLearners: { none: linked },
-      invitations: { none: { cohortId, platformLearners: { some: { accountId: null } } } },
+      invitations: { none: { cohortId, isMatched: true } },
     },
     orderBy: { name: 'asc' },
   });

@@ -11,9 +11,11 @@ import { selectOwnAttempt } from '#domain/work/attempt/own-attempts.ts';
 import { selectOptionalExam } from '#server/cohorts/assignment/select-course.ts';
 import { listOwnCourses, listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
+import { database } from '#server/database.ts';
 import { asViewer } from '#server/readers.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { asksForRoomCode } from './room-code.ts';
+import { selectWhyWaiting } from './why-waiting.ts';
 
 export interface ExamOffer {
   kind: 'exam' | 'resit' | 'trial';
@@ -31,6 +33,8 @@ export interface ExamOffer {
   hintsOff: boolean;
   asksForCode: boolean;
   extraMinutes: number;
+  /** Set if staff must admit the learner first. */
+  whyWaiting?: string | null;
   /** With the extra time. A trial has no window. */
   closes: DateAt | null;
   /** When the server read it, in ms since 1970. */
@@ -39,6 +43,7 @@ export interface ExamOffer {
 
 /** The exams that the learner may start now. The one that closes first comes first. */
 export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
+  const memberships = await listOwnMemberships(learner.id);
   const courses = await listOwnCourses(learner.id);
   const due = ownExams(courses, now().getTime()).filter(isStartable);
   return Promise.all(
@@ -46,7 +51,9 @@ export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
       const cohort = { id: course.enrolment.cohortId, name: course.cohort };
       const basics = await offerBasics(learner, cohort, assignment, isKnown({ course, assignment }));
       const kind = 'number' in state && state.number > 1 ? 'resit' : 'exam';
-      return { ...basics, kind, extraMinutes, closes: dateIn(course, closesMs) };
+      const membership = memberships.find(({ id }) => id === cohort.id)!;
+      const whyWaiting = await selectWhyWaiting(database(), learner.id, membership, assignment.id);
+      return { ...basics, kind, extraMinutes, whyWaiting, closes: dateIn(course, closesMs) };
     }),
   );
 }

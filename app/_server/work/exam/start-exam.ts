@@ -29,8 +29,8 @@ import type { Session } from '#server/requests/session/session-token.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
 import { begunPath, mayStartIn, type StartPosted } from '../attempt/requests.ts';
 import { startLanguages } from './offer.ts';
-import { selectWhyWaiting } from './why-waiting.ts';
 import { roomCodeRefusal } from './room-code.ts';
+import { selectWhyWaiting } from './why-waiting.ts';
 
 const examStartSchema = z.object({
   cohort: z.uuid().toLowerCase(),

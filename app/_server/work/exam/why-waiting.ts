@@ -18,8 +18,8 @@ export async function selectWhyWaiting(
       return `Link your account first: open a link in your course in ${platformToLink}, in this browser. If you can’t, ask your instructor to admit you.`;
     case 'no-section':
       return 'Sections sit this exam at different times, and the site doesn’t know yours. Ask your instructor to admit you.';
-    case 'newcomer':
-      return 'You joined after this exam had begun. Ask your instructor to admit you.';
+    case 'maybe-sat':
+      return 'Your instructor must check that this is your only account. Ask them to admit you.';
     case undefined:
       return null;
   }

@@ -1,6 +1,7 @@
 /** Who is invited to a cohort: their roster, and a link for each of them. */
 import { notFound } from 'next/navigation';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import { isUnresolved } from '#contract/roster/person.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { cohortMails, withDeliveries } from '#server/cohorts/roster/mail-invitations.ts';
@@ -44,6 +45,13 @@ export default async function PeoplePage({ params }: CohortPageProps) {
         )}
       </p>
       {!cohort.archived && courses.map((course) => <ListNote key={course.id} course={course} />)}
+      {!cohort.archived && people.some(isUnresolved) && (
+        <p className="note note-ochre mb-4">
+          The platform gets no zeros while an account is not linked. Have its owner click a link there, or choose “Match
+          to a learner” on their row. If they aren’t in the course, choose “Not on the platform” on the account’s. The
+          operator can unlink a second account that holds their row.
+        </p>
+      )}
       {cohort.archived ? (
         <p className="note">
           This cohort is archived, so its invitation links don’t work. Restore it to invite people.

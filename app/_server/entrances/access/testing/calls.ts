@@ -151,7 +151,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     });
     return post(linkedCohort.answerStaffByForm, { cohort, account, confirms: 'yes' });
   },
-  'linked/admitLearnerByForm': ({ cohort, owner }) => post(linkedCohort.admitLearnerByForm, { cohort, account: owner }),
+  'linked/admitLearnerByForm': ({ cohort, owner }) =>
+    post(linkedCohort.admitLearnerByForm, { cohort, account: owner, assignment: 'raft-election' }),
   'linked/markOffPlatformByForm': ({ cohort, owner }) =>
     post(linkedCohort.markOffPlatformByForm, { cohort, account: owner }),
   'sent-grades/unlinkCourseByForm': async (scene) => post(sentGrades.unlinkCourseByForm, await linked(scene)),

@@ -89,6 +89,7 @@ export function questionAbout(change: LinkChange, person: Person, unmatched: rea
               If its owner is in the course, cancel. Have them click a link there, or choose “Match to a learner” on
               their row.
             </p>
+            <p>If a second account of theirs holds that row, first ask the operator to unlink that one.</p>
           </>
         ),
       };
@@ -98,7 +99,13 @@ export function questionAbout(change: LinkChange, person: Person, unmatched: rea
           question: <>Remove {name} from the list?</>,
           yes: 'Remove',
           action: removeInvitationByForm,
-          children: <p>They’ll get no more zeros, and stay off this list unless they click a link as a learner.</p>,
+          children: (
+            <p>
+              {person.listed
+                ? 'They’ll get no more zeros, and stay off this list unless they click a link as a learner.'
+                : 'They’ll come back if they enrol again.'}
+            </p>
+          ),
         };
       return {
         question: <>Remove the invitation for {name}?</>,

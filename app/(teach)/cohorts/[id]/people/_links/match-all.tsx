@@ -28,8 +28,8 @@ export function MatchAll({ cohort, people, onDone }: MatchAllProps) {
       onDone={onDone}
     >
       <p>
-        Each gets the section and student ID of the row with their address. Anyone can type an address, so check the
-        names.
+        Each gets the section, student ID and platform’s grades of the row with their address. Anyone can type an
+        address, so check the names.
       </p>
       <ul className="lines max-h-64 overflow-y-auto" tabIndex={0} aria-label="Matches">
         {matches.map(({ row, learner }) => (
@@ -41,7 +41,12 @@ export function MatchAll({ cohort, people, onDone }: MatchAllProps) {
                 as <bdi className="font-medium text-ochre">{visibleText(row.name)}</bdi>
               </>
             )}
-            <bdi className="block text-12">{visibleText(row.email)}</bdi>
+            <bdi className="block text-12">
+              {visibleText(row.email)}
+              {learner === row &&
+                learner.account!.email !== row.email &&
+                `, joined as ${visibleText(learner.account!.email)}`}
+            </bdi>
           </li>
         ))}
       </ul>

@@ -56,9 +56,9 @@ export function MatchField({ person, unmatched }: { person: Person; unmatched: r
         <span className="field-label">Learner who has joined</span>
         <Select data-first-focus name="learner" required defaultValue={likely?.account!.id}>
           <option value="">Choose a learner</option>
-          {unmatched.map(({ account, name, email }) => (
+          {unmatched.map(({ account, name }) => (
             <option key={account!.id} value={account!.id}>
-              {visibleText(`${name}, ${email}`)}
+              {visibleText(`${name}, ${account!.email}`)}
             </option>
           ))}
         </Select>

@@ -37,12 +37,11 @@ export function RoomDialog({ asked, exam, clock, ...closing }: RoomSetting & { a
           }
           yes="Admit"
           action={admitLearnerByForm}
-          fields={{ cohort: exam.cohort, account: asked.row.id }}
+          fields={{ ...exam, account: asked.row.id }}
           onClose={closing.onClose}
           onDone={(message) => closing.onDone({ message })}
         >
           <p>{heldBackWords[asked.row.heldBack!].risk}</p>
-          <p>This holds for all of the cohort’s exams.</p>
         </Question>
       );
     case 'window':

@@ -41,15 +41,15 @@ function stageWords({ stage }: RoomRow, stages: Room['stages']): string {
 export const heldBackWords: Record<NonNullable<RoomRow['heldBack']>, { short: string; risk: string }> = {
   unlinked: {
     short: 'Account not linked',
-    risk: 'Their account isn’t linked to the platform, so they may have a second one. If they can, have them click a link there instead.',
+    risk: 'Their account isn’t linked to the platform, so they may have a second one in this room. If they can, have them click a link there instead.',
   },
   'no-section': {
     short: 'Section unknown',
     risk: 'The site doesn’t know their section, so they would sit in the usual window. If that isn’t theirs, give them a section on the class list instead.',
   },
-  newcomer: {
+  'maybe-sat': {
     short: 'May have sat it already',
-    risk: 'They joined after an unlinked account had begun this exam. Check that it wasn’t theirs.',
+    risk: 'An unlinked account has begun this exam, and they have its name or have joined since. Check that it isn’t theirs.',
   },
 };
 
