@@ -129,6 +129,20 @@ describe('exams', () => {
     },
   );
 
+  test.each([true, false])('a match keeps every row from a file (the listed row is one: %s)', async (isFromFile) => {
+    const { enrolled, earlierMember, importFile, round, rowOf, send, people } = await listedClass();
+    const user = enrolled('Ben');
+    const ben = await earlierMember('Benny');
+    await importFile([{ name: 'Benjamin', email: 'b1@registrar.test' }, ...(isFromFile ? [user] : [])]);
+    await send(matchLearnerByForm, { invitation: (await rowOf('Benjamin')).invitation, learner: ben.id });
+    await round();
+    await send(matchLearnerByForm, { invitation: (await rowOf('Ben')).invitation, learner: ben.id });
+    const held = { account: { id: ben.id }, onPlatform: true, link: { isResolved: true } };
+    expect((await people()).filter(({ invitation }) => invitation)).toMatchObject(
+      isFromFile ? [held, { name: 'Benjamin', account: null }] : [{ ...held, name: 'Benjamin' }],
+    );
+  });
+
   test('last term’s account does not join beside the one that holds its place', async () => {
     const { platform, enrolled, earlierMember, round, rowOf, send, clickAfresh } = await listedClass();
     const user = enrolled('Ben');

@@ -35,7 +35,7 @@ export const matchLearners = (by: string, cohortId: string, pairs: readonly Pair
       learners.delete(pair.learner);
       matches.push({ row, learner });
     }
-    const held = [];
+    const held: object[] = [];
     for (const match of matches) {
       const { account, sinceMs } = match.learner;
       const id = await mergeRows(transaction, match);
@@ -70,6 +70,8 @@ async function mergeRows(transaction: Prisma.TransactionClient, { row, learner }
     ? [learner.invitation, row.invitation!]
     : [row.invitation!, learner.invitation];
   await transaction.platformLearner.updateMany({ where: { invitationId: gone }, data: { invitationId: kept } });
-  await transaction.invitation.delete({ where: { id: gone } });
+  await transaction.invitation.deleteMany({ where: { id: gone, followsPlatform: true } });
+  // A second row from a file stays, for the instructor to remove.
+  await transaction.invitation.updateMany({ where: { id: gone }, data: { accountId: null, joinedAt: null } });
   return kept;
 }
