@@ -191,7 +191,7 @@ test('a table or column that the operator added comes back as text', async () =>
   expect(await allRows(copy)).toEqual(await allRows(original));
 });
 
-test('a restore sends no mail that was waiting in the backup, and no grades', async () => {
+test('a restore keeps the class lists, but sends no grades and no mail that was waiting in the backup', async () => {
   const original = await scratchDatabase('migrated');
   const copy = await scratchDatabase('empty');
   const file = newFile();
@@ -203,10 +203,15 @@ test('a restore sends no mail that was waiting in the backup, and no grades', as
     insert into "Cohort" (id, name, "joinCode") values (gen_random_uuid(), 'Autumn', 'code');
     insert into "Platform" (id, name, code, "createdAt") select id, 'Moodle', 'code', now() from "Cohort";
     insert into "PlatformCourse" (id, "platformId", "cohortId", deployment, context, title, "dueAt")
-    select id, id, id, '1', '2', 'Systems', now() from "Cohort"`,
+    select id, id, id, '1', '2', 'Systems', now() from "Cohort";
+    update "PlatformCourse" set "passedOver" = '{hash}';
+    insert into "PlatformLearner" (id, "courseId", subject) select id, id, '7' from "Cohort"`,
   );
   await backUp(original, file);
   await restoreBackup(copy, file);
+  expect(await query(copy, 'select subject, "passedOver" from "PlatformLearner", "PlatformCourse"')).toEqual([
+    { subject: '7', passedOver: ['hash'] },
+  ]);
   expect(await query(copy, 'select state::text from "Mail" order by 1')).toEqual([
     { state: 'failed' },
     { state: 'sent' },

@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import SentGradesPage from '#app/(teach)/cohorts/[id]/platform/page.tsx';
 import { withClock } from '#domain/clock.ts';
 import { type Dialect, shownIn } from '#domain/platform/testing/gradebook.ts';
+import type { StandIn } from '#domain/platform/testing/stand-in.ts';
 import { enrol } from '#server/cohorts/cohort/members.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
@@ -20,7 +21,7 @@ export const dialects = ['moodle', 'canvas', 'brightspace'] as const;
 export const postsTo = ({ asked }: TestPlatform) => asked.filter((path) => path.endsWith('/scores')).length;
 
 /** One clock for the site and the platform. `round` lets time pass, by default as much as between two rounds. */
-export function timeFor(platform: TestPlatform, start: Date) {
+export function timeFor(platform: StandIn, start: Date) {
   let nowMs = start.getTime();
   platform.clock = () => nowMs;
   const at = <Result>(work: () => Result) => withClock(new Date(nowMs), work);
