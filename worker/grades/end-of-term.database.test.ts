@@ -142,6 +142,8 @@ describe('retries', () => {
 test('an instructor’s click on a reset course starts a new term, in which the old links work', async () => {
   const given = await listedClass();
   const { platform, course, teacher, cohort, instructor, at, enrolled, arrive, clickAfresh, round, shown } = given;
+  // Moodle lists a non-editing teacher as a learner in every term.
+  await clickAfresh(enrolled('Tutor', { role: 'Assistant' }));
   const ada = await arrive(enrolled('Ada'));
   await at(() => adjustAs(instructor, cohort, [ada], { points: '9' }));
   await at(() => archiveCohort(instructor, cohort, true));

@@ -4,6 +4,7 @@ import HomePage from '#app/(learn)/(home)/page.tsx';
 import { matchesByAddress } from '#contract/roster/matches.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { dismissMember, joinCohort, leaveCohort } from '#server/cohorts/cohort/members.ts';
+import { placeIn } from '#server/cohorts/cohort/roles.ts';
 import { admitLearnerByForm, closeWaysInByForm, markOffPlatformByForm } from '#server/cohorts/linked/actions.ts';
 import { joinInvited, signUpInvited } from '#server/cohorts/roster/accept.ts';
 import { matchAllByForm, matchLearnerByForm, replaceLinkByForm } from '#server/cohorts/roster/actions.ts';
@@ -221,8 +222,10 @@ describe('zeros', () => {
     expect(shown(user)).toBe(20);
     await send(unlinkPersonByForm, { id: platform.id, email: second.email }, await someActor(true));
     expect(matchesByAddress(await given.people())).toEqual([]);
-    await database().account.update({ where: { id: second.id }, data: { email: `gone-${second.email}` } });
-    await arrive(user, first);
+    expect(await placeIn(cohort, second.id)).toBeNull();
+    // The second account still has the platform's address.
+    expect(await given.clickAfresh(user)).toBe('sign-in');
+    await at(() => signInAs(first).then(() => post(linkAccountByLaunch)));
     await round();
     expect(shown(user)).toBe(0);
   });

@@ -8,8 +8,8 @@ export async function HeldZeros({ cohort }: { cohort: string }) {
   if (count === 0) return null;
   return (
     <p className="note note-ochre block">
-      {counted(count, 'account is', 'accounts are')} not linked to the platform and could be anybody’s, so no zeros go
-      there. <Link href={`/cohorts/${cohort}/people`}>Match or dismiss {count === 1 ? 'it' : 'them'}</Link>
+      {counted(count, 'account is', 'accounts are')} not linked to the platform and could be anybody’s, so missing work
+      gets no 0 there. <Link href={`/cohorts/${cohort}/people`}>Match or dismiss {count === 1 ? 'it' : 'them'}</Link>
     </p>
   );
 }

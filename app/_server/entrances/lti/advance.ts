@@ -51,7 +51,7 @@ const unlistStaff = (course: LinkedCourse, subject: string): Promise<void> =>
   database().$transaction(async (transaction) => {
     const platformLearners = { some: { courseId: course.id, subject }, every: { courseId: course.id } };
     await transaction.invitation.deleteMany({ where: { accountId: null, platformLearners } });
-    await passOver(transaction, course.id, subject);
+    await passOver(transaction, course.id, subject, course.platformId);
   });
 
 async function arrive(launch: Launch, step: Arriving): Promise<string> {

@@ -104,7 +104,7 @@ async function stepToAccount({ message, course }: Launch, actor: Actor | null): 
       return { kind: 'create-account' };
     return {
       kind: 'sign-in',
-      why: `An account here already has the address ${email}. If it isn’t yours, tell the operator.`,
+      why: `An account here already has the address ${email}. Sign in to the account that holds your work, even if its address differs. If you have none, tell the operator.`,
     };
   }
   const { id, operator, removedAt } = identity.account;

@@ -94,10 +94,13 @@ export const unlinkPersonByForm = formAction({
         },
         data: { accountId: null, joinedAt: null, isMatched: false },
       });
-      // An account that only the platform could open has no other owner, so it need hold back nobody's zeros.
+      // An account that only the platform could open has no other owner, so it leaves, and holds back nobody's zeros.
+      const account = { passwordHash: null, identities: { none: {} } };
+      const places = { accountId, role: 'learner', cohort: linked, account } as const;
+      await transaction.membership.updateMany({ where: places, data: { offPlatform: true } });
       await transaction.membership.updateMany({
-        where: { accountId, cohort: linked, account: { passwordHash: null, identities: { none: {} } } },
-        data: { offPlatform: true },
+        where: { ...places, leftAt: null, cohort: { ...linked, archivedAt: null } },
+        data: { leftAt: now() },
       });
       await transaction.platformLearner.updateMany({ where: listed, data: { accountId: null } });
       await keepChange(transaction, { kind: 'person-unlinked', detail: { name }, by: actor.id, about: accountId });

@@ -14,12 +14,12 @@ export async function selectWhyWaiting(
   if (!hasPlatform) return null;
   switch ((await readHeldBack(asCohort(id, database), assignment, [accountId])).get(accountId)) {
     case 'unlinked':
-      if (platformToLink === null) return 'Ask your instructor to admit you to this exam.';
-      return `Link your account first: open a link in your course in ${platformToLink}, in this browser. If you can’t, ask your instructor to admit you.`;
+      if (platformToLink === null) return 'Ask your instructor to admit you, then press Start.';
+      return `Link your account first: open a link in your course in ${platformToLink}, in this browser. If you can’t, ask your instructor to admit you, then press Start.`;
     case 'no-section':
-      return 'Sections sit this exam at different times, and the site doesn’t know yours. Ask your instructor to admit you.';
+      return 'Sections sit this exam at different times, and the site doesn’t know yours. Ask your instructor to admit you, then press Start.';
     case 'maybe-sat':
-      return 'Your instructor must check that this is your only account. Ask them to admit you.';
+      return 'Your instructor must check that this is your only account. Ask them to admit you, then press Start.';
     case undefined:
       return null;
   }

@@ -47,9 +47,9 @@ export default async function PeoplePage({ params }: CohortPageProps) {
       {!cohort.archived && courses.map((course) => <ListNote key={course.id} course={course} />)}
       {!cohort.archived && people.some(isUnresolved) && (
         <p className="note note-ochre mb-4">
-          The platform gets no zeros while an account is not linked. Have its owner click a link there, or choose “Match
-          to a learner” on their row. If they aren’t in the course, choose “Not on the platform” on the account’s. The
-          operator can unlink a second account that holds their row.
+          Missing work gets no 0 on the platform while an account is not linked. Have its owner click a link there, or
+          choose “Match to a learner” on their row. If they aren’t in the course, choose “Not on the platform” on the
+          account’s. The operator can unlink a second account that holds their row.
         </p>
       )}
       {cohort.archived ? (
