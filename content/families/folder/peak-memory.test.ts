@@ -11,15 +11,20 @@ import { judgeWith } from '#grader/sandbox/testing/shared-judge.ts';
 
 const store = parseFolder(readFolder(join(import.meta.dirname, 'testing/katas/replicated-kv')));
 
-/** The peak is that of a whole new sandbox process. */
+/** The peak is that of a whole new sandbox process. On a busy machine, a job may need a second one for its records. */
 async function withAppends(count: number, value: string, source: string) {
   const suite = store.suite.replace('n < 100', `n < ${count}`).replaceAll(`value: 'x'`, `value: '${value}'`);
-  const sandbox = await openSandboxProcess();
-  const judge = judgeWith({ katas: [judgedFolder(store.description, suite)], openProcess: async () => sandbox });
+  let pid = 0;
+  async function openProcess() {
+    const sandbox = await openSandboxProcess();
+    pid = sandbox.pid;
+    return sandbox;
+  }
+  const judge = judgeWith({ katas: [judgedFolder(store.description, suite)], openProcess });
   onTestFinished(() => judge.close());
   const verdict = await judge.grade({ kata: 'replicated-kv', language: 'javascript', source, seed: 1, schedules: 30 });
   expect(verdict.coverage['Requests']).toBeGreaterThan(count);
-  return { verdict, peakMib: (await readPeakMib(sandbox.pid))! };
+  return { verdict, peakMib: (await readPeakMib(pid))! };
 }
 
 test('a program that sends its whole log gets its rule’s verdict on 300 requests, within 200 MiB', async () => {
