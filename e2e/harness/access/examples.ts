@@ -68,7 +68,8 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
   await database.completionRecord.create({ data: record });
   const invitation = { cohortId: cohort, name: 'Grace', email: 'grace@example.test', invitedAt: new Date() };
   const { code } = await database.invitation.create({ data: { ...invitation, code: 'QX7M4KDPH2VN' } });
-  const { joinCode } = await database.cohort.findUniqueOrThrow({ where: { id: cohort } });
+  // The cohort gets a platform below, which would otherwise close its join code and that link.
+  const { joinCode } = await database.cohort.update({ where: { id: cohort }, data: { keepsWaysIn: true } });
   const ownKata = await addOwnKata(database, cohort);
   const pictured = await addOwnKata(database, cohort, zebraFolder({ slug: 'pictured' }));
   const withRing = inMemory([
