@@ -99,8 +99,9 @@ test('a right program has no hits in its whole search', async () => {
 test('each execution earns CPU time, though too little for a very slow program', async () => {
   const cpuMs = 800;
   const strict = judgeWith({ katas, limits: { cpuMs }, submissionsPerIsolate: 0 });
-  const work = 'for (; this.work < 1.5e7; this.work++) this.sum = (this.sum * 31 + 7) % 1009;';
-  const slow = request(`this.work ??= this.sum = 0; ${work} this.env.reply(request, 0);`);
+  // An execution must cost more than the 12 ms that it earns, and less than `cpuMs`. This one takes 30 to 90 ms.
+  const work = 'let sum = 0; for (let n = 0; n < 1e7; n++) sum = (sum * 31 + 7) % 1009; this.sum = sum;';
+  const slow = request(`if (this.sum === undefined) { ${work} } this.env.reply(request, 0);`);
   const verdict = await strict.grade(slow).finally(() => strict.close());
   expect(verdict).toMatchObject({ kind: 'exhausted', resource: 'time' });
   expect(verdict.kind === 'exhausted' && verdict.limit).toBeGreaterThan(totalCpuMsOf({ cpuMs }, 0));
