@@ -28,8 +28,8 @@ export function MatchAll({ cohort, people, onDone }: MatchAllProps) {
       onDone={onDone}
     >
       <p>
-        Each gets the section, student ID and platform’s grades of the row with their address. Anyone can type an
-        address, so check the names.
+        Each gets the section and student ID of the row with their address, and their grades go to that row on the
+        platform. Anyone can type an address, so check the names.
       </p>
       <ul className="lines max-h-64 overflow-y-auto" tabIndex={0} aria-label="Matches">
         {matches.map(({ row, learner }) => (
