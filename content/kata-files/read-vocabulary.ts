@@ -3,9 +3,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import type { Description } from '#contract/folder/description.ts';
-import { languageTraits, type Language } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
+import { isLocalLanguage, type TerminalLanguage } from '#contract/language/local-languages.ts';
 import type { Vocabulary, Wording } from '#contract/language/vocabulary.ts';
-import { methodNamesIn, namesIn } from '../families/folder/contracts/names.ts';
+import { type Family, methodNamesIn, namesIn } from '../families/folder/contracts/names.ts';
 import { findDescription } from './find-description.ts';
 
 const entries = z.record(z.string().min(1), z.string()).default({});
@@ -25,12 +26,12 @@ const tableSchema = z.strictObject({
 type Table = z.infer<typeof tableSchema>;
 
 /** `protocol` stands for any program that speaks docs/reference/protocol.md. */
-type Dialect = Language | 'protocol';
+export type Dialect = TerminalLanguage | 'protocol';
 type Use = 'texts' | 'verdicts' | 'viewer';
 
 /** `folder` is a kata's. The table is empty if the family has none, as JavaScript's has not. */
 export function readTable(folder: string, language: Dialect): Table {
-  const family = language === 'protocol' ? language : languageTraits[language].family;
+  const family = language === 'protocol' || isLocalLanguage(language) ? language : languageTraits[language].family;
   const file = join(/* turbopackIgnore: true */ folder, 'words', `${family}.json`);
   return tableSchema.parse(existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
 }
@@ -55,13 +56,19 @@ export function readFolderVocabulary(
 ): Vocabulary {
   const table = readTable(join(content, 'families', 'folder'), language);
   const spell = use === 'viewer' ? methodNamesIn : namesIn;
-  const names = language === 'protocol' ? {} : spell(description, languageTraits[language].engine.kind);
+  const names = language === 'protocol' ? {} : spell(description, familyIn(language));
   return { ...table.names, ...table[use], ...names };
 }
 
-/** The phrases of a folder's fine print that a language says differently. */
-export const readFinePrintPhrases = (language: Language): Vocabulary =>
-  readTable(join(/* turbopackIgnore: true */ process.cwd(), 'content', 'families', 'folder'), language).texts;
+const familyIn = (language: TerminalLanguage): Family =>
+  isLocalLanguage(language) ? language : languageTraits[language].engine.kind;
+
+/** The phrases of a folder's fine print that a language says differently. A local one has the protocol's limits. */
+export const readFinePrintPhrases = (
+  language: TerminalLanguage,
+  content = join(/* turbopackIgnore: true */ process.cwd(), 'content'),
+): Vocabulary =>
+  readTable(join(content, 'families', 'folder'), isLocalLanguage(language) ? 'protocol' : language).texts;
 
 function wordingOf(read: (use: Use) => Vocabulary): Wording | undefined {
   const sentences = read('verdicts');

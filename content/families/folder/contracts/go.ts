@@ -1,9 +1,9 @@
 /** A folder kata's api.go and starter.go. The judge compiles this contract with each submission. */
 import type { Description } from '#contract/folder/description.ts';
-import { type Scalar, typeInWords, type ValueType } from '#contract/folder/value-type.ts';
-import { spellCodeSpans, translate } from '#contract/language/vocabulary.ts';
+import type { Scalar, ValueType } from '#contract/folder/value-type.ts';
+import { spellCodeSpans } from '#contract/language/vocabulary.ts';
 import { bulleted, columns, indented, type Lines, signature, spaced, textOf, wrapped } from './layout.ts';
-import { contractVocabulary, docIn, goPackageOf, type Method, operationsOf, outputsOf } from './names.ts';
+import { contractVocabulary, docIn, goPackageOf, type Method, operationsOf, outputsOf, replyTerms } from './names.ts';
 import { countsBytes } from './scenes.ts';
 import * as terms from './terms.ts';
 
@@ -77,7 +77,7 @@ export function goContract(description: Description): string {
   const name = goPackageOf(description.slug);
   const operations = operationsOf(description, 'go');
   const answered = operations.filter(({ reply }) => reply);
-  const replies = answered.map((one) => `${one.name} takes ${translate(typeInWords(one.reply!), vocabulary)}.`);
+  const replies = replyTerms(description, 'go');
   const reply = goReplyOf(description);
   const width = columns - 3;
   const paragraphs = [

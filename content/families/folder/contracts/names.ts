@@ -3,10 +3,10 @@
  * alike. Such a name gains an underscore, which no name in a description has.
  */
 import type { Description } from '#contract/folder/description.ts';
-import { findValueType, type ValueType } from '#contract/folder/value-type.ts';
+import { findValueType, typeInWords, type ValueType } from '#contract/folder/value-type.ts';
 import { spellCodeSpans, type Vocabulary } from '#contract/language/vocabulary.ts';
 
-export type Family = 'javascript' | 'python' | 'go';
+export type Family = 'javascript' | 'python' | 'go' | 'java' | 'rust';
 
 /** An operation or an output. */
 export interface Method {
@@ -40,6 +40,15 @@ const pythonKeywords = words(`
 const goKeywords = words(`
   break case chan const continue default defer else fallthrough for func go goto if import interface map package range
   return select struct switch type var`);
+const javaKeywords = words(`
+  abstract assert boolean break byte case catch char class const continue default do double else enum extends false final
+  finally float for goto if implements import instanceof int interface long native new null package private protected
+  public return short static strictfp super switch synchronized this throw throws transient true try void volatile while
+  yield`);
+const rustKeywords = words(`
+  abstract as async await become box break const continue crate do dyn else enum extern false final fn for gen if impl in
+  let loop macro match mod move mut override priv pub ref return self static struct super trait true try type typeof
+  unsafe unsized use virtual where while yield`);
 
 const same = (name: string): string => name;
 const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
@@ -74,6 +83,20 @@ const spellings: Record<Family, Spelling> = {
       clearTimer: 'Timer.Stop',
       now: 'time.Now',
     },
+  },
+  java: {
+    method: same,
+    parameter: same,
+    takenByMethods: [...javaKeywords, ...words('clone equals finalize getClass hashCode notify notifyAll wait')],
+    takenByParameters: javaKeywords,
+    members: { 'disk.load': 'load', 'disk.save': 'save' },
+  },
+  rust: {
+    method: snakeCase,
+    parameter: snakeCase,
+    takenByMethods: [...rustKeywords, 'new', 'clone'],
+    takenByParameters: rustKeywords,
+    members: { 'disk.load': 'load', 'disk.save': 'save', setTimer: 'set_timer', clearTimer: 'clear_timer' },
   },
 };
 
@@ -112,6 +135,12 @@ export const operationsOf = ({ operations }: Description, family: Family): Metho
 export const outputsOf = ({ outputs }: Description, family: Family): Method[] =>
   methodsOf(outputs, spellings[family], Object.values(spellings[family].members));
 
+/** For a language in which each group is a member of its own. */
+export function groupNamesIn({ groups = {} }: Description, family: Family): { key: string; name: string }[] {
+  const nameGroup = namer(spellings[family].method, spellings[family].takenByMethods);
+  return Object.keys(groups).map((key) => ({ key, name: nameGroup(key) }));
+}
+
 /** The operations and outputs that a language spells differently. */
 export function methodNamesIn(description: Description, family: Family): Vocabulary {
   const methods = [...operationsOf(description, family), ...outputsOf(description, family)];
@@ -140,7 +169,7 @@ export function namesIn(description: Description, family: Family): Vocabulary {
   );
 }
 
-const nulls: Record<Family, string> = { javascript: 'null', python: 'None', go: 'nil' };
+const nulls: Record<Family, string> = { javascript: 'null', python: 'None', go: 'nil', java: 'null', rust: 'None' };
 
 /** What a contract respells. */
 export const contractVocabulary = (description: Description, family: Family): Vocabulary => ({
@@ -151,6 +180,12 @@ export const contractVocabulary = (description: Description, family: Family): Vo
 /** An author's `doc` in a language's spelling. `null` loses its backticks, as in the contract's own sentences. */
 export const docIn = (description: Description, family: Family, doc: string): string =>
   spellCodeSpans(doc, contractVocabulary(description, family)).replaceAll(`\`${nulls[family]}\``, nulls[family]);
+
+/** What each operation takes as its reply, for the comment on `reply`. */
+export const replyTerms = (description: Description, family: Family): string[] =>
+  operationsOf(description, family).flatMap(({ name, reply }) =>
+    reply ? `${name} takes ${typeInWords(reply).replace(/\bnull$/, nulls[family])}.` : [],
+  );
 
 /** Without its hyphens, a slug such as `de-fer` or `con-text` would spell one of these. */
 const takenByPackages = [
