@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import type { StaticRule } from '#contract/judge/static-checks.ts';
+import type { LocalLanguage } from '#contract/language/local-languages.ts';
 import type { Wording } from '#contract/language/vocabulary.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
@@ -23,11 +24,12 @@ import type { Outcome } from '../sandbox/outcome.ts';
 import { cutShort } from '../sandbox/processes/cut-short.ts';
 import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
 import { BrokenKata, kataScriptOf } from '../kata-script.ts';
-import { defaultTimeouts, type Timeouts } from './protocol.ts';
+import { driverTroubleText, findStoppedLine } from './driver-trouble.ts';
+import { defaultTimeouts } from './protocol.ts';
 import { enterRealm } from './realm.ts';
 import { type TaskResult, type RunTask, type TaskRunnerOptions, withTaskRunner } from './task-runner.ts';
 import { loadStatics } from './statics.ts';
-import { findExtra, findUnsteadiness } from './steadiness.ts';
+import { findExtra, findUnsteadiness, type Found } from './steadiness.ts';
 import { troubleText } from './trouble-text.ts';
 
 export interface ProgramRequest extends Pick<GradeRequest, 'part' | 'seed' | 'schedules' | 'replay'> {
@@ -37,6 +39,8 @@ export interface ProgramRequest extends Pick<GradeRequest, 'part' | 'seed' | 'sc
   command: string;
   /** The protocol's words for the judge's sentences. */
   wording: Wording;
+  /** Set if one of our drivers runs the learner's `source`, which then determines the seed. The verdict has steps. */
+  driver?: { language: LocalLanguage; source: string } | undefined;
 }
 
 export interface ProgramResult {
@@ -63,20 +67,26 @@ export async function gradeProgram(request: ProgramRequest, options: Options = {
 async function judged(request: ProgramRequest, options: Options): Promise<ProgramResult> {
   const startedAt = performance.now();
   const kata = narrowedTo(request.part, request.kata);
-  const { part, command, wording, replay, schedules = kata.schedules } = request;
+  const { part, command, wording, driver, replay, schedules = kata.schedules } = request;
   const { timeouts = defaultTimeouts } = options;
   const [{ script, blame }, statics] = await Promise.all([kataScriptOf(kata, sharedParser), loadStatics(kata)]).finally(
     () => Promise.all([stopBundling(), sharedParser.stop()]),
   );
   // It is JavaScript's version, because no engine of ours takes part.
   const suite = statics.hash === undefined ? script.hash : mergedHash(script.hash, statics.hash);
-  const seed = request.seed ?? replay?.seed ?? seedOf(suite, command);
-  const job = statics.jobFor({ kind: 'grade', schedules, budgeted: request.schedules === undefined, replay });
+  const seed = request.seed ?? replay?.seed ?? seedOf(suite, driver?.source ?? command);
+  const search = { schedules, budgeted: request.schedules === undefined, replay };
+  const job = statics.jobFor({ kind: 'grade', ...search, checksSteps: driver !== undefined });
 
   const running = { ...options, kata: kata.slug, command, timeouts, hostsIsolate: script.suite !== undefined };
-  const finished = await withTaskRunner(running, (runTask) => judgeSteadily(runTask, { script, seed, job }, timeouts));
+  const explain: Explain = (found) =>
+    driver ? driverTroubleText(found, timeouts, driver.language) : troubleText(found, timeouts);
+  const finished = await withTaskRunner(running, async (runTask) => {
+    const judged = await judgeSteadily(runTask, { script, seed, job }, explain);
+    return { ...judged, line: driver && judged.kind === 'trouble' ? await findLine(runTask, judged) : undefined };
+  });
   let ending: Ending;
-  if (finished.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(finished, timeouts) };
+  if (finished.kind === 'trouble') ending = { kind: 'crashed', error: explain(finished), line: finished.line };
   else if (finished.result.kind === 'kata-error') throw blame(finished.result);
   else if (finished.result.kind === 'unplayable') throw new CannotReplay(printable(finished.result.message, 500));
   else
@@ -108,25 +118,32 @@ async function judged(request: ProgramRequest, options: Options): Promise<Progra
   };
 }
 
+type Explain = (found: Found) => string;
+
 /** The outcome counts only if the program can repeat it. */
 async function judgeSteadily(
   runTask: RunTask,
   task: { script: JudgeScript; seed: number; job: Job },
-  timeouts: Timeouts,
+  explain: Explain,
 ): Promise<TaskResult<Outcome>> {
-  const finished = keepingVerdict(await runTask('judge', task), timeouts);
+  const finished = keepingVerdict(await runTask('judge', task), explain);
   if (finished.kind === 'trouble' && finished.trouble.kind !== 'extra') return finished;
   if (finished.kind === 'result' && finished.result.kind === 'kata-error') return finished;
   const found = await (finished.kind === 'trouble' ? findExtra(runTask) : findUnsteadiness(runTask));
   return found ? { ...found, kind: 'trouble' } : finished;
 }
 
+async function findLine(runTask: RunTask, { difference, exit }: Found): Promise<number | undefined> {
+  if (!difference) return findStoppedLine(exit);
+  const found = await runTask('findLine', difference);
+  return found.kind === 'result' ? found.result : undefined;
+}
+
 /** A line too many shifts all later ones to other events, so no verdict survives that. */
-function keepingVerdict(finished: TaskResult<Outcome>, timeouts: Timeouts): TaskResult<Outcome> {
+function keepingVerdict(finished: TaskResult<Outcome>, explain: Explain): TaskResult<Outcome> {
   const { settled, exit } = finished;
   if (!settled || (finished.kind === 'trouble' && finished.trouble.kind === 'extra')) return finished;
-  const ended: Outcome =
-    finished.kind === 'result' ? finished.result : { kind: 'crashed', error: troubleText(finished, timeouts) };
+  const ended: Outcome = finished.kind === 'result' ? finished.result : { kind: 'crashed', error: explain(finished) };
   const kept = cutShort(settled, ended);
   return kept ? { kind: 'result', result: kept, exit } : finished;
 }

@@ -30,7 +30,7 @@ export type Trouble = { event: string } & (
   | { kind: 'not-a-frame' | 'object' | 'huge' | 'endless' | 'extra' | 'wrong-hello'; line: string }
   | { kind: 'unknown-call'; line: string; advice: string | undefined }
   /** Two executions of one life had the same events, but not the same calls. Undefined stands for no call at all. */
-  | { kind: 'unsteady' | 'sharing'; line: string | undefined; other: string | undefined }
+  | { kind: 'unsteady' | 'sharing'; line: string | undefined; other: string | undefined; isReordered: boolean }
 );
 
 /** `last` is its last whole line in that event, and `partial` the text after its last line break. */

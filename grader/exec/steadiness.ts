@@ -10,7 +10,12 @@ import type { Difference } from './tasks.ts';
 export interface Found {
   trouble: Trouble;
   exit: ProcessExit;
+  /** Set if a life did not repeat its calls. */
+  difference?: Difference;
 }
+
+/** A set of two may take its order from the process. With so many, they all agree by chance once in 128 times. */
+const processesMax = 8;
 
 /** Undefined if every life repeats its calls. */
 export async function findUnsteadiness(runTask: RunTask): Promise<Found | undefined> {
@@ -21,15 +26,19 @@ export async function findUnsteadiness(runTask: RunTask): Promise<Found | undefi
 
   const first = await runTask('replay', { only: difference });
   if (first.kind === 'trouble') return first;
-  const second = await runTask('replay', { only: difference });
-  if (second.kind === 'trouble') return second;
-  const unsteady = disagreement(first.result, second.result);
-  if (unsteady) return { trouble: { kind: 'unsteady', ...unsteady }, exit };
+  for (let processes = 2; processes <= processesMax; processes++) {
+    const next = await runTask('replay', { only: difference });
+    if (next.kind === 'trouble') return next;
+    const unsteady = disagreement(first.result, next.result);
+    if (unsteady) return { ...unsteady, exit };
+  }
 
   // Alone, the life is steady. So something reached it from another: a line that came too late, or a variable.
-  const { event, recorded, replayed } = first.result ?? difference;
+  const shown = first.result ?? difference;
+  const { event, recorded, replayed, isReordered } = shown;
   const [line, other] = first.result ? [recorded, replayed] : [replayed, recorded];
-  return (await findExtra(runTask, difference.execution)) ?? { trouble: { kind: 'sharing', event, line, other }, exit };
+  const trouble: Trouble = { kind: 'sharing', event, line, other, isReordered };
+  return (await findExtra(runTask, difference.execution)) ?? { trouble, exit, difference: shown };
 }
 
 /** A line after `done` looks like part of the next event, so only a separate task can tell where it belongs. */
@@ -39,9 +48,11 @@ export async function findExtra(runTask: RunTask, execution?: number): Promise<F
 }
 
 /** The first line on which two replays of one life differ from each other. Each followed the transcript until `at`. */
-function disagreement(one: Difference | undefined, other: Difference | undefined) {
+function disagreement(one: Difference | undefined, other: Difference | undefined): Omit<Found, 'exit'> | undefined {
   const [earlier, later] = (one?.at ?? Infinity) <= (other?.at ?? Infinity) ? [one, other] : [other, one];
   if (!earlier) return undefined;
   const instead = later?.at === earlier.at ? later.replayed : earlier.recorded;
-  return instead === earlier.replayed ? undefined : { event: earlier.event, line: earlier.replayed, other: instead };
+  const { event, replayed: line, isReordered } = earlier;
+  if (instead === line) return undefined;
+  return { trouble: { kind: 'unsteady', event, line, other: instead, isReordered }, difference: earlier };
 }

@@ -19,6 +19,8 @@ export interface Difference extends LifeIndex {
   recorded: string;
   /** Undefined if the program stopped instead. */
   replayed: string | undefined;
+  /** Whether the rest of the event had the same words and numbers, but in another order. */
+  isReordered: boolean;
 }
 
 /** Each task gets a new process of the program's. All but the first work on the transcript that it leaves. */
@@ -28,6 +30,8 @@ export interface Tasks {
   replay(task: { only?: LifeIndex }): Difference | undefined;
   /** Repeats that execution, or else the last, and the one before it. Its only finding is the trouble `extra`. */
   findExtra(task: { execution?: number }): undefined;
+  /** Replays that life as a watched one, and finds the source line that makes the call at `at`. */
+  findLine(task: LifeIndex & { at: number }): number | undefined;
 }
 
 export type Request = {

@@ -1,6 +1,6 @@
 /** Says why a program could not be judged, and what to do about it. */
 import { printable } from '#contract/text/sanitise.ts';
-import { lineUnitsMax, linesMax, type Timeouts, protocolVersion, type Stop } from './protocol.ts';
+import { lineUnitsMax, linesMax, type Timeouts, protocolVersion, type Stop, type Trouble } from './protocol.ts';
 import type { Found } from './steadiness.ts';
 
 const quoteUnitsMax = 160;
@@ -8,7 +8,7 @@ const quote = (line: string | undefined): string =>
   line === undefined ? 'nothing' : `\`${printable(line.trim(), quoteUnitsMax)}\``;
 
 /** Starts shortly before the first difference from `other`, if a quotation would end too soon to show it. */
-function contrast(line: string | undefined, other = ''): string {
+export function contrast(line: string | undefined, other = ''): string {
   let same = 0;
   while (same < other.length && line?.[same] === other[same]) same++;
   return quote(same < quoteUnitsMax - 20 ? line : `…${line!.slice(same - 60)}`);
@@ -38,9 +38,22 @@ export function troubleText({ trouble, exit }: Found, timeouts: Timeouts): strin
     case 'extra':
       return `Your program wrote ${quote(trouble.line)} after it had finished ${event}. Write nothing between \`done\` or \`failed\` and the next event, and do not treat \`end\` or \`answer\` as an event.`;
     case 'unsteady':
-      return `Your program is not deterministic. Given the same events twice, a life answered ${event} once with ${contrast(trouble.line, trouble.other)} and once with ${contrast(trouble.other, trouble.line)}. Take time and random numbers only from the judge, use no threads, and do not rely on the order of a hash table.`;
     case 'sharing':
-      return `Your program seems to share state between lives. A life answered ${event} with ${contrast(trouble.line, trouble.other)}, but with ${contrast(trouble.other, trouble.line)} when it ran alone on the same events. Keep nothing in global or static variables, not even a counter for ids, and begin afresh at each \`start\`. If you do that already, look for a rare use of the real clock or of unseeded randomness.`;
+      return unsteadyText(trouble);
+  }
+}
+
+/** An order that follows objects' identities depends on the lives before, so it looks like sharing. */
+function unsteadyText(trouble: Extract<Trouble, { kind: 'unsteady' | 'sharing' }>): string {
+  const event = quote(trouble.event);
+  const twice = `Given the same events twice, a life answered ${event} once with ${contrast(trouble.line, trouble.other)} and once with ${contrast(trouble.other, trouble.line)}.`;
+  if (trouble.isReordered)
+    return `Your program is not deterministic, because its order is random. ${twice} Only the order differs, so look for a loop over a hash table, and use a sorted one instead.`;
+  switch (trouble.kind) {
+    case 'unsteady':
+      return `Your program is not deterministic. ${twice} Take time and random numbers only from the judge, use no threads, and do not rely on the order of a hash table.`;
+    case 'sharing':
+      return `Your program seems to share state between lives. A life answered ${event} with ${contrast(trouble.line, trouble.other)}, but with ${contrast(trouble.other, trouble.line)} when it ran alone on the same events. Keep nothing in global or static variables, not even a counter for ids, and begin afresh at each \`start\`. If you do that already, look for a hash table of objects, or a rare use of the real clock or of unseeded randomness.`;
   }
 }
 

@@ -7,7 +7,7 @@ import type { RealmCommand } from '#grader/sandbox/realm-protocol.ts';
 import { helloOf, Troubled } from '../protocol.ts';
 import { enterRealm } from '../realm.ts';
 import type { Reply, Request } from '../tasks.ts';
-import { findExtra, replay } from './replay.ts';
+import { findExtra, findLine, replay } from './replay.ts';
 import { Transcript } from './transcript.ts';
 import { createTransport } from './transport.ts';
 import { Wire } from './wire.ts';
@@ -19,6 +19,7 @@ async function carryOut({ name, task, kata, link }: Request): Promise<unknown> {
   const wire = new Wire(link, helloOf(kata));
   if (name === 'replay') return replay(wire, transcript, task.only);
   if (name === 'findExtra') return findExtra(wire, transcript, task.execution);
+  if (name === 'findLine') return findLine(wire, transcript, task);
 
   const { code, suite } = task.script;
   // Only a folder kata needs isolated-vm, so the others are spared loading it.
