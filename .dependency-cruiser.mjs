@@ -144,7 +144,7 @@ export default {
     core(levels),
     packages(`${publicContent}|${keys}|${solutionFiles}`, 'zod'),
     packages('^content/source/', 'prettier', '@astral-sh/ruff-wasm-web'),
-    packages('^content/kata-text/', 'unified', 'remark-parse', 'remark-gfm', 'micromark-util-types'),
+    packages('^content/kata-text/', 'unified', 'remark-(parse|stringify|gfm)', 'micromark-util-types'),
     packages('^content/kata-text/', '[hm]d?ast[^/]*', 'html-tag-names', 'github-slugger', 'katex', 'vfile'),
     packages('^content/(standing|spotting)/', 'ts-fsrs'),
     core('^content/(kata-files|solution-costs)/', solutionFiles, folderFiles),

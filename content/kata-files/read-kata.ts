@@ -1,4 +1,5 @@
 /** Reads a kata's texts from its folder, but never a suite, solution or mutant. Server only. */
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { textFiles } from '#contract/folder/pictures.ts';
@@ -91,14 +92,18 @@ export const readMarkdown = oncePerKata(async (slug): Promise<ReadonlyMap<string
   return new Map(await Promise.all(textFiles.map(read)));
 });
 
-/** In steps.md, a first line such as `<!-- family: payments -->` shares texts. */
 export const readOurFiles = oncePerKata(async (slug): Promise<OurFiles> => {
   const files = await readMarkdown(slug);
-  const steps = files.get('steps.md')!;
-  const family = settingsIn(steps).get('family');
-  const familySteps = family ? await readFile(join(folderOf(slug), '../../families', family, 'steps.md'), 'utf8') : '';
-  return { prompt: files.get('prompt.md')!, hints: files.get('hints.md')!, steps, familySteps };
+  const own = { prompt: files.get('prompt.md')!, hints: files.get('hints.md')!, steps: files.get('steps.md')! };
+  return withFamilySteps(folderOf(slug), own);
 });
+
+/** In steps.md, a first line such as `<!-- family: payments -->` shares texts. `folder` is the kata's. */
+export function withFamilySteps(folder: string, own: Omit<OurFiles, 'familySteps'>): OurFiles {
+  const family = settingsIn(own.steps).get('family');
+  const shared = family && join(/* turbopackIgnore: true */ folder, '../../families', family, 'steps.md');
+  return { ...own, familySteps: shared ? readFileSync(shared, 'utf8') : '' };
+}
 
 export const readHints = oncePerKata(async (slug): Promise<Section[]> => {
   const files = await readMarkdown(slug);

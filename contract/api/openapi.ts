@@ -13,6 +13,7 @@ const components: Record<string, z.ZodType> = {
   Me: resources.meSchema,
   Kata: resources.kataSchema,
   KataPage: operations.listKatas.answer,
+  KataTask: ownKatas.kataTaskSchema,
   Standing: resources.standingSchema,
   Cohort: resources.cohortSchema,
   CohortPage: operations.listCohorts.answer,

@@ -1,7 +1,8 @@
 /** Everything that the API does. The site parses requests by this table, and writes the OpenAPI file from it. */
 import { z } from 'zod';
+import { languageSchema } from '../language/languages.ts';
 import { apiRoot, type ErrorCode } from './errors.ts';
-import { kataFolderSchema, kataReceiptSchema, ownKataSchema } from './own-katas.ts';
+import { kataFolderSchema, kataReceiptSchema, kataTaskSchema, ownKataSchema } from './own-katas.ts';
 import { pageQuery, pageSchema } from './paging.ts';
 import { cohortSchema, exportFiles, gradebookSchema, kataSchema, meSchema, standingSchema } from './resources.ts';
 import { listedSubmissionSchema, practiceSchema, receiptSchema, slugSchema, submissionSchema } from './submissions.ts';
@@ -37,6 +38,16 @@ export const operations = {
     scopes: usualScopes,
     query: pageQuery(/^[a-z0-9-]+$/),
     answer: pageSchema(kataSchema),
+  },
+  getKataTask: {
+    method: 'GET',
+    path: '/katas/{slug}/task',
+    summary: 'The task, contract and starter of a kata that you may practise',
+    scopes: ['practise'],
+    params: z.object({ slug: practiceSchema.shape.kata }),
+    query: z.strictObject({ language: languageSchema.optional().describe('Default: the kata’s first.') }),
+    answer: kataTaskSchema,
+    errors: ['not-found', 'locked', 'not-offered'],
   },
   getStanding: {
     method: 'GET',

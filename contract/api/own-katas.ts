@@ -1,5 +1,6 @@
 /** What the API takes and says about the katas that instructors upload. */
 import { z } from 'zod';
+import { fieldsSchema } from '../folder/description.ts';
 import { reportLineSchema } from '../folder/task.ts';
 import { pathUnitsMax } from '../folder/upload.ts';
 import { slugSchema } from './submissions.ts';
@@ -30,6 +31,16 @@ const namesSchema = z.object({
 
 export const kataReceiptSchema = namesSchema.extend({
   check: z.uuid().nullable().describe('The `id` of the upload’s check. Null if the newest version has the same files.'),
+});
+
+export const kataTaskSchema = z.object({
+  slug: slugSchema,
+  name: fieldsSchema.shape.slug.describe('The slug by which a program imports the contract.'),
+  title: z.string(),
+  task: z.string().describe('Markdown, with the fine print. It may quote the kata’s author.'),
+  contract: z.string(),
+  starter: z.string(),
+  pictures: z.record(pathSchema, z.base64()).describe('Those that the task names, in Base64, by their paths.'),
 });
 
 const checkSchema = z.object({

@@ -18,22 +18,18 @@ const judge = [
   'remark-gfm',
   'remark-parse',
   'unified',
+  // A working folder's lesson prints its step.
+  'hast-util-raw',
+  'hast-util-sanitize',
+  'hast-util-to-mdast',
+  'html-tag-names',
+  'mdast-util-to-hast',
+  'remark-stringify',
+  'vfile',
 ];
 
 /** A learner's first verdict does not wait for the compiler that checks a suite's types. */
-const author = [
-  ...judge,
-  '@rgrove/parse-xml',
-  'github-slugger',
-  'hast-util-raw',
-  'hast-util-sanitize',
-  'html-tag-names',
-  'image-size',
-  'katex',
-  'mdast-util-to-hast',
-  'typescript',
-  'vfile',
-];
+const author = [...judge, '@rgrove/parse-xml', 'github-slugger', 'image-size', 'katex', 'typescript'];
 
 const serverClients = ['@redis/client', 'etcd3', 'node-zookeeper-client'];
 

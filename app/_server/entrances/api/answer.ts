@@ -7,6 +7,7 @@ import { json } from '#server/requests/request/answers.ts';
 import { publicUrl } from '#server/settings.ts';
 import { getExport, getGradebook, listCohorts } from './cohorts.ts';
 import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
+import { getKataTask } from './kata-task.ts';
 import { getOwnKata, pushKata } from './own-katas.ts';
 import { getMe, getStanding, listKatas } from './own.ts';
 import { submitPractice } from './practice.ts';
@@ -16,6 +17,7 @@ import { getSubmission, listSubmissions } from './submissions.ts';
 const handlers: { [Name in OperationName]: Handler<Name> } = {
   getMe,
   listKatas,
+  getKataTask,
   getStanding,
   listCohorts,
   getGradebook,

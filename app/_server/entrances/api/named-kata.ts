@@ -2,8 +2,9 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isLaterKata, laterKatas, qualifiedName } from '#content/reserved-slugs.ts';
 import { mayUseKata } from '#domain/kata/policy.ts';
-import { selectKata } from '#server/cohorts/kata/select-katas.ts';
+import { selectKata, selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
+import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { failure } from './handler.ts';
 
@@ -30,8 +31,15 @@ export async function selectNamedKata(actor: Actor, name: string): Promise<Kata 
   return failure('invalid', `Several katas have this name. Use one of their slugs, newest first: ${slugs}.`);
 }
 
+/** The refusal lists the names that the actor could use instead. */
+export async function requireNamedKata(actor: Actor, name: string): Promise<Kata | Response> {
+  const kata = await selectNamedKata(actor, name);
+  if (kata) return kata;
+  return failure('not-found', `${missing.kata} Choose one of: ${namesOf((await selectKatas(actor)).all).join(', ')}.`);
+}
+
 /** The shortest way to name each of these katas that takes code. */
-export function namesOf(katas: readonly Kata[]): string[] {
+function namesOf(katas: readonly Kata[]): string[] {
   const isHidden = (slug: string): boolean => isLaterKata(slug) && katas.some(({ own }) => own?.name === slug);
   const nameOf = ({ slug, own }: Kata): string => own?.name ?? (isHidden(slug) ? qualifiedName(slug) : slug);
   const usable = katas.filter((kata) => kata.languages.length > 0 && isUsable(kata));

@@ -13,16 +13,14 @@ import { lockNewest, openAttempt } from '#domain/work/attempt/open.ts';
 import { selectQuota } from '#domain/work/attempt/quota.ts';
 import { acceptInLockedAttempt, selectFirstWithKey } from '#domain/work/submission/accept.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { selectKatas } from '#server/cohorts/kata/select-katas.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
 import { asViewer } from '#server/readers.ts';
-import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { quotaExceeded } from '#server/requests/limit/quota.ts';
 import { maySubmit } from '#server/work/submission/policy.ts';
 import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
-import { namesOf, selectNamedKata } from './named-kata.ts';
+import { requireNamedKata } from './named-kata.ts';
 import { submissionUrl } from './submissions.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -31,13 +29,8 @@ const receipt = ({ id, attempt }: { id: string; attempt: string }) => ({ id, att
 
 export const submitPractice: Handler<'submitPractice'> = async ({ actor }, sent) => {
   const { language, source } = sent;
-  const kata = await selectNamedKata(actor, sent.kata);
+  const kata = await requireNamedKata(actor, sent.kata);
   if (kata instanceof Response) return kata;
-  if (kata === undefined)
-    return failure(
-      'not-found',
-      `${missing.kata} Choose one of: ${namesOf((await selectKatas(actor)).all).join(', ')}.`,
-    );
   const practice = { ...sent, kata: kata.slug };
   // Answer a repeat first: its code is already submitted, so no check may refuse it.
   const repeated = await answerRepeat(database(), actor.id, practice);
